@@ -101,6 +101,15 @@ public final class RecordTable {
         return override == null ? null : override.status();
     }
 
+    /** Returns the keys whose override or note is set, in no particular order. */
+    public Stream<InstanceKey> overriddenKeys() {
+        return overrides.stream()
+                .filter(bucket -> !bucket.isEmpty())
+                .flatMap(bucket -> bucket.values().stream())
+                .filter(OverrideRecord::isLive)
+                .map(OverrideRecord::key);
+    }
+
     /** Returns the override or note of a key, set or removed; null if there is none. */
     public @Nullable OverrideRecord override(InstanceKey key) {
         return overrides.get(Bucket.of(key)).get(key);

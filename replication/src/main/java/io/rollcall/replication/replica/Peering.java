@@ -47,7 +47,7 @@ public final class Peering {
         }
     }
 
-    /** Sets the receivers of what this node sends to its peers. They are called under the lock. */
+    /** Sets the receivers of the messages for peers. The replica calls them under its lock. */
     public void onOutgoing(
             Consumer<RecordWriter.OwnWrite> writes,
             Consumer<InstanceRecord> renewals,

@@ -4,13 +4,12 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EncodedInstance;
-import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.NamespaceBytes;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.replica.request.ClientChange;
+import io.rollcall.replication.replica.request.RegistrationKind;
 import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.ChangeListener;
 import io.rollcall.replication.replica.state.GrowthLimits;
@@ -22,10 +21,8 @@ import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.ReplicationCounters;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.replica.state.Shortfall;
-import io.rollcall.replication.replica.status.InstanceState;
 import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.ValueEdit;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
@@ -38,8 +35,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's copy of the ephemeral entries. It processes the requests of clients and the passing of time. The
- * {@code PeerReplicator} exchanges the messages with other nodes, and applies them through {@link #peering}.
+ * One node's copy of the ephemeral entries. It processes the requests of clients. Other nodes change it through
+ * {@link #peering}, time through {@link #expiry}, and the persistent store through {@link #entryKeys}.
  *
  * <p>This class is the facade of the {@link ReplicaParts}, and guards them by one lock. The lock determines the order of
  * this node's writes, of the changes to its records, and of the calls to its listeners. Renewals at the instance's home,
@@ -53,6 +50,8 @@ public final class Replica {
     private final LockedReplica snapshot;
     private final LastList lastList;
     private final Peering peering;
+    private final Expiry expiry;
+    private final EntryKeys entryKeys;
 
     /** Who causes the present changes. Guarded by the lock. */
     private Supplier<String> author = author(RequestOrigin.CLIENT);
@@ -86,12 +85,30 @@ public final class Replica {
         leaseReport = new LeaseReport(state);
         snapshot = new LockedReplica(state, parts.coverage);
         peering = new Peering(this, parts);
+        expiry = new Expiry(this, parts);
+        entryKeys = new EntryKeys(this, parts);
         lastList = new LastList(this, state, parts.remembered);
     }
 
     /** Sets the limits for all later changes. */
     public void limitBy(GrowthLimits limits) {
         parts.admission = limits;
+    }
+
+    public Peering peering() {
+        return peering;
+    }
+
+    public Expiry expiry() {
+        return expiry;
+    }
+
+    public EntryKeys entryKeys() {
+        return entryKeys;
+    }
+
+    public LastList lastList() {
+        return lastList;
     }
 
     // Requests of clients
@@ -120,7 +137,7 @@ public final class Replica {
      * @throws io.rollcall.client.model.InvalidInstanceException if the statement is too large for peers
      */
     public RequestOutcome register(RegisteredInstance incoming, RequestOrigin origin) {
-        return onBehalfOf(author(origin), prepareRegistration(incoming, origin));
+        return onBehalfOf(author(origin), prepareRegistration(incoming, origin, RegistrationKind.EUREKA));
     }
 
     static Supplier<String> author(RequestOrigin origin) {
@@ -128,19 +145,11 @@ public final class Replica {
     }
 
     /** Encodes an instance without the lock, and returns the rest of {@link #register} for {@link #onBehalfOf}. */
-    public Supplier<RequestOutcome> prepareRegistration(RegisteredInstance incoming, RequestOrigin origin) {
-        return prepare(incoming, origin, false);
-    }
-
-    /** The same for a registration that may move its instance between UP and OUT_OF_SERVICE. */
-    public Supplier<RequestOutcome> prepareRegistrationWithStatus(RegisteredInstance incoming, RequestOrigin origin) {
-        return prepare(incoming, origin, true);
-    }
-
-    private Supplier<RequestOutcome> prepare(RegisteredInstance incoming, RequestOrigin origin, boolean setsStatus) {
+    public Supplier<RequestOutcome> prepareRegistration(
+            RegisteredInstance incoming, RequestOrigin origin, RegistrationKind kind) {
         // Encoded and hashed before the lock is taken, so that other threads wait less.
         EncodedInstance arriving = EncodedInstance.of(incoming.instance()).hashed();
-        return () -> process(() -> parts.clients.register(arriving, incoming, origin, parts.admission, setsStatus));
+        return () -> process(() -> parts.clients.register(arriving, incoming, origin, parts.admission, kind));
     }
 
     /**
@@ -224,7 +233,7 @@ public final class Replica {
     }
 
     /** Processes a request unless this node is fenced. */
-    private synchronized RequestOutcome process(Supplier<RequestOutcome> request) {
+    synchronized RequestOutcome process(Supplier<RequestOutcome> request) {
         String reason = parts.identity.fenced();
         return reason == null ? request.get() : new RequestOutcome.NotReady(reason);
     }
@@ -240,92 +249,6 @@ public final class Replica {
     /** Sets the listener for what happens to single instances, whoever causes it. */
     public synchronized void onInstanceEvent(InstanceEventListener listener) {
         state.events().setListener(listener);
-    }
-
-    // Keys with a persistent entry
-
-    /** Returns all that a change of mode carries to the persistent store; null if the instance is not listed. */
-    public synchronized @Nullable InstanceState stateOf(InstanceKey key) {
-        LiveInstance instance = registered(key);
-        return instance == null ? null : parts.modes.stateOf(instance);
-    }
-
-    /** Registers an instance that was a persistent entry until now. No limit applies, because it would be lost. */
-    public RequestOutcome registerReleased(InstanceState released) {
-        return process(() -> parts.modes.registerReleased(released));
-    }
-
-    /**
-     * Removes an instance and its override because a persistent entry has taken its key, wherever its home is. No node
-     * refutes this, but a later registration is newer. Several nodes may do it at once. Eureka servers are not
-     * notified. Returns whether there was an instance and this node takes writes.
-     */
-    public synchronized boolean supersede(InstanceKey key) {
-        return parts.modes.supersede(key);
-    }
-
-    /** Whether a key has values or a drain, which no health check writes. Takes no lock. */
-    public boolean hasLeftovers(InstanceKey key) {
-        return parts.modes.hasLeftovers(key);
-    }
-
-    /**
-     * Sets the status that a health check found for a persistent key, or removes it if null. A note is replicated like
-     * an override. Nothing is written if the key is not persistent; an operator's override stays.
-     */
-    public synchronized void note(InstanceKey key, @Nullable InstanceStatus status) {
-        parts.notes.note(key, status);
-    }
-
-    /** Returns the note of a persistent key, or the override of any other key; null if there is none. Takes no lock. */
-    public @Nullable InstanceStatus noted(InstanceKey key) {
-        return state.table().overrideStatus(key);
-    }
-
-    // Time
-
-    /** Does what is due; call it several times a second. Returns how long the process was paused since, or zero. */
-    public synchronized Duration tick() {
-        Duration paused = state.clock().tick();
-        // After a pause, the renewals that have been waiting are processed first.
-        if (paused.isZero() && parts.identity.fenced() == null) {
-            removeExpired();
-        }
-        return paused;
-    }
-
-    private void removeExpired() {
-        parts.preservation.evict();
-        parts.visibility.tick();
-        parts.remembered.expire();
-        parts.preservation.removeOrphans();
-        parts.expiry.takeLeftOverrides().forEach(parts.writer::withdrawOverride);
-        parts.lifetimes.tick();
-        parts.expiry.collectTombstones(parts.admission);
-        parts.coverage.tick();
-        parts.takeovers.tick();
-        parts.cluster.tick();
-        parts.identity.tick();
-    }
-
-    /** Releases the expired leases that self-preservation holds in one namespace; the next tick evicts them. */
-    public synchronized void releaseProtection(Namespace namespace) {
-        parts.preservation.release(namespace);
-    }
-
-    /** Releases the instances of all silent nodes, in every namespace. */
-    public synchronized void releaseSilentHomes() {
-        parts.preservation.releaseSilentHomes();
-    }
-
-    /** The part of {@link #protection()} that concerns one namespace. Takes no lock. */
-    public Protection protection(Namespace namespace) {
-        return parts.preservation.report(namespace);
-    }
-
-    /** The instances that stay listed although their leases have expired. Takes no lock. */
-    public Protection protection() {
-        return parts.preservation.report();
     }
 
     // Reads
@@ -353,10 +276,6 @@ public final class Replica {
         return state.values().inForce(key).stream()
                 .filter(OperatorValue::isShown)
                 .toList();
-    }
-
-    public LastList lastList() {
-        return lastList;
     }
 
     /** Whether there is a live instance of this key, listed or hidden. Takes no lock. */
@@ -405,10 +324,6 @@ public final class Replica {
     }
 
     // State of this node in the cluster
-
-    public Peering peering() {
-        return peering;
-    }
 
     /** The records of peers that this node lacks because its heap is too small. */
     public Shortfall shortfall() {

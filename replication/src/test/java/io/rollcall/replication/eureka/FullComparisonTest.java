@@ -90,7 +90,7 @@ class FullComparisonTest {
     @Test
     void an_instance_replaced_by_a_persistent_entry_is_not_cancelled_there_and_does_not_return() {
         rig.node.register(up("moved", 0));
-        rig.replica.supersede(key("moved"));
+        rig.replica.entryKeys().supersede(key("moved"));
         eureka.held.put(OLD, List.of(registered(up("moved", 0))));
         compare();
 

@@ -50,7 +50,7 @@ final class Rig {
     }
 
     private void tick() {
-        replica.tick();
+        replica.expiry().tick();
         loop.after(TestNode.TICK, this::tick);
     }
 

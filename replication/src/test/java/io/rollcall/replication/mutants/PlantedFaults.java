@@ -186,7 +186,7 @@ final class PlantedFaults {
                 Mutant.of(
                         "orphans-stay",
                         "the instances of a dead home are never removed",
-                        "Replica.java",
+                        "Expiry.java",
                         "parts.preservation.removeOrphans();",
                         ""),
                 Mutant.of(
@@ -334,7 +334,7 @@ final class PlantedFaults {
                                 "forwarder.accept(record);",
                                 "")
                         .without(EVICTIONS_REFUTED),
-                Mutant.of("never-evicted", "a home ends no lease", "Replica.java", "parts.preservation.evict();", ""),
+                Mutant.of("never-evicted", "a home ends no lease", "Expiry.java", "parts.preservation.evict();", ""),
                 Mutant.of(
                                 "never-hidden",
                                 "an instance without a vouch stays listed",

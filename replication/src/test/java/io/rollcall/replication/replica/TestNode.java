@@ -158,7 +158,7 @@ public final class TestNode {
 
     private void step(Duration by) {
         time.advance(by);
-        replica.tick();
+        replica.expiry().tick();
     }
 
     public void passSeconds(long seconds) {

@@ -86,7 +86,7 @@ public final class NodeLife {
     }
 
     private void tick() {
-        replica.tick();
+        replica.expiry().tick();
         kernel.after(tickInterval.toNanos() + machine.lateness(), machine, () -> run(this::tick));
     }
 
@@ -102,17 +102,18 @@ public final class NodeLife {
     }
 
     private void supersedeSoon(InstanceKey key) {
-        kernel.after(SUPERSEDED_AFTER, machine, () -> run(() -> replica.supersede(key)));
+        kernel.after(
+                SUPERSEDED_AFTER, machine, () -> run(() -> replica.entryKeys().supersede(key)));
     }
 
     /** Records that the entry of a key is kept elsewhere. The owner of the other store calls this when it learns so. */
     void keeps(InstanceKey key) {
-        replica.supersede(key);
+        replica.entryKeys().supersede(key);
         readNote(key);
     }
 
     private void readNote(InstanceKey key) {
-        InstanceStatus noted = replica.noted(key);
+        InstanceStatus noted = replica.entryKeys().noted(key);
         if (noted == null) {
             notes.remove(key);
         } else {

@@ -40,12 +40,12 @@ record EntryHealthChecks(CheckScheduler scheduler, NetworkDialer dialer) {
         VerdictStore notes = new VerdictStore() {
             @Override
             public @Nullable InstanceStatus get(InstanceKey key) {
-                return replica.noted(key);
+                return replica.entryKeys().noted(key);
             }
 
             @Override
             public void put(InstanceKey key, @Nullable InstanceStatus verdict) {
-                replica.note(key, verdict);
+                replica.entryKeys().note(key, verdict);
             }
         };
         CheckScheduler scheduler = new CheckScheduler(

@@ -172,7 +172,7 @@ public final class Node implements NodeContext, AutoCloseable {
             listen();
             persistence.start(peers, port());
             // The first tick sets the start time, so that the start does not count as a pause of the process.
-            core.replica().tick();
+            core.replica().expiry().tick();
             clock.after(TICK, this::tick);
             holds.start(this);
             restart.start();
@@ -231,7 +231,7 @@ public final class Node implements NodeContext, AutoCloseable {
 
     private void tick() {
         try {
-            Duration stoodStill = core.replica().tick();
+            Duration stoodStill = core.replica().expiry().tick();
             if (!stoodStill.isZero()) {
                 log.warn(
                         "this process stood still for {} ms, and extended all leases by that time. If this happens often,"

@@ -5,6 +5,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
+import io.rollcall.replication.replica.request.RegistrationKind;
 import io.rollcall.replication.replica.values.ValueEdit;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -30,15 +31,11 @@ public sealed interface Change {
         return Precondition.NONE;
     }
 
-    /**
-     * Registers an instance. Without a mode, the {@link ConsistencyRules} decide.
-     *
-     * @param setsStatus whether it may move a known instance between UP and OUT_OF_SERVICE, which Eureka's rules forbid
-     */
-    record Register(RegisteredInstance incoming, @Nullable Mode mode, Precondition precondition, boolean setsStatus)
+    /** Registers an instance. Without a mode, the {@link ConsistencyRules} decide. */
+    record Register(RegisteredInstance incoming, @Nullable Mode mode, Precondition precondition, RegistrationKind kind)
             implements Change {
         public Register(RegisteredInstance incoming, @Nullable Mode mode, Precondition precondition) {
-            this(incoming, mode, precondition, false);
+            this(incoming, mode, precondition, RegistrationKind.EUREKA);
         }
 
         public Register(RegisteredInstance incoming, @Nullable Mode mode) {
@@ -49,9 +46,8 @@ public sealed interface Change {
             this(new RegisteredInstance(instance, Registration.NONE), mode);
         }
 
-        /** The same for a client that takes itself out of service by registering. An operator's override still wins. */
-        public Register settingStatus() {
-            return new Register(incoming, mode, precondition, true);
+        public Register as(RegistrationKind other) {
+            return new Register(incoming, mode, precondition, other);
         }
 
         @Override

@@ -55,7 +55,8 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
             return state.with(status.cleared());
         } else if (change instanceof Change.SetStatus set) {
             // DOWN must outlast a failed check, and UP must replace it.
-            InstanceStatus health = set.status() == InstanceStatus.UP ? replica.noted(set.key()) : null;
+            InstanceStatus health =
+                    set.status() == InstanceStatus.UP ? replica.entryKeys().noted(set.key()) : null;
             InstanceStatus shown = StatusRules.shown(EncodedInstance.of(state.stated()), status.override(), health);
             return state.with(status.overriddenAsAtEureka(set.status(), shown));
         } else if (change instanceof Change.ClearStatus clear) {
@@ -71,7 +72,8 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
     private InstanceState registered(Change.Register register, InstanceState state, Caller caller) {
         Instance incoming = register.incoming().instance();
         InstanceStatus claimed = register.incoming().registration().overriddenStatus();
-        StatusState status = state.status().registered(incoming.status(), claimed, register.setsStatus());
+        StatusState status = state.status()
+                .registered(incoming.status(), claimed, register.kind().setsStatus());
         if (status.reported() != incoming.status()) {
             history.statusIgnored(register.key(), caller.author());
         }

@@ -40,9 +40,7 @@ record EphemeralOperations(Replica replica) {
                     : new RegisteredInstance(
                             ConsistencyRules.ephemeral(register.incoming().instance()),
                             register.incoming().registration());
-            return register.setsStatus()
-                    ? replica.prepareRegistrationWithStatus(incoming, origin)
-                    : replica.prepareRegistration(incoming, origin);
+            return replica.prepareRegistration(incoming, origin, register.kind());
         } else if (change instanceof Change.Cancel cancel) {
             return () -> replica.cancel(cancel.key(), origin);
         } else if (change instanceof Change.Disconnect closed) {

@@ -13,16 +13,31 @@ import io.rollcall.replication.replica.status.InstanceState;
 import io.rollcall.server.registry.persistent.EntryEdit;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.persistent.StoredEntry;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Proposes changes of persistent entries, and of the mode of an instance, to the log. Thread-safe. */
-record PersistentOperations(Replica replica, PersistentEntries entries, EntryChanges changes) {
+final class PersistentOperations {
 
     private static final String IS_EPHEMERAL =
             "an ephemeral instance has this id, so a persistent registration of it is refused; cancel it, or change"
                     + " its mode with POST /api/v1/instances/{app}/{id}/mode?ephemeral=false";
+
+    private final Replica replica;
+    private final PersistentEntries entries;
+    private final EntryChanges changes;
+
+    /** The open changes of mode at this node. Each belongs to a request that waits for it. */
+    private final Map<InstanceKey, CompletableFuture<Outcome>> modeChanges = new ConcurrentHashMap<>();
+
+    PersistentOperations(Replica replica, PersistentEntries entries, EntryChanges changes) {
+        this.replica = replica;
+        this.entries = entries;
+        this.changes = changes;
+    }
 
     Outcome apply(Change change, Caller caller) {
         InstanceKey key = change.key();
@@ -44,8 +59,18 @@ record PersistentOperations(Replica replica, PersistentEntries entries, EntryCha
         return pending(new EntryEdit(entries, key, expected, create, step, caller.author()).run());
     }
 
-    /** A new entry gets no registrar's address, because the caller did not choose the target of health checks. */
     Outcome setMode(InstanceKey key, Mode mode, Caller caller) {
+        CompletableFuture<Mode> start = new CompletableFuture<>();
+        CompletableFuture<Outcome> result =
+                start.thenCompose(wanted -> proposeMode(key, wanted, caller).settled());
+        // Announced before the instance is read, so that a concurrent request is either carried over or waits.
+        modeChanges.put(key, result);
+        start.complete(mode);
+        return new Outcome.Pending(result.whenComplete((outcome, failure) -> modeChanges.remove(key, result)));
+    }
+
+    /** A new entry gets no registrar's address, because the caller did not choose the target of health checks. */
+    private Outcome proposeMode(InstanceKey key, Mode mode, Caller caller) {
         PersistentEntry entry = entries.entry(key);
         if (entry != null) {
             return mode == Mode.PERSISTENT
@@ -61,10 +86,24 @@ record PersistentOperations(Replica replica, PersistentEntries entries, EntryCha
             if (before != null) {
                 return StoredEntry.of(before.state());
             }
-            InstanceState now = replica.stateOf(key);
+            InstanceState now = replica.entryKeys().stateOf(key);
             return now == null ? null : StoredEntry.of(now.with(ConsistencyRules.persistent(now.registered(), null)));
         };
         return pending(new EntryEdit(entries, key, Expected.ANYTHING, Command::adopt, step, caller.author()).run());
+    }
+
+    /** Applies a request that names no mode. It follows an open change of mode, which would otherwise drop its effect. */
+    Outcome inPresentMode(InstanceKey key, Supplier<Outcome> request) {
+        CompletableFuture<Outcome> open = modeChanges.get(key);
+        if (open == null) {
+            Outcome outcome = afterCatchUp(key, request);
+            open = modeChanges.get(key);
+            if (open == null || outcome instanceof Outcome.Pending) {
+                return outcome;
+            }
+        }
+        return new Outcome.Pending(open.handle(
+                (changed, failure) -> failure == null && changed.isSuccess() ? afterBarrier(request) : request.get()));
     }
 
     /** Waits for the log first if the id is unknown here: a committed entry may not have been applied yet. */
@@ -75,6 +114,10 @@ record PersistentOperations(Replica replica, PersistentEntries entries, EntryCha
                 || replica.registered(key) != null) {
             return decision.get();
         }
+        return afterBarrier(decision);
+    }
+
+    private Outcome afterBarrier(Supplier<Outcome> decision) {
         return new Outcome.Pending(entries.proposals()
                 .barrier()
                 .thenApply(read -> read instanceof ProposeResult.Committed ? decision.get() : Outcome.of(read)));

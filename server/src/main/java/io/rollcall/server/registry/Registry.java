@@ -169,7 +169,7 @@ public final class Registry {
             return fromEurekaServer(change, caller);
         }
         if (asked == null && change.precondition() instanceof Precondition.None) {
-            return persistent.afterCatchUp(
+            return persistent.inPresentMode(
                     key,
                     () -> entries.isPersistent(key)
                             ? persistent.apply(change, caller)
@@ -252,7 +252,7 @@ public final class Registry {
 
     /** The status that the health check of a persistent entry has found. */
     public @Nullable InstanceStatus health(InstanceKey key) {
-        return entries.isPersistent(key) ? replica.noted(key) : null;
+        return entries.isPersistent(key) ? replica.entryKeys().noted(key) : null;
     }
 
     public Optional<CheckState> check(InstanceKey key) {
@@ -270,11 +270,11 @@ public final class Registry {
 
     /** The instances that stay listed although their leases have expired. */
     public Protection protection() {
-        return replica.protection();
+        return replica.expiry().protection();
     }
 
     public Protection protection(Namespace namespace) {
-        return replica.protection(namespace);
+        return replica.expiry().protection(namespace);
     }
 
     /**
@@ -282,10 +282,10 @@ public final class Registry {
      * namespaces, unless the caller is limited to some.
      */
     public void releaseProtection(Namespace namespace, Caller caller) {
-        replica.releaseProtection(namespace);
+        replica.expiry().releaseProtection(namespace);
         Identity identity = caller.identity();
         if (identity == null || identity.namespaces().isEmpty()) {
-            replica.releaseSilentHomes();
+            replica.expiry().releaseSilentHomes();
         }
     }
 

@@ -97,7 +97,7 @@ public enum ReservedMetadata {
     static Change admit(Change change) {
         if (change instanceof Change.Register register) {
             return new Change.Register(
-                    withoutMarks(register.incoming()), register.mode(), register.precondition(), register.setsStatus());
+                    withoutMarks(register.incoming()), register.mode(), register.precondition(), register.kind());
         }
         if (change instanceof Change.PutMetadata put) {
             put.pairs().keySet().forEach(ReservedMetadata::requireWritableByClient);

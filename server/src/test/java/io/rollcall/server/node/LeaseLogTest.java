@@ -47,7 +47,7 @@ class LeaseLogTest {
     private void pass(int seconds) {
         for (int i = 0; i < seconds; i++) {
             time.advance(Duration.ofSeconds(1));
-            replica.tick();
+            replica.expiry().tick();
         }
     }
 
@@ -78,7 +78,7 @@ class LeaseLogTest {
         pass(1_800);
         assertThat(newLines()).singleElement().asString().contains("has lasted 60 min");
 
-        replica.releaseProtection(Namespace.PUBLIC);
+        replica.expiry().releaseProtection(Namespace.PUBLIC);
         pass(60);
         assertThat(newLines())
                 .singleElement()
@@ -92,7 +92,7 @@ class LeaseLogTest {
         for (String app : List.of("FIRST", "SECOND")) {
             register(app, 20, 3);
             pass(3);
-            replica.releaseProtection(Namespace.PUBLIC);
+            replica.expiry().releaseProtection(Namespace.PUBLIC);
             pass(1);
         }
         assertThat(newLines()).hasSize(2).noneMatch(line -> line.contains("SECOND"));

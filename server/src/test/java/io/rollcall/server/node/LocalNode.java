@@ -405,7 +405,7 @@ public class LocalNode implements HttpTarget, AutoCloseable {
     /** Sets the verdict of a health check, after the first round of the checks, which removes those of unchecked entries. */
     public void verdict(InstanceKey key, InstanceStatus status) {
         pass(Duration.ZERO);
-        replica.note(key, status);
+        replica.entryKeys().note(key, status);
     }
 
     public void cancel(InstanceKey key) {

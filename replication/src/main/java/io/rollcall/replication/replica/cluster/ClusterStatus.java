@@ -140,6 +140,11 @@ public final class ClusterStatus {
         return name.equals(self.name()) ? self.incarnation() : vouches.newest(name);
     }
 
+    /** Whether the process of a home has ended. False for a silent one, which may run beyond a partition. */
+    public boolean hasStopped(NodeId home) {
+        return isFormerIncarnation(home) || silentHomes.refuses(home);
+    }
+
     public boolean isFormerIncarnation(NodeId home) {
         return home.name().equals(table.self().name()) || vouches.newest(home.name()) > home.incarnation();
     }

@@ -44,16 +44,12 @@ public record ClientOperations(
         IgnoredAddresses ignoredAddresses,
         RememberedInstances remembered,
         Lifetimes lifetimes) {
-    /**
-     * With {@code setsStatus}, the new status counts even where Eureka's rule would keep the old one. Such a client
-     * sets no overrides, so its registration ends none.
-     */
     public RequestOutcome register(
             EncodedInstance arriving,
             RegisteredInstance incoming,
             RequestOrigin origin,
             GrowthLimits admission,
-            boolean setsStatus) {
+            RegistrationKind kind) {
         InstanceKey key = incoming.key();
         LiveInstance before = state.live().get(key);
         InstanceRecord held = state.table().instance(key);
@@ -68,8 +64,8 @@ public record ClientOperations(
             renewals.renew(before, origin);
         } else {
             admit(key, arriving, held, origin, admission);
-            boolean hadGone = identity.isSynced() && lifetimes.registers(key, setsStatus);
-            boolean replacesStatus = setsStatus || hadGone || origin == RequestOrigin.EUREKA_PEER;
+            boolean hadGone = identity.isSynced() && lifetimes.registers(key, arriving, kind);
+            boolean replacesStatus = kind.setsStatus() || hadGone || origin == RequestOrigin.EUREKA_PEER;
             StatusState status = status(incoming, before, replacesStatus);
             EncodedInstance encoded = statement(arriving, incoming, status, origin);
             if (status.override() != state.table().overrideStatus(key)) {

@@ -39,7 +39,7 @@ public record EurekaReconciliation(
         if (claimed != InstanceStatus.UNKNOWN && claimed != state.table().overrideStatus(key)) {
             writer.writeOverride(key, claimed);
         }
-        clients.register(encoded, theirs, RequestOrigin.EUREKA_PEER, GrowthLimits.UNLIMITED, false);
+        clients.register(encoded, theirs, RequestOrigin.EUREKA_PEER, GrowthLimits.UNLIMITED, RegistrationKind.EUREKA);
         return true;
     }
 

@@ -1,6 +1,7 @@
 package io.rollcall.replication.replica.request;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.Version;
 import io.rollcall.replication.replica.cluster.ClusterStatus;
@@ -11,9 +12,12 @@ import io.rollcall.replication.replica.state.RecordWriter;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.values.Marks;
+import io.rollcall.replication.replica.values.Piece;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +38,7 @@ public final class Lifetimes {
     private Map<InstanceKey, Absence> absences = Map.of();
     private long nextSweep;
 
-    /** Since when an instance with values has been gone. Another tombstone means that it was back in between. */
+    /** Since when an instance has been gone. Another tombstone means that it was back in between. */
     private record Absence(@Nullable InstanceRecord tombstone, long since) {
         boolean goesOnWith(@Nullable InstanceRecord now) {
             return now == null
@@ -79,18 +83,23 @@ public final class Lifetimes {
     /**
      * Prepares a registration, and returns whether the instance had gone before. Some clients set DOWN as an override when
      * they stop, which must not hold for their next process. The caller publishes the instance.
-     *
-     * @param reconnects whether a running client of this kind registers again without a renewal before
      */
-    boolean registers(InstanceKey key, boolean reconnects) {
-        long goneNanos = remembered.has(key) && reconnects ? NOT_GONE : goneNanos(key);
+    boolean registers(InstanceKey key, EncodedInstance statement, RegistrationKind kind) {
+        boolean mayBeSameProcess =
+                kind == RegistrationKind.AMENDMENT || (kind == RegistrationKind.CONNECTION && remembered.has(key));
+        long goneNanos = mayBeSameProcess ? NOT_GONE : goneNanos(key);
         if (goneNanos < 0 || state.persistent().isPersistent(key)) {
             return false;
         }
         InstanceRecord held = state.table().instance(key);
         // A cancel has ended what it had to. An override beside its tombstone was set later, beyond a partition.
         boolean wasCancelled = held != null && !held.isLive() && !held.isRefutable();
-        returns(key, goneNanos, !reconnects && !wasCancelled);
+        if (state.table().overrideStatus(key) != null
+                || !state.values().all(key).isEmpty()) {
+            boolean isLate = goneNanos >= LINGER_NANOS;
+            // A Nacos instance goes with its connection, or after a lease of seconds, also while its process runs.
+            returns(key, isLate, !wasCancelled && (isLate || !Marks.isOfNacos(statement)));
+        }
         return true;
     }
 
@@ -105,12 +114,11 @@ public final class Lifetimes {
                 && Math.abs(state.wallMillis() - version.life())
                         < state.settings().homeDeadAfter().toMillis();
         if (hasJustRegistered) {
-            registers(arriving.key(), Marks.isOfNacos(arriving.requireEncoded()));
+            registers(arriving.key(), arriving.requireEncoded(), RegistrationKind.FULL);
         }
     }
 
-    private void returns(InstanceKey key, long goneNanos, boolean isNewProcess) {
-        boolean isLate = goneNanos >= LINGER_NANOS;
+    private void returns(InstanceKey key, boolean isLate, boolean isNewProcess) {
         if ((isNewProcess && hasOverride(key, false)) || (isLate && hasOverride(key, true))) {
             state.count(ReplicationCounter.OVERRIDE_ENDED, key);
             writer.writeOverride(key, null);
@@ -142,8 +150,8 @@ public final class Lifetimes {
                     : state.now() - present.lease().dueAt();
         }
         LiveInstances.Hidden hidden = state.live().allHidden().get(key);
-        // A home that has not restarted may still get the renewals, beyond a partition.
-        return hidden == null || !cluster.isFormerIncarnation(hidden.home()) ? NOT_GONE : state.now() - hidden.since();
+        // A home that has not stopped may still get the renewals, beyond a partition.
+        return hidden == null || !cluster.hasStopped(hidden.home()) ? NOT_GONE : state.now() - hidden.since();
     }
 
     /** Ends the values of instances that have been gone for long enough. Each node does so, with the same result. */
@@ -154,7 +162,7 @@ public final class Lifetimes {
         }
         nextSweep = now + SWEEP_INTERVAL.toNanos();
         Map<InstanceKey, Absence> absent = new HashMap<>();
-        for (InstanceKey key : state.values().instances()) {
+        for (InstanceKey key : keysWithOverrideOrValues()) {
             long goneNanos = remembered.has(key) ? NOT_GONE : goneNanos(key);
             if (goneNanos >= 0) {
                 InstanceRecord record = state.table().instance(key);
@@ -167,6 +175,15 @@ public final class Lifetimes {
         }
         absences = absent;
         values.removeLeftovers();
+    }
+
+    private Set<InstanceKey> keysWithOverrideOrValues() {
+        Set<InstanceKey> keys = new LinkedHashSet<>(state.values().instances());
+        state.table()
+                .overriddenKeys()
+                .filter(key -> !Piece.isPiece(key) && !state.persistent().isPersistent(key))
+                .forEach(keys::add);
+        return keys;
     }
 
     /** While a node is silent, the instance may live beyond a partition. Its next registration then decides. */

@@ -70,7 +70,8 @@ public record Overrides(
             state.count(ReplicationCounter.OVERRIDE);
             writer.writeOverride(key, after.override());
         }
-        EncodedInstance encoded = isOutdated(held, dirty, origin) ? held.encoded() : after.applyTo(held.encoded());
+        EncodedInstance encoded =
+                isOutdated(held, dirty, origin) ? held.encoded() : Reports.restated(held.encoded(), after);
         if (!remembered.has(key)) {
             writer.changeStatus(held, encoded, dirty);
         } else if (encoded.status() == before.stated()) {

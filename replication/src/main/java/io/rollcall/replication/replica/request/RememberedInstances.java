@@ -120,8 +120,7 @@ public final class RememberedInstances {
         LiveInstance instance = state.live().remembered(key);
         if (instance == null
                 || (state.table().overrideStatus(key) == null
-                        && state.values().all(key).isEmpty())
-                || Marks.isOfNacos(instance.encoded())) {
+                        && state.values().all(key).isEmpty())) {
             return false;
         }
         register(instance, Reports.statement(instance.encoded().instance(), Reports.of(instance, state.table())));

@@ -9,7 +9,7 @@ import io.rollcall.replication.record.RecordTable;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.status.StatusState;
 
-/** Finds the status that an ephemeral instance has reported, from its records. */
+/** Keeps the status that an ephemeral instance has reported in its records, and finds it there. */
 final class Reports {
     private Reports() {}
 
@@ -34,6 +34,16 @@ final class Reports {
     static EncodedInstance statement(Instance instance, StatusState status) {
         boolean needsMark = status.stated() == status.override() || status.stated() != status.reported();
         return EncodedInstance.of(needsMark ? status.marked(instance) : instance.withStatus(status.stated()));
+    }
+
+    /** The statement after a change of the override. It stays the same where it can, so that it needs no new record. */
+    static EncodedInstance restated(EncodedInstance before, StatusState status) {
+        boolean isMarked = StatusState.markOf(before).isPresent();
+        if (status.override() != null && (isMarked || status.stated() != status.reported())) {
+            return EncodedInstance.of(status.marked(before.instance()));
+        }
+        return (isMarked ? EncodedInstance.of(StatusState.unmarked(before.instance())) : before)
+                .withStatus(status.stated());
     }
 
     private static boolean isOlder(InstanceRecord statement, OverrideRecord override) {

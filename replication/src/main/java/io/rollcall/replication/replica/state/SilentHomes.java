@@ -49,6 +49,9 @@ public final class SilentHomes {
     private final Map<NodeId, Ended> ended = new TreeMap<>();
     /** Homes that the log has reported, because some instances are listed only due to their silence. */
     private final Set<NodeId> reported = new TreeSet<>();
+    /** Since when homes have refused connections, until they answer again or have no instances. */
+    private final Map<NodeId, Long> refusing = new TreeMap<>();
+
     /** Whether {@link #found} has changed since the last tick. */
     private boolean changed;
 
@@ -75,7 +78,13 @@ public final class SilentHomes {
     public void refused(NodeId home) {
         if (vouches.isAlive(home, state.now(), LATE_BEATS)) {
             end(home, "the node has answered since");
+            refusing.put(home, state.now());
         }
+    }
+
+    /** Whether a home has refused a connection right after its last sign of life. */
+    public boolean refuses(NodeId home) {
+        return refusing.containsKey(home);
     }
 
     /** Processes the state of a home that another node sent. {@code beat} is the last one that reached that node. */
@@ -176,6 +185,9 @@ public final class SilentHomes {
                 logEnd(home, "all have renewed at another node or were cancelled");
             }
         });
+        refusing.entrySet()
+                .removeIf(each -> state.homes().of(each.getKey()) == 0
+                        || vouches.vouchedAt(each.getKey()) > each.getValue() + LATE_BEATS.toNanos());
         ended.values().removeIf(last -> now - last.since > limitNanos);
         boolean since = changed;
         changed = false;

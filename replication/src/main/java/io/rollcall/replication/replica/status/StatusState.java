@@ -75,13 +75,4 @@ public record StatusState(InstanceStatus reported, InstanceStatus stated, @Nulla
     public static Instance unmarked(Instance instance) {
         return Marks.without(instance, Set.of(REPORTED));
     }
-
-    /** The statement of an ephemeral instance in this state. */
-    public EncodedInstance applyTo(EncodedInstance statement) {
-        boolean isMarked = markOf(statement).isPresent();
-        if (override != null && (isMarked || stated != reported)) {
-            return EncodedInstance.of(marked(statement.instance()));
-        }
-        return (isMarked ? EncodedInstance.of(unmarked(statement.instance())) : statement).withStatus(stated);
-    }
 }

@@ -36,6 +36,11 @@ public final class Marks {
 
     /** Whether a Nacos client has registered the instance. */
     public static boolean isOfNacos(EncodedInstance statement) {
-        return find(statement, Destination.PROTOCOL).filter("nacos"::equals).isPresent();
+        return contains(statement, Destination.PROTOCOL)
+                && isOfNacos(statement.instance().metadata());
+    }
+
+    public static boolean isOfNacos(Map<String, String> metadata) {
+        return "nacos".equals(metadata.get(Destination.PROTOCOL));
     }
 }

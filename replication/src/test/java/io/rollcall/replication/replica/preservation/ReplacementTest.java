@@ -70,7 +70,7 @@ class ReplacementTest {
     }
 
     private int held() {
-        return node.replica.protection().held().size();
+        return node.replica.expiry().protection().held().size();
     }
 
     @Test
@@ -186,7 +186,7 @@ class ReplacementTest {
         assertThat(held()).isEqualTo(OLD);
         live(10);
         assertThat(node.replica.size()).isOne();
-        assertThat(node.replica.protection()).isEqualTo(Protection.NONE);
+        assertThat(node.replica.expiry().protection()).isEqualTo(Protection.NONE);
     }
 
     @Test
@@ -201,17 +201,17 @@ class ReplacementTest {
 
         live(3_600);
 
-        assertThat(node.replica.protection().held())
+        assertThat(node.replica.expiry().protection().held())
                 .containsExactlyInAnyOrder(
                         payments("old-a").key(), payments("old-b").key());
-        assertThat(node.replica.protection().reason()).contains("longest-hold");
+        assertThat(node.replica.expiry().protection().reason()).contains("longest-hold");
 
         start(up("brief"));
         renewing.remove(key("brief"));
         live(100);
         assertThat(node.has("brief")).as("others expire as usual").isFalse();
 
-        node.replica.releaseProtection(Namespace.PUBLIC);
+        node.replica.expiry().releaseProtection(Namespace.PUBLIC);
         live(0);
         assertThat(node.replica.size()).isEqualTo(2);
     }

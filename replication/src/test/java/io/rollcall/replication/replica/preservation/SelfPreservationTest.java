@@ -48,7 +48,7 @@ class SelfPreservationTest {
         start(size);
         live(size, silent, 95);
         assertThat(node.replica.size()).isEqualTo(size - silent);
-        assertThat(node.replica.protection()).isEqualTo(Protection.NONE);
+        assertThat(node.replica.expiry().protection()).isEqualTo(Protection.NONE);
     }
 
     @ParameterizedTest(name = "{0} of {1}")
@@ -57,7 +57,7 @@ class SelfPreservationTest {
         start(size);
         live(size, silent, 600);
         assertThat(node.replica.size()).isEqualTo(size);
-        assertThat(node.replica.protection().held())
+        assertThat(node.replica.expiry().protection().held())
                 .containsExactlyInAnyOrderElementsOf(
                         IntStream.range(0, silent).mapToObj(i -> key("i" + i)).toList());
     }
@@ -85,13 +85,13 @@ class SelfPreservationTest {
     void it_says_what_it_holds_and_why_and_since_when() {
         start(20);
         live(20, 20, 120);
-        Protection first = node.replica.protection();
+        Protection first = node.replica.expiry().protection();
         assertThat(first.active()).isTrue();
         assertThat(first.sinceMillis()).isBetween(START + 60_000 + 59_000, START + 60_000 + 92_000);
         assertThat(first.reason()).contains("20 of 20").contains("60 s").contains("no more than 5");
         assertThat(first.held()).hasSize(20).contains(key("i0"), key("i19"));
         live(20, 20, 300);
-        assertThat(node.replica.protection().sinceMillis()).isEqualTo(first.sinceMillis());
+        assertThat(node.replica.expiry().protection().sinceMillis()).isEqualTo(first.sinceMillis());
     }
 
     @Test
@@ -99,7 +99,7 @@ class SelfPreservationTest {
         start(20);
         live(20, 20, 300);
         live(20, 0, INTERVAL);
-        assertThat(node.replica.protection()).isEqualTo(Protection.NONE);
+        assertThat(node.replica.expiry().protection()).isEqualTo(Protection.NONE);
         assertThat(node.replica.size()).isEqualTo(20);
         live(20, 2, 95);
         assertThat(node.replica.size()).as("two that die then go").isEqualTo(18);
@@ -111,10 +111,10 @@ class SelfPreservationTest {
         live(20, 20, 300);
         live(20, 4, INTERVAL);
         assertThat(node.replica.size()).isEqualTo(20);
-        assertThat(node.replica.protection().reason()).contains("have just renewed");
+        assertThat(node.replica.expiry().protection().reason()).contains("have just renewed");
         live(20, 4, 2 * INTERVAL);
         assertThat(node.replica.size()).isEqualTo(16);
-        assertThat(node.replica.protection().active()).isFalse();
+        assertThat(node.replica.expiry().protection().active()).isFalse();
     }
 
     @Test
@@ -123,7 +123,7 @@ class SelfPreservationTest {
         live(6, 6, 120);
         node.register(InstanceFixtures.saying(up("i0", INTERVAL, 90), "back"));
         node.pass(TestNode.TICK);
-        assertThat(node.replica.protection().held()).doesNotContain(key("i0"));
+        assertThat(node.replica.expiry().protection().held()).doesNotContain(key("i0"));
         assertThat(node.has("i0")).isTrue();
     }
 
@@ -131,18 +131,18 @@ class SelfPreservationTest {
     void an_operator_lets_those_held_go_at_the_next_tick() {
         start(20);
         live(20, 20, 120);
-        node.replica.releaseProtection(Namespace.PUBLIC);
+        node.replica.expiry().releaseProtection(Namespace.PUBLIC);
         assertThat(node.replica.size()).isEqualTo(20);
         node.pass(TestNode.TICK);
         assertThat(node.replica.size()).isZero();
-        assertThat(node.replica.protection()).isEqualTo(Protection.NONE);
+        assertThat(node.replica.expiry().protection()).isEqualTo(Protection.NONE);
     }
 
     @Test
     void a_release_is_for_this_once() {
-        node.replica.releaseProtection(Namespace.PUBLIC);
+        node.replica.expiry().releaseProtection(Namespace.PUBLIC);
         start(20);
-        node.replica.releaseProtection(Namespace.PUBLIC);
+        node.replica.expiry().releaseProtection(Namespace.PUBLIC);
         live(20, 20, 120);
         assertThat(node.replica.size()).as("there was nothing to release then").isEqualTo(20);
     }
@@ -156,7 +156,7 @@ class SelfPreservationTest {
         assertThat(node.replica.size()).isEqualTo(50);
         live(100, 55, 95);
         assertThat(node.replica.size()).as("five of the fifty died").isEqualTo(45);
-        assertThat(node.replica.protection().active()).isFalse();
+        assertThat(node.replica.expiry().protection().active()).isFalse();
     }
 
     @Test

@@ -18,7 +18,7 @@ import io.rollcall.replication.replica.state.ReplicationCounter;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** An override of an instance whose home is another node: only an eviction that stands ends it. */
+/** An override of an instance whose home is another node: it ends only if the instance is known to have gone. */
 class OverrideAfterEvictionTest {
     private static final NodeId HOME = new NodeId("b", 1);
 
@@ -51,6 +51,27 @@ class OverrideAfterEvictionTest {
         evictedByItsHome();
         assertThat(node.replica.counters().of(ReplicationCounter.REFUTED)).isOne();
         node.register(instance);
+        assertThat(node.status("a")).isEqualTo(OUT_OF_SERVICE);
+    }
+
+    @Test
+    void it_ends_when_the_instance_registers_a_lease_after_its_home_has_stopped() {
+        node.replica.peering().peerRefusedConnection(HOME);
+        node.passSeconds(60);
+
+        node.register(instance);
+
+        assertThat(node.status("a")).isEqualTo(instance.status());
+    }
+
+    @Test
+    void it_stays_when_the_instance_renews_first_after_its_home_has_stopped() {
+        node.replica.peering().peerRefusedConnection(HOME);
+        node.passSeconds(60);
+
+        node.renew("a");
+        node.register(instance);
+
         assertThat(node.status("a")).isEqualTo(OUT_OF_SERVICE);
     }
 

@@ -58,7 +58,7 @@ class RenewalRaceTest {
             });
             start.await();
             headStart.second();
-            node.replica.tick();
+            node.replica.expiry().tick();
             boolean renewed = List.of(one.get(), two.get()).contains(RequestOutcome.DONE);
             assertThat(node.has("a")).as("round %d", round).isEqualTo(renewed);
             evicted += renewed ? 0 : 1;

@@ -49,21 +49,21 @@ class SupersedeTest {
 
     @Test
     void where_there_is_no_instance_nothing_is_written() {
-        assertThat(node.replica.supersede(key("a"))).isFalse();
+        assertThat(node.replica.entryKeys().supersede(key("a"))).isFalse();
         assertThat(node.replica.peering().lastSeq()).isZero();
     }
 
     @Test
     void the_instance_is_gone_at_once_and_once() {
         node.register(up("a"));
-        assertThat(node.replica.supersede(key("a"))).isTrue();
+        assertThat(node.replica.entryKeys().supersede(key("a"))).isTrue();
         assertThat(node.has("a")).isFalse();
         assertThat(node.lastChange().action()).isEqualTo(ActionType.DELETED);
         assertThat(ReadStreams.instance(node, "a").reason()).isEqualTo(TombstoneReason.MOVED);
         assertThat(node.renew("a")).isEqualTo(RequestOutcome.NOT_FOUND);
 
         long written = node.replica.peering().lastSeq();
-        assertThat(node.replica.supersede(key("a"))).isFalse();
+        assertThat(node.replica.entryKeys().supersede(key("a"))).isFalse();
         assertThat(node.replica.peering().lastSeq()).isEqualTo(written);
         assertThat(node.changes).hasSize(2);
         assertThat(node.replica.counters().of(ReplicationCounter.SUPERSEDED)).isOne();
@@ -75,7 +75,7 @@ class SupersedeTest {
         node.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
         List<RegistryRecord> written = new ArrayList<>();
         node.replica.peering().runLocked(parts -> parts.writer.onWrite(write -> written.add(write.record())));
-        node.replica.supersede(key("a"));
+        node.replica.entryKeys().supersede(key("a"));
         assertThat(ReadStreams.override(node, "a").map(OverrideRecord::isLive)).contains(false);
         assertThat(written.get(0))
                 .as("no reader may see it without its override")
@@ -87,7 +87,7 @@ class SupersedeTest {
         node.register(up("a"));
         List<ClientChange> words = new ArrayList<>();
         node.replica.onClientChange(words::add);
-        node.replica.supersede(key("a"));
+        node.replica.entryKeys().supersede(key("a"));
         assertThat(words).isEmpty();
         assertThat(node.replica.peering().compare(registered(up("a")))).isEqualTo(EurekaReconciliation.Result.AGREED);
     }
@@ -95,7 +95,7 @@ class SupersedeTest {
     @Test
     void a_registration_afterwards_passes_it_whatever_its_stamp() {
         node.register(up("a"));
-        node.replica.supersede(key("a"));
+        node.replica.entryKeys().supersede(key("a"));
         InstanceRecord tombstone = ReadStreams.instance(node, "a");
         node.register(up("a").withLastDirtyTimestamp(START - 60_000));
         assertThat(node.has("a")).isTrue();
@@ -107,7 +107,7 @@ class SupersedeTest {
         node.merge(atPeer("a", 0, 1));
         hearPeer();
         assertThat(node.has("a")).isTrue();
-        assertThat(node.replica.supersede(key("a"))).isTrue();
+        assertThat(node.replica.entryKeys().supersede(key("a"))).isTrue();
         assertThat(node.has("a")).isFalse();
         assertThat(ReadStreams.instance(node, "a").version().home()).isEqualTo(PEER);
     }
@@ -115,7 +115,7 @@ class SupersedeTest {
     @Test
     void a_home_that_moves_meanwhile_is_no_newer() {
         node.merge(atPeer("a", 0, 1));
-        node.replica.supersede(key("a"));
+        node.replica.entryKeys().supersede(key("a"));
         node.merge(atPeer("a", 7, 2));
         assertThat(ReadStreams.instance(node, "a").isLive()).isFalse();
     }
@@ -128,7 +128,7 @@ class SupersedeTest {
         assertThat(node.has("a")).isFalse();
         int told = node.changes.size();
 
-        assertThat(node.replica.supersede(key("a"))).isTrue();
+        assertThat(node.replica.entryKeys().supersede(key("a"))).isTrue();
         hearPeer();
         node.passSeconds(1);
         assertThat(node.has("a")).isFalse();
@@ -145,7 +145,7 @@ class SupersedeTest {
         assertThat(node.changes).isEmpty();
         assertThat(elsewhere.hidden).containsExactly(key("a"));
         assertThat(node.replica.has(key("a"))).isTrue();
-        assertThat(node.replica.supersede(key("a"))).isTrue();
+        assertThat(node.replica.entryKeys().supersede(key("a"))).isTrue();
         assertThat(node.replica.has(key("a"))).isFalse();
         assertThat(ReadStreams.instance(node, "b").isLive()).isTrue();
     }
@@ -158,7 +158,7 @@ class SupersedeTest {
             node.passSeconds(1);
         }
         assertThat(node.replica.fenced()).isPresent();
-        assertThat(node.replica.supersede(key("a"))).isFalse();
+        assertThat(node.replica.entryKeys().supersede(key("a"))).isFalse();
         assertThat(ReadStreams.instance(node, "a").isLive()).isTrue();
     }
 
@@ -183,8 +183,8 @@ class SupersedeTest {
         node.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
         other.merge(ReadStreams.all(node));
         other.time.advance(Duration.ofSeconds(3));
-        assertThat(node.replica.supersede(key("a"))).isTrue();
-        assertThat(other.replica.supersede(key("a"))).isTrue();
+        assertThat(node.replica.entryKeys().supersede(key("a"))).isTrue();
+        assertThat(other.replica.entryKeys().supersede(key("a"))).isTrue();
 
         List<RegistryRecord> here = ReadStreams.all(node);
         node.merge(ReadStreams.all(other));
@@ -201,7 +201,7 @@ class SupersedeTest {
         List<TestNode> nodes = new CopyOnWriteArrayList<>();
         TestNode told = new TestNode("a", change -> {
             if (change.action() != ActionType.DELETED) {
-                loop.execute(() -> nodes.get(0).replica.supersede(change.key()));
+                loop.execute(() -> nodes.get(0).replica.entryKeys().supersede(change.key()));
             }
         });
         nodes.add(told);

@@ -86,8 +86,9 @@ class ValueOperationsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"cancel, false", "eviction, false", "closed connection, true"})
-    void values_end_as_an_override_does(String end, boolean stay) {
+    @CsvSource({"cancel, 5, false", "eviction, 5, false", "closed connection, 55, true", "closed connection, 65, false"
+    })
+    void values_end_as_an_override_does(String end, int seconds, boolean stay) {
         set(node, WEIGHT, "2");
 
         switch (end) {
@@ -96,8 +97,8 @@ class ValueOperationsTest {
             default -> node.replica.disconnect(key("a"), instance.lastDirtyTimestamp());
         }
         assertThat(node.has("a")).isFalse();
-        node.passSeconds(120);
-        if (stay) {
+        node.passSeconds(seconds);
+        if (end.equals("closed connection")) {
             registerAsNacosClient();
         } else {
             node.register(instance);
@@ -107,9 +108,10 @@ class ValueOperationsTest {
     }
 
     private void registerAsNacosClient() {
-        RegisteredInstance incoming = new RegisteredInstance(instance, Registration.NONE);
+        RegisteredInstance incoming = new RegisteredInstance(
+                instance.withMoreMetadata(Map.of(Destination.PROTOCOL, "nacos")), Registration.NONE);
         assertThat(node.replica
-                        .prepareRegistrationWithStatus(incoming, RequestOrigin.CLIENT)
+                        .prepareRegistration(incoming, RequestOrigin.CLIENT, RegistrationKind.CONNECTION)
                         .get())
                 .isEqualTo(RequestOutcome.DONE);
     }
@@ -124,7 +126,7 @@ class ValueOperationsTest {
         node.passSeconds(seconds);
         registerAsNacosClient();
 
-        assertThat(shown(node)).isEqualTo(stay ? Map.of("version", "1", WEIGHT, "2") : Map.of("version", "1"));
+        assertThat(shown(node).get(WEIGHT)).isEqualTo(stay ? "2" : null);
         assertThat(node.lastChange().status()).isEqualTo(stay ? OUT_OF_SERVICE : UP);
     }
 

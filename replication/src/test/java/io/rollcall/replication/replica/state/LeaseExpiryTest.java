@@ -129,7 +129,7 @@ class LeaseExpiryTest {
         node.register(up("b", 30, 90));
         node.passSeconds(1);
         node.time.advance(Duration.ofHours(1));
-        assertThat(node.replica.tick()).isGreaterThan(Duration.ofMinutes(59));
+        assertThat(node.replica.expiry().tick()).isGreaterThan(Duration.ofMinutes(59));
         assertThat(node.has("a")).isTrue();
         assertThat(node.has("b")).isTrue();
         // What waited in the sockets meanwhile.
@@ -143,7 +143,7 @@ class LeaseExpiryTest {
         node.register(up("a", 30, 90));
         node.passSeconds(60);
         node.time.advance(Duration.ofHours(1));
-        node.replica.tick();
+        node.replica.expiry().tick();
         node.passSeconds(28);
         assertThat(node.has("a")).isTrue();
         node.passSeconds(2);

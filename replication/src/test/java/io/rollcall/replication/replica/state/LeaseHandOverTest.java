@@ -87,10 +87,10 @@ class LeaseHandOverTest {
         for (int moment = 0; moment < 6; moment++) {
             renewed.clear();
             id = "i" + moment;
-            replica.tick();
+            replica.expiry().tick();
             replica.register(registered(up(id, 1, 2)), RequestOrigin.CLIENT);
             time.advance(Duration.ofMillis(1_100));
-            replica.tick();
+            replica.expiry().tick();
             time.advance(Duration.ofMillis(1_100));
             skipped = moment;
             renewing = true;

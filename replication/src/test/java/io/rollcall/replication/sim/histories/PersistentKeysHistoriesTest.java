@@ -27,7 +27,7 @@ class PersistentKeysHistoriesTest {
 
     private static void isNotedEverywhere(Story story, String id, @Nullable InstanceStatus status) {
         for (Machine machine : story.machines()) {
-            assertThat(machine.replica().noted(key(id))).isEqualTo(status);
+            assertThat(machine.replica().entryKeys().noted(key(id))).isEqualTo(status);
         }
     }
 
@@ -115,7 +115,7 @@ class PersistentKeysHistoriesTest {
         int orphaned = (int) SimSettings.ORPHAN_TTL.toSeconds() + 60;
         Story story = Story.of(3);
         story.machines().forEach(machine -> machine.keep(key("k")));
-        story.machine(1).replica().note(key("k"), InstanceStatus.DOWN);
+        story.machine(1).replica().entryKeys().note(key("k"), InstanceStatus.DOWN);
         story.pass(1);
         isNotedEverywhere(story, "k", InstanceStatus.DOWN);
 
@@ -142,20 +142,20 @@ class PersistentKeysHistoriesTest {
         Story story = Story.of(3);
         List<Machine> machines = story.machines();
         machines.forEach(machine -> machine.keep(key("k")));
-        story.machine(0).replica().note(key("k"), InstanceStatus.DOWN);
+        story.machine(0).replica().entryKeys().note(key("k"), InstanceStatus.DOWN);
         story.pass(1);
-        machines.forEach(machine -> machine.replica().note(key("k"), null));
+        machines.forEach(machine -> machine.replica().entryKeys().note(key("k"), null));
         story.pass(1);
         isNotedEverywhere(story, "k", null);
         story.allAgree();
 
-        story.machine(0).replica().note(key("k"), InstanceStatus.DOWN);
+        story.machine(0).replica().entryKeys().note(key("k"), InstanceStatus.DOWN);
         story.pass(1);
         story.cutOff(story.machine(2));
-        story.machine(2).replica().note(key("k"), InstanceStatus.OUT_OF_SERVICE);
+        story.machine(2).replica().entryKeys().note(key("k"), InstanceStatus.OUT_OF_SERVICE);
         story.pass(2);
-        story.machine(0).replica().note(key("k"), null);
-        story.machine(1).replica().note(key("k"), null);
+        story.machine(0).replica().entryKeys().note(key("k"), null);
+        story.machine(1).replica().entryKeys().note(key("k"), null);
         story.pass(2);
         story.network.heal();
         story.pass(15);

@@ -72,7 +72,8 @@ class RolloutHistoriesTest {
 
     private int held() {
         return story.machines().stream()
-                .mapToInt(machine -> machine.replica().protection().held().size())
+                .mapToInt(machine ->
+                        machine.replica().expiry().protection().held().size())
                 .sum();
     }
 

@@ -201,7 +201,7 @@ class SilentHomeHistoriesTest {
         story.network.heal();
         story.passRenewing(20, home, "k");
 
-        assertThat(one.replica().protection()).isEqualTo(Protection.NONE);
+        assertThat(one.replica().expiry().protection()).isEqualTo(Protection.NONE);
         story.allAgree();
     }
 
@@ -245,16 +245,16 @@ class SilentHomeHistoriesTest {
         register("k");
         home.goDark();
         passListed(100, "k");
-        List<Protection.SilentHome> held = other.replica().protection().silentHomes();
+        List<Protection.SilentHome> held = other.replica().expiry().protection().silentHomes();
         assertThat(held).singleElement().satisfies(silent -> {
             assertThat(silent.node()).isEqualTo("n0");
             assertThat(silent.held()).containsExactly(key("k"));
             assertThat(silent.until()).isEqualTo(silent.since().plus(SimSettings.SILENT_HOME));
         });
 
-        one.replica().releaseSilentHomes();
+        one.replica().expiry().releaseSilentHomes();
         assertGoneAfter(3, "k");
-        assertThat(other.replica().protection()).isEqualTo(Protection.NONE);
+        assertThat(other.replica().expiry().protection()).isEqualTo(Protection.NONE);
         restart(one);
         for (int second = 0; second < HELD; second++) {
             assertGoneAfter(1, "k");
@@ -266,7 +266,7 @@ class SilentHomeHistoriesTest {
         register("k");
         story.cutOff(home);
         story.passRenewing(100, home, "k");
-        one.replica().releaseSilentHomes();
+        one.replica().expiry().releaseSilentHomes();
         story.passRenewing(5, home, "k");
         assertThat(story.shows(one, "k")).isFalse();
 

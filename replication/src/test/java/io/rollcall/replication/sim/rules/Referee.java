@@ -299,7 +299,7 @@ public final class Referee {
      */
     public void keptElsewhere(List<InstanceKey> keys) {
         for (InstanceKey key : keys) {
-            InstanceStatus first = lives().get(0).replica().noted(key);
+            InstanceStatus first = lives().get(0).replica().entryKeys().noted(key);
             keptElsewhere(List.of(key), first);
         }
     }
@@ -309,7 +309,7 @@ public final class Referee {
         for (InstanceKey key : keys) {
             for (NodeLife life : lives()) {
                 InstanceRecord held = life.record(key);
-                InstanceStatus noted = life.replica().noted(key);
+                InstanceStatus noted = life.replica().entryKeys().noted(key);
                 if ((held != null && held.isLive())
                         || noted != note
                         || life.notes().get(key) != note) {

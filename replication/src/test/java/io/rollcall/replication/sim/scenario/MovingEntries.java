@@ -120,7 +120,7 @@ final class MovingEntries {
 
     private void note(NodeLife life, InstanceKey key, boolean healthy) {
         trace.line(() -> life + " finds " + key.id() + (healthy ? " healthy" : " down"));
-        life.replica().note(key, healthy ? null : InstanceStatus.DOWN);
+        life.replica().entryKeys().note(key, healthy ? null : InstanceStatus.DOWN);
     }
 
     /** A health check finds all entries down, and no check follows. */
@@ -136,7 +136,7 @@ final class MovingEntries {
                 machine.keepNoMore(key);
                 NodeLife life = machine.life();
                 if (told && life != null) {
-                    life.replica().note(key, null);
+                    life.replica().entryKeys().note(key, null);
                 }
             }
         }

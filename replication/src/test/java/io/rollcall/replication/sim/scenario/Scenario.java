@@ -366,7 +366,7 @@ final class Scenario {
     }
 
     private static void releaseProtection(NodeLife life) {
-        life.replica().releaseProtection(Namespace.PUBLIC);
-        life.replica().releaseSilentHomes();
+        life.replica().expiry().releaseProtection(Namespace.PUBLIC);
+        life.replica().expiry().releaseSilentHomes();
     }
 }

@@ -32,7 +32,7 @@ record LeaseMetrics(Replica replica) implements MetricGroup {
                         "Instances of the last list that have not registered again since this node restarted")
                 .add(replica.lastList().rememberedCount());
 
-        Protection protection = replica.protection();
+        Protection protection = replica.expiry().protection();
         page.gauge("registry_protection_active", "1 while self-preservation of this node holds evictions back")
                 .add(protection.active() ? 1 : 0);
         Metric held = page.gauge(

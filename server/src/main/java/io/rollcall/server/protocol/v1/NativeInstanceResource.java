@@ -5,6 +5,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.request.RegistrationKind;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.NodeState;
 import io.rollcall.server.platform.http.guard.Admission;
@@ -95,7 +96,7 @@ public record NativeInstanceResource(
         RegisteredInstance stored =
                 new RegisteredInstance(asked.namespace().stored(incoming.instance()), incoming.registration());
         Change.Register register = new Change.Register(stored, Parameters.mode(ephemeral), precondition);
-        return answer(registry.mode(register) == Mode.PERSISTENT ? register.settingStatus() : register, asked);
+        return answer(register.as(RegistrationKind.FULL), asked);
     }
 
     @DELETE

@@ -48,7 +48,9 @@ final class DuplicateRemover {
 
     private boolean isDuplicate(InstanceKey key) {
         return isPersistent.test(key)
-                && (replica.has(key) || replica.lastList().remembered(key) != null || replica.hasLeftovers(key));
+                && (replica.has(key)
+                        || replica.lastList().remembered(key) != null
+                        || replica.entryKeys().hasLeftovers(key));
     }
 
     private void confirm() {
@@ -68,7 +70,7 @@ final class DuplicateRemover {
             for (InstanceKey key : unconfirmed) {
                 duplicates.remove(key);
                 if (isPersistent.test(key)) {
-                    replica.supersede(key);
+                    replica.entryKeys().supersede(key);
                 }
             }
             confirm();

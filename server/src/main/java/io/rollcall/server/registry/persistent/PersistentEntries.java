@@ -163,7 +163,8 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         view.locked(() -> {
             ShownEntry held = entries.get(key);
             if (held != null) {
-                ShownEntry now = ShownEntry.of(held.entry(), joined().replica.noted(key), ActionType.MODIFIED);
+                ShownEntry now =
+                        ShownEntry.of(held.entry(), joined().replica.entryKeys().noted(key), ActionType.MODIFIED);
                 if (now.instance().status() != held.instance().status()) {
                     entries.put(key, now);
                     view.show(now.instance());
@@ -216,7 +217,8 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         InstanceKey key = entry.key();
         PersistentEntry before = entry(key);
         boolean known = before != null || parts.replica.registered(key) != null;
-        ShownEntry now = ShownEntry.of(entry, parts.replica.noted(key), known ? ActionType.MODIFIED : ActionType.ADDED);
+        ShownEntry now = ShownEntry.of(
+                entry, parts.replica.entryKeys().noted(key), known ? ActionType.MODIFIED : ActionType.ADDED);
         entries.put(key, now);
         bytes.add(key, EntryFootprint.of(entry) - EntryFootprint.of(before));
         view.show(now.instance());
@@ -240,7 +242,7 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
             loop.execute(() -> {
                 // After a release, its node replaces the note by the override, which may arrive before the statement.
                 if (last == null && !isPersistent(key)) {
-                    parts.replica.note(key, null);
+                    parts.replica.entryKeys().note(key, null);
                 }
             });
         }

@@ -68,7 +68,7 @@ final class ReleasedInstances {
         InstanceState entry = StoredEntry.of(last).state();
         InstanceState instance = entry.with(release.toEphemeral.apply(entry.registered()));
         // The lease starts now, and the instance must renew it from here on.
-        if (!(replica.registerReleased(instance) instanceof RequestOutcome.NotReady no)) {
+        if (!(replica.entryKeys().registerReleased(instance) instanceof RequestOutcome.NotReady no)) {
             release.registered.complete(null);
         } else if (loop.nanos() - since < RELEASED_WITHIN.toNanos()) {
             loop.after(RETRY_DELAY, () -> register(last, release, replica, since));

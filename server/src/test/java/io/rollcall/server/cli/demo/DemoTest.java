@@ -50,7 +50,7 @@ class DemoTest {
     private final Demo demo = new Demo(registry, loop, new SplittableRandom(14), wall, Demo.Share.ALL);
 
     private void tick() {
-        replica.tick();
+        replica.expiry().tick();
         loop.after(TICK, this::tick);
     }
 
@@ -106,8 +106,8 @@ class DemoTest {
         boolean letGo = false;
         for (int second = 0; second < 120; second++) {
             loop.advance(Duration.ofSeconds(1));
-            held |= replica.protection().active();
-            letGo |= held && !replica.protection().active();
+            held |= replica.expiry().protection().active();
+            letGo |= held && !replica.expiry().protection().active();
         }
 
         assertThat(held).isTrue();

@@ -109,7 +109,7 @@ class MetricsTest {
 
             assertThat(page.sum("registry_protection_active")).isEqualTo(1);
             assertThat(page.sum("registry_instances_held", "home", "steered"))
-                    .isEqualTo(node.replica.protection().held().size())
+                    .isEqualTo(node.replica.expiry().protection().held().size())
                     .isPositive();
         }
     }

@@ -8,19 +8,44 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.raft.entry.Command;
 import io.rollcall.raft.entry.Expected;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.Change;
+import io.rollcall.server.registry.Mode;
+import io.rollcall.server.registry.Outcome;
+import io.rollcall.server.registry.Precondition;
 import io.rollcall.server.registry.persistent.MemoryStore.Fault;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests conditional changes of persistent instances, and changes at a node without a quorum or behind the log. */
 class PersistentChangesTest extends PersistentInstanceRequests {
+    @ParameterizedTest
+    @EnumSource(Mode.class)
+    void a_drain_during_a_change_of_mode_holds_afterwards(Mode next) {
+        put(NATIVE + "?ephemeral=" + (next == Mode.PERSISTENT), db());
+        CompletableFuture<Void> commit = node.store.holdAnswers();
+        Outcome change = node.registry.apply(new Change.SetMode(DB, next), Caller.NODE);
+
+        Outcome drain = node.registry.apply(
+                new Change.SetOverride(DB, InstanceStatus.OUT_OF_SERVICE, null, Precondition.NONE), Caller.NODE);
+        commit.complete(null);
+        node.pass(Duration.ofSeconds(1));
+
+        assertThat(change.settled()).isCompletedWithValueMatching(Outcome::isSuccess);
+        assertThat(drain.settled()).isCompletedWithValueMatching(Outcome::isSuccess);
+        assertThat(node.get(NATIVE).json().path("mode").asText()).isEqualToIgnoringCase(next.name());
+        assertThat(status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+    }
+
     // Versions
 
     @Test

@@ -363,7 +363,7 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
 
         node.delete(EUREKA);
 
-        Eventually.until(() -> node.replica.noted(DB) == null);
+        Eventually.until(() -> node.replica.entryKeys().noted(DB) == null);
         register(db(), "");
         assertThat(status()).isEqualTo(InstanceStatus.UP);
     }

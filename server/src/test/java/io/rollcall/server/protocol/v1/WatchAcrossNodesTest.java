@@ -411,7 +411,7 @@ class WatchAcrossNodesTest {
             } else if (what < 56) {
                 var unused = at.store.propose(new Command.Cancel(key, Expected.ANYTHING));
             } else if (what < 60) {
-                at.replica.note(key, random.nextBoolean() ? InstanceStatus.DOWN : InstanceStatus.UP);
+                at.replica.entryKeys().note(key, random.nextBoolean() ? InstanceStatus.DOWN : InstanceStatus.UP);
             } else if (what < 64) {
                 if (random.nextBoolean()) {
                     cluster.isolate(member(node));

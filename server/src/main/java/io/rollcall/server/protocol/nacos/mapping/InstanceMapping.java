@@ -13,6 +13,7 @@ import io.rollcall.client.model.Port;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.WritableText;
+import io.rollcall.replication.replica.values.Marks;
 import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.Overlay;
 import io.rollcall.replication.replica.values.ValueEdit;
@@ -145,11 +146,9 @@ public final class InstanceMapping {
     /** Only an instance of a Nacos client can be healthy while it is out of service. */
     private static boolean isHealthy(InstanceStatus status, Map<String, String> metadata) {
         return status == InstanceStatus.UP
-                || (status == InstanceStatus.OUT_OF_SERVICE && isOfNacos(metadata) && !metadata.containsKey(HEALTHY));
-    }
-
-    private static boolean isOfNacos(Map<String, String> metadata) {
-        return "nacos".equals(metadata.get(PROTOCOL));
+                || (status == InstanceStatus.OUT_OF_SERVICE
+                        && Marks.isOfNacos(metadata)
+                        && !metadata.containsKey(HEALTHY));
     }
 
     /** The values that a registration states, without an override. Empty as for {@link #toNacos}. */
@@ -176,7 +175,7 @@ public final class InstanceMapping {
         NacosInstance after = update.applyTo(before);
         Instance mapped = toRegistry(service, after);
         Map<String, String> metadata = new LinkedHashMap<>(mapped.metadata());
-        if (!isOfNacos(stored.metadata())) {
+        if (!Marks.isOfNacos(stored.metadata())) {
             metadata.remove(PROTOCOL);
             if (Destination.registeredWeight(metadata) != after.weight()) {
                 // The metadata "weight" would count in place of the Nacos weight 1.

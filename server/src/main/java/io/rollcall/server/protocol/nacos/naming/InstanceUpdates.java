@@ -8,6 +8,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
 import io.rollcall.raft.entry.PersistentEntry;
+import io.rollcall.replication.replica.request.RegistrationKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.status.StatusState;
 import io.rollcall.replication.replica.values.ValueEdit;
@@ -67,6 +68,7 @@ public final class InstanceUpdates {
 
     /**
      * Changes instances one after the other, and passes those that exist to {@code render}. A refusal ends the batch.
+     * Check the right to change the service first, because an empty batch meets no other check.
      *
      * @param named empty for all instances of the service that have an id of Nacos
      */
@@ -76,7 +78,6 @@ public final class InstanceUpdates {
             NacosUpdate update,
             Caller caller,
             Function<List<Updated>, T> render) {
-        naming.requireRightToChange(caller, service);
         List<InstanceKey> keys = named.isEmpty()
                 ? naming.instances(service).stream().map(LiveInstance::key).toList()
                 : named.stream().map(each -> Naming.key(service, each)).toList();
@@ -228,7 +229,7 @@ public final class InstanceUpdates {
                                 new RegisteredInstance(updated, Registration.NONE),
                                 Mode.EPHEMERAL,
                                 new Precondition.Registered(found.instance.lastDirtyTimestamp()))
-                        .settingStatus();
+                        .as(RegistrationKind.AMENDMENT);
         return naming.apply(change, caller)
                 .settled()
                 .thenCompose(outcome -> outcome instanceof Outcome.Refused refused

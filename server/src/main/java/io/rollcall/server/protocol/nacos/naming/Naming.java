@@ -3,6 +3,7 @@ package io.rollcall.server.protocol.nacos.naming;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.request.RegistrationKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.access.AuditLog;
 import io.rollcall.server.platform.access.Identity;
@@ -66,7 +67,7 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
         Instance repeated = instance.withLastDirtyTimestamp(version(held));
         boolean isRepetition = held != null && held.encoded().instance().equals(repeated);
         List<InstanceKey> replaced = held == null ? inOtherClusters(service, nacos, nacos.ephemeral()) : List.of();
-        return settle(write(isRepetition ? repeated : newer(instance), mode(nacos), caller))
+        return settle(write(isRepetition ? repeated : newer(instance), mode(nacos), RegistrationKind.FULL, caller))
                 .thenCompose(done -> cancel(replaced, mode(nacos), caller));
     }
 
@@ -130,10 +131,10 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
         return require(registry.renew(key, OptionalLong.empty(), null, caller)).isSuccess();
     }
 
-    /** Registers an ephemeral instance with a new version, and returns it with that version. */
+    /** Registers the instance of a connection with a new version, and returns it with that version. */
     public Instance registerVersion(Instance instance, Caller caller) {
         Instance versioned = newer(instance);
-        require(write(versioned, Mode.EPHEMERAL, caller));
+        require(write(versioned, Mode.EPHEMERAL, RegistrationKind.CONNECTION, caller));
         return versioned;
     }
 
@@ -179,8 +180,8 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
         return instance.ephemeral() ? Mode.EPHEMERAL : Mode.PERSISTENT;
     }
 
-    private Outcome write(Instance instance, Mode mode, Caller caller) {
-        return apply(new Change.Register(instance, mode).settingStatus(), caller);
+    private Outcome write(Instance instance, Mode mode, RegistrationKind kind, Caller caller) {
+        return apply(new Change.Register(instance, mode).as(kind), caller);
     }
 
     /** Applies a change, and audits it if an operator makes it. */

@@ -32,23 +32,29 @@ public final class FixedSequences {
                 "held instances",
                 table("by=EUREKA", "; wait seconds=40; many-die" + eachRow(row -> "; crash #") + "; wait seconds=40"));
         all.put(
-                "a minute and half an hour after the instance has gone",
+                "around one minute after the instance has gone",
                 """
                 1 public
                 register 2 by=NACOS_HTTP; register 3 by=NACOS_HTTP; register 4 by=NACOS_GRPC; register 5 by=NACOS_HTTP
                 nacos-update 2 enabled=false; nacos-update 3 enabled=false weight=5; drain 4; drain 5; set 5 weight=4
                 crash 2; crash 3; crash 4; crash 5
-                wait seconds=50; register 2; cancel 2
-                wait seconds=30; register 3; cancel 3
-                wait seconds=1650; register 4
-                wait seconds=150; register 5
+                wait seconds=50; register 2; register 4
+                wait seconds=30; register 3; register 5
                 """);
         all.put(
                 "a new process and a running client after a long downtime",
                 """
                 1 public
                 register 2; register 3; drain 2; drain 3; crash 2
-                restart-all seconds=120; register 2; wait seconds=10
+                register 4 by=NACOS_HTTP; register 5 by=NACOS_HTTP; register 6 by=NACOS_GRPC; drain 4; drain 5; drain 6; crash 4
+                restart-all seconds=120; register 2; register 4; wait seconds=10
+                """);
+        all.put(
+                "a native registration sets the report in both modes",
+                """
+                1 public
+                register 2 by=NATIVE; register 2 status=OUT_OF_SERVICE; register 2 status=UP
+                register 3 by=NATIVE persistent; register 3 status=OUT_OF_SERVICE; register 3 status=UP
                 """);
         all.put(
                 "a node misses the removal of a weight, and starts first",
@@ -66,13 +72,13 @@ public final class FixedSequences {
                 toggle-check 1; wait seconds=10
                 """);
         all.put(
-                "a drain outlasts the Nacos update before it, but not a persistent entry after it",
+                "a drain after a Nacos update ends with a cancel, and a persistent entry inherits none",
                 """
                 1 public
                 register 2 by=NACOS_GRPC; register 3 by=NACOS_HTTP persistent; register 4 by=NACOS_HTTP
                 nacos-update 2 enabled=false; nacos-update 3 enabled=false; set 4 weight=0
-                drain 2; drain 3; drain 4; change-mode 3; crash 2; crash 3; crash 4
-                wait seconds=100; register 2; register 3; register 4 persistent; cancel 4; register 4
+                drain 2; drain 3; drain 4; change-mode 3; cancel 2; cancel 3; crash 4
+                wait seconds=30; register 2; register 3; register 4 persistent; cancel 4; register 4
                 """);
         all.put(
                 "a report counts again after an update or an override",

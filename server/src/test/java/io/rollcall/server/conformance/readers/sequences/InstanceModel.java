@@ -95,19 +95,22 @@ final class InstanceModel implements InstanceWriter.Listener {
         return isOpen || now() < differsUntil || (isListed() && (unlisted().isNear(now()) || verdict.isNear(now())));
     }
 
-    private boolean isNacosUpdateEnding() {
-        return status.hasSettings(true) && minuteEnds().isNear(now());
+    private boolean isMinuteEnding() {
+        return (kind.isNacos() ? status.hasSettings() : status.hasSettings(true))
+                && minuteEnds().isNear(now());
     }
 
     /** From when on a registration finds nothing of a Nacos update. */
     private Moment minuteEnds() {
-        return isRemembered() && !kind.isNacos() && !hasRenewedFirst ? gone.plus(MINUTE) : nacosUpdateEnds;
+        return isRemembered() && kind != InstanceWriter.Kind.NACOS_GRPC && !hasRenewedFirst
+                ? gone.plus(MINUTE)
+                : nacosUpdateEnds;
     }
 
     /** Whether the docs leave open what a new registration would keep. */
     boolean isAtBorder() {
         return isVague()
-                || isNacosUpdateEnding()
+                || isMinuteEnding()
                 || (isListed() && !kind.isNacos() && gone.isNear(now()))
                 || gone.plus(HALF_HOUR).isNear(now());
     }
@@ -140,7 +143,8 @@ final class InstanceModel implements InstanceWriter.Listener {
     @Override
     public void registered(Claim claim) {
         registrations++;
-        boolean isNewProcess = !kind.isNacos() && gone.hasPassed(now()) && !hasRenewedFirst;
+        boolean isNewProcess =
+                kind.isNacos() ? minuteEnds().hasPassed(now()) : gone.hasPassed(now()) && !hasRenewedFirst;
         boolean isNewEntry = status.isPersistent && !isListed();
         if (isNewProcess || isNewEntry) {
             status.endSettings(false);
@@ -148,7 +152,7 @@ final class InstanceModel implements InstanceWriter.Listener {
         if (minuteEnds().hasPassed(now()) || isNewEntry) {
             status.endSettings(true);
         }
-        boolean setsReport = kind.isNacos() || (kind == InstanceWriter.Kind.NATIVE && status.isPersistent);
+        boolean setsReport = kind.isNacos() || kind == InstanceWriter.Kind.NATIVE;
         awaitVerdict();
         boolean resists = isListed() && !setsReport && status.resists(claim);
         isOpen |= resists && (isRemembered() ? !isNewProcess : isHeld());
