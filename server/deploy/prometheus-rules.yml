@@ -167,3 +167,11 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has no current copy of remote {{ $labels.remote }}"
           runbook: docs/runbook.md#a-remote-cannot-be-read
+
+      - alert: RollcallRemoteNearlyTooLarge
+        expr: registry_remote_heap_used_bytes / registry_remote_heap_capacity_bytes > 0.8
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has little heap left for the copy of remote {{ $labels.remote }}"
+          runbook: docs/runbook.md#a-remote-is-nearly-too-large

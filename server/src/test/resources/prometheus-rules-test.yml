@@ -271,6 +271,22 @@ tests:
               summary: a:8761 refused its access file and uses an older version
               runbook: docs/runbook.md#the-access-file-has-an-error
 
+  - name: one of two remotes is nearly too large
+    interval: 1m
+    input_series:
+      - { series: 'registry_remote_heap_used_bytes{job="rollcall", instance="a:8761", remote="west"}', values: '81x8' }
+      - { series: 'registry_remote_heap_capacity_bytes{job="rollcall", instance="a:8761", remote="west"}', values: '100x8' }
+      - { series: 'registry_remote_heap_used_bytes{job="rollcall", instance="a:8761", remote="north"}', values: '79x8' }
+      - { series: 'registry_remote_heap_capacity_bytes{job="rollcall", instance="a:8761", remote="north"}', values: '100x8' }
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: RollcallRemoteNearlyTooLarge
+        exp_alerts:
+          - exp_labels: { severity: warning, job: rollcall, instance: "a:8761", remote: west }
+            exp_annotations:
+              summary: a:8761 has little heap left for the copy of remote west
+              runbook: docs/runbook.md#a-remote-is-nearly-too-large
+
   - name: a remote that cannot be read
     interval: 15s
     input_series:

@@ -36,6 +36,7 @@ final class Poller {
 
     private final RegistryCache cache;
     private final Failover failover;
+    private final RegistryTransport transport;
     private final Loop loop;
     private final InstantSource clock;
     private final RandomGenerator random;
@@ -65,6 +66,7 @@ final class Poller {
             EventCounter events) {
         this.cache = cache;
         this.failover = failover;
+        this.transport = environment.transport();
         this.loop = loop;
         this.clock = environment.clock();
         this.clockOffsetMillis = clockOffsetMillis();
@@ -131,6 +133,7 @@ final class Poller {
         needsFullList |= Math.abs(offset - clockOffsetMillis) >= CLOCK_JUMP.toMillis();
         clockOffsetMillis = offset;
         if (!needsFullList
+                && !transport.needsFullList()
                 && known.source() == Freshness.Source.SERVER
                 && known.directory().size() > 0
                 && known.age(loop.nanos()).compareTo(DELTA_REACH) < 0) {
@@ -167,6 +170,8 @@ final class Poller {
     }
 
     private void fetchAll(CompletableFuture<Void> current) {
+        // After a failure, a refused delta would count as a recovery of the server.
+        needsFullList = true;
         // A server that has just started lists few instances; another one may know more.
         Predicate<RegistryReply> doubtful = reply -> reply instanceof RegistryReply.Listed listed
                 && cache.isDoubtful(listed.applications().instances().count());

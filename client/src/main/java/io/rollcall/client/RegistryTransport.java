@@ -21,6 +21,11 @@ public interface RegistryTransport {
         send(server, request, reply -> whenAnswered.accept(new Answer(reply, "")));
     }
 
+    /** Whether the next poll must read the full list, for example because the servers have no deltas. Called on the loop. */
+    default boolean needsFullList() {
+        return false;
+    }
+
     /**
      * A reply with the server's own words.
      *

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param readMillisAgo null if the remote has never been read
  * @param failure why the remote cannot be read; null if it can
  * @param note a sentence about what the copy leaves out
+ * @param usedBytes the heap that the copy takes
+ * @param capacityBytes the heap that it may take now; 0 from earlier releases
  */
 public record RemoteReport(
         String name,
@@ -22,7 +24,9 @@ public record RemoteReport(
         int held,
         @Nullable Long readMillisAgo,
         @Nullable String failure,
-        @Nullable String note) {
+        @Nullable String note,
+        long usedBytes,
+        long capacityBytes) {
 
     /** How the copy of a remote stays current. */
     public enum State {

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Reads all instances of a server that does not speak Eureka's protocol. For one thread. */
 public interface ServerReader {
@@ -23,10 +24,11 @@ public interface ServerReader {
         ServerReader open(Source source, Http http);
     }
 
-    /** Sends a request, and waits for the answer. It sets the limits, and throws its own unchecked exceptions. */
+    /** Sends requests. It sets the limits, and throws its own unchecked exceptions. */
     @FunctionalInterface
     interface Http {
-        Answer send(HttpRequest.Builder request);
+        /** Returns at once. The result waits for the answer. */
+        Supplier<Answer> start(HttpRequest.Builder request);
     }
 
     @SuppressWarnings("ArrayRecordComponent") // never changed, never compared

@@ -32,6 +32,7 @@ import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -59,6 +60,7 @@ public final class HttpTransport implements RegistryTransport {
     private final ClientSettings.Calls calls;
     private final long maxBodyBytes;
     private final String listQuery;
+    private final Map<String, String> headers;
     private final EurekaPaths paths = new EurekaPaths();
 
     /**
@@ -69,6 +71,7 @@ public final class HttpTransport implements RegistryTransport {
      * @param loop runs the timeouts
      * @param maxBodyBytes largest accepted list of instances, compressed or not
      * @param listQuery added to the URLs of the list and the delta; empty, or with its question mark
+     * @param headers added to each request
      */
     public HttpTransport(
             Supplier<HttpClient> http,
@@ -76,13 +79,15 @@ public final class HttpTransport implements RegistryTransport {
             Loop loop,
             ClientSettings.Calls calls,
             long maxBodyBytes,
-            String listQuery) {
+            String listQuery,
+            Map<String, String> headers) {
         this.http = http;
         this.executor = executor;
         this.loop = loop;
         this.calls = calls;
         this.maxBodyBytes = maxBodyBytes;
         this.listQuery = listQuery;
+        this.headers = Map.copyOf(headers);
     }
 
     @Override
@@ -195,7 +200,8 @@ public final class HttpTransport implements RegistryTransport {
         return HttpRequest.newBuilder(URI.create(url));
     }
 
-    private static HttpRequest authorized(ServerAddress server, HttpRequest.Builder request, String accept) {
+    private HttpRequest authorized(ServerAddress server, HttpRequest.Builder request, String accept) {
+        headers.forEach(request::header);
         if (server.authorization() != null) {
             request.header("Authorization", server.authorization());
         }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -95,7 +96,8 @@ public final class RealEnvironment {
                         loop,
                         settings.calls(),
                         settings.lookUp().maxBodyBytes(),
-                        ""),
+                        "",
+                        Map.of()),
                 io,
                 callbacks::execute,
                 () -> close(http));

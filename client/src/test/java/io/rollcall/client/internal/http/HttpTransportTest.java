@@ -48,6 +48,7 @@ import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -347,7 +348,7 @@ class HttpTransportTest {
         try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             listening.setSoTimeout((int) PATIENCE.toMillis());
             ClientSettings.Calls calls = settings().build().calls();
-            new HttpTransport(HttpClient::newHttpClient, environment.background(), loop, calls, length, "")
+            new HttpTransport(HttpClient::newHttpClient, environment.background(), loop, calls, length, "", Map.of())
                     .send(at(listening.getLocalPort()), FETCH, answer::complete);
             try (Socket socket = listening.accept()) {
                 OutputStream out = socket.getOutputStream();

@@ -8,6 +8,7 @@ import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.Finding;
+import io.rollcall.server.protocol.RemoteReport;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.RaftDocument;
 import io.rollcall.server.protocol.v1.findings.NodeReport;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -42,6 +44,10 @@ public final class ClusterCommand extends NodeCommand {
         if (!cluster.peers().isEmpty()) {
             console.out().println();
             peers(cluster.peers()).print(console.out());
+        }
+        if (!cluster.remotes().isEmpty()) {
+            console.out().println();
+            remotes(cluster.remotes()).print(console.out());
         }
         RaftDocument raft = report.raft();
         if (!raft.members().isEmpty() && raft.leader() != null) {
@@ -83,10 +89,10 @@ public final class ClusterCommand extends NodeCommand {
     }
 
     private static String heard(ClusterDocument.Node node) {
-        if (node.self()) {
-            return "now";
-        }
-        Long millis = node.vouchedMillisAgo();
+        return node.self() ? "now" : ago(node.vouchedMillisAgo());
+    }
+
+    private static String ago(@Nullable Long millis) {
         return millis != null ? Words.time(Duration.ofMillis(millis)) + " ago" : "never";
     }
 
@@ -112,6 +118,19 @@ public final class ClusterCommand extends NodeCommand {
         TextTable table = new TextTable("PEER", "NODE", "LINK");
         for (ClusterDocument.Peer peer : peers) {
             table.add(peer.address(), Objects.requireNonNullElse(peer.node(), "?"), link(peer.link()));
+        }
+        return table;
+    }
+
+    private static TextTable remotes(List<RemoteReport> remotes) {
+        TextTable table = new TextTable("REMOTE", "INSTANCES", "LAST READ", "STATE", "URL");
+        for (RemoteReport remote : remotes) {
+            table.add(
+                    remote.name(),
+                    Integer.toString(remote.instances()),
+                    ago(remote.readMillisAgo()),
+                    Words.words(remote.state()),
+                    String.join(" ", remote.urls()));
         }
         return table;
     }

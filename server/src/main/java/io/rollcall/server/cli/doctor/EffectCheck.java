@@ -28,6 +28,7 @@ record EffectCheck(Config config) implements Check {
 
     private static final List<Rule> RULES = List.of(
             new Rule("access\\.(anonymous|strict-vips)", isPresent(Keys.ACCESS_FILE), "there is no access.file"),
+            new Rule("fallback-except", config -> !config.fallbacks().isEmpty(), "there is no fallback"),
             new Rule("tls\\.required", isPresent(Keys.TLS_KEY_FILE), "there is no tls.key-file"),
             new Rule("tls\\.trusted-file", HAS_PEERS, "there are no peers"),
             new Rule("eureka-peers-(certificates-file|delay)", isGiven(Keys.EUREKA_PEERS), "there are no eureka-peers"),

@@ -15,6 +15,7 @@ import io.rollcall.server.protocol.v1.document.ApplicationDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.OverviewDocument;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;
+import io.rollcall.server.registry.compose.Origin;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.Map;
@@ -47,7 +48,7 @@ public final class ListCommand extends NodeCommand {
         } else if (app == null) {
             print(node.as(OverviewDocument.class, found), node, console.out());
         } else {
-            print(node.as(ApplicationDocument.class, found), console.out());
+            print(node.as(ApplicationDocument.class, found), node, console.out());
         }
         return 0;
     }
@@ -73,10 +74,15 @@ public final class ListCommand extends NodeCommand {
                         application.statuses().entrySet().stream()
                                         .map(count -> count.getValue() + " " + Words.words(count.getKey()))
                                         .collect(Collectors.joining(", "))
-                                + (held.containsKey(application.name())
-                                        ? "; " + held.get(application.name()) + " of them held"
-                                        : "")));
+                                + remark(application, held)));
         table.print(out);
+    }
+
+    private static String remark(OverviewDocument.Application application, Map<String, Long> held) {
+        if (application.origin() != null) {
+            return "; borrowed from " + application.origin();
+        }
+        return held.containsKey(application.name()) ? "; " + held.get(application.name()) + " of them held" : "";
     }
 
     /** Counts by application the instances that the node lists without renewals. */
@@ -88,7 +94,7 @@ public final class ListCommand extends NodeCommand {
                 .collect(Collectors.groupingBy(ProtectionDocument.Held::app, Collectors.counting()));
     }
 
-    private static void print(ApplicationDocument application, PrintWriter out) {
+    private static void print(ApplicationDocument application, NodeClient node, PrintWriter out) {
         TextTable table = new TextTable("INSTANCE", "STATUS", "ADDRESS", "RENEWED");
         application.instances().stream()
                 .sorted(Comparator.comparing(ListedInstance::id))
@@ -98,6 +104,11 @@ public final class ListCommand extends NodeCommand {
                         PrintedText.of(address(instance)),
                         PrintedText.of(renewed(instance))));
         table.print(out);
+        application.instances().stream()
+                .flatMap(instance -> Stream.ofNullable(instance.metadata().get(Origin.KEY)))
+                .filter(origin -> !origin.equals(node.namespace().name()))
+                .findFirst()
+                .ifPresent(origin -> out.println("These instances are borrowed from " + Words.printable(origin) + "."));
     }
 
     private static String address(ListedInstance instance) {

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.migration;
 
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,11 +40,34 @@ record ImportPlan(
         }
         ImportPlan plan =
                 new ImportPlan(new ArrayList<>(), new ArrayList<>(), new LinkedHashMap<>(), new LinkedHashMap<>());
-        ListingComparison.byKey(source)
-                .values()
-                .forEach(instance ->
-                        plan.decide(instance, comparable.apply(instance), there.get(instance.key()), nowMillis));
+        Set<String> borrowed = target == null ? Set.of() : borrowedApplications(source, target);
+        for (RegisteredInstance instance : ListingComparison.byKey(source).values()) {
+            if (!Listing.isPersistent(instance)
+                    && borrowed.contains(instance.key().app())) {
+                plan.left.put(
+                        instance.key(), "the target borrows its application, and a copy would hide later changes");
+            } else {
+                plan.decide(instance, comparable.apply(instance), there.get(instance.key()), nowMillis);
+            }
+        }
         return plan;
+    }
+
+    /** The applications that the target borrows from the source. One common address shows that, whatever the URLs are. */
+    private static Set<String> borrowedApplications(Listing source, Listing target) {
+        Set<Address> borrowed = target.borrowed().stream().map(Address::of).collect(Collectors.toSet());
+        return source.instances().stream()
+                .map(listed -> Address.of(listed.instance()))
+                .filter(borrowed::contains)
+                .map(Address::app)
+                .collect(Collectors.toSet());
+    }
+
+    private record Address(String app, String host, int port) {
+        static Address of(Instance instance) {
+            return new Address(
+                    instance.app(), instance.hostName(), instance.port().number());
+        }
     }
 
     private static long dirty(RegisteredInstance instance) {

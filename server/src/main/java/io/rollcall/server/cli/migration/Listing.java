@@ -1,6 +1,7 @@
 package io.rollcall.server.cli.migration;
 
 import io.rollcall.client.model.Application;
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.UnusableInstance;
 import io.rollcall.server.protocol.ServerReader;
@@ -9,8 +10,17 @@ import java.net.URI;
 import java.util.List;
 import java.util.Locale;
 
-/** The content of a registry. The URL at which it answered ends with a slash and has no credentials. */
-record Listing(URI base, List<Application> applications, List<UnusableInstance> unusable) {
+/**
+ * The content of a registry.
+ *
+ * @param base the URL at which it answered, with a final slash and without credentials
+ * @param borrowed what it lists from its fallbacks; not part of {@code applications}
+ */
+record Listing(URI base, List<Application> applications, List<UnusableInstance> unusable, List<Instance> borrowed) {
+    Listing(URI base, List<Application> applications, List<UnusableInstance> unusable) {
+        this(base, applications, unusable, List.of());
+    }
+
     List<RegisteredInstance> instances() {
         return applications.stream()
                 .flatMap(application -> application.instances().stream())

@@ -2,7 +2,9 @@ package io.rollcall.server.cli.migration;
 
 import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Applications;
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.client.wire.UnusableInstance;
@@ -77,7 +79,11 @@ record ListingReader(RegistryHttp http) {
     private Listing snapshot(RegistryAddress address, URI base, RegistryHttp.Answer answer) throws IOException {
         List<UnusableInstance> unusable = new ArrayList<>();
         Applications listed = parse(base, answer, unusable);
-        if (listed.instances().anyMatch(each -> Origin.isMarked(each.instance()))) {
+        List<Instance> borrowed = listed.instances()
+                .map(RegisteredInstance::instance)
+                .filter(Origin::isMarked)
+                .toList();
+        if (!borrowed.isEmpty()) {
             RegistryHttp.Answer own =
                     http.send(address, request(address, base.resolve("apps?own=true")), RegistryHttp.MAX_BYTES);
             if (own.status() != 200) {
@@ -86,7 +92,7 @@ record ListingReader(RegistryHttp http) {
             unusable.clear();
             listed = parse(base, own, unusable);
         }
-        return new Listing(base, registered(listed), unusable);
+        return new Listing(base, registered(listed), unusable, borrowed);
     }
 
     private static Applications parse(URI base, RegistryHttp.Answer answer, List<UnusableInstance> unusable)

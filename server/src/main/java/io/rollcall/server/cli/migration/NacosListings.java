@@ -5,9 +5,11 @@ import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
+import io.rollcall.server.platform.http.guard.HttpsGate;
 import io.rollcall.server.protocol.ServerReader;
 import io.rollcall.server.protocol.nacos.mapping.ServiceName;
 import io.rollcall.server.protocol.nacos.servers.NacosReader;
+import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -26,10 +28,20 @@ final class NacosListings implements Supplier<Listing> {
         this.address = address;
         this.notes = notes;
         this.reader = new NacosReader(
-                new ServerReader.Source(address.typed(), address.credentials(), namespace, groups), request -> {
-                    RegistryHttp.Answer answer = http.send(address, request, MAX_ANSWER_BYTES);
-                    return new ServerReader.Answer(answer.status(), answer.body());
-                });
+                new ServerReader.Source(address.typed(), address.credentials(), namespace, groups),
+                request -> start(http, address, request));
+    }
+
+    private static Supplier<ServerReader.Answer> start(
+            RegistryHttp http, RegistryAddress address, HttpRequest.Builder request) {
+        var exchange = http.start(request.build(), MAX_ANSWER_BYTES);
+        return () -> {
+            RegistryHttp.Answer answer = http.await(address, exchange);
+            if (answer.status() == 403 && HttpsGate.isRefusal(answer.bodyExcerpt())) {
+                throw RegistryHttp.refused(address, answer);
+            }
+            return new ServerReader.Answer(answer.status(), answer.body());
+        };
     }
 
     @Override

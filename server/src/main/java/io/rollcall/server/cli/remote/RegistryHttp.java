@@ -6,6 +6,7 @@ import io.rollcall.client.wire.GzipInput;
 import io.rollcall.client.wire.LimitedBody;
 import io.rollcall.client.wire.LimitedInputStream;
 import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.platform.http.guard.HttpsGate;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -211,6 +212,9 @@ public final class RegistryHttp {
 
     public static CommandFailedException refused(RegistryAddress address, Answer answer) {
         int status = answer.status();
+        if (HttpsGate.isRefusal(answer.bodyExcerpt())) {
+            return new CommandFailedException(address + " speaks TLS: use https in place of http");
+        }
         String why =
                 switch (status) {
                     case 401, 403 ->

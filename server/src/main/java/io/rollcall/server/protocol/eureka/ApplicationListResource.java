@@ -10,6 +10,7 @@ import io.rollcall.server.platform.http.route.DirectResource;
 import io.rollcall.server.platform.http.route.FastPath;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.RelayHeader;
 import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.server.registry.read.Query;
 import io.rollcall.server.registry.read.RegistryReader;
@@ -21,6 +22,7 @@ import jakarta.ws.rs.Path;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -86,7 +88,7 @@ public record ApplicationListResource(RegistryReader reader, Pollers pollers, Ca
     }
 
     private Reply render(Query query, HttpRequestPacket request) {
-        countPoll(request);
+        countPoll(request, RelayHeader.parse(request.getHeader(RelayHeader.NAME)));
         Rendering rendering = Negotiation.list(request);
         return Negotiation.reply(Objects.requireNonNull(reader.eureka().read(query, rendering)), rendering);
     }
@@ -94,14 +96,15 @@ public record ApplicationListResource(RegistryReader reader, Pollers pollers, Ca
     private Reply.@Nullable Whole cached(Query query, HttpRequestPacket request, int mostBytes) {
         Reply.Whole reply = Negotiation.cached(reader, query, request, mostBytes);
         if (reply != null) {
-            countPoll(request);
+            // A node of another region sends a query, so it never takes this path.
+            countPoll(request, Duration.ZERO);
         }
         return reply;
     }
 
-    private void countPoll(HttpRequestPacket request) {
+    private void countPoll(HttpRequestPacket request, Duration relayDelay) {
         if (request.getConnection().getPeerAddress() instanceof InetSocketAddress peer) {
-            pollers.polled(peer.getAddress());
+            pollers.polledAndCaches(peer.getAddress(), relayDelay);
             callers.read(EurekaFeature.interest(request, CallerTable.ALL));
         }
     }

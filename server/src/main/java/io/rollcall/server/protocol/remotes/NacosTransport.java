@@ -9,6 +9,7 @@ import io.rollcall.client.model.Applications;
 import io.rollcall.client.wire.LimitedBody;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.http.guard.HttpsGate;
 import io.rollcall.server.platform.http.outgoing.Received;
 import io.rollcall.server.platform.logging.Secrets;
 import io.rollcall.server.protocol.ServerReader;
@@ -20,15 +21,19 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Shows Nacos servers to the Java client as servers without deltas and watches. The state is confined to one thread. */
 final class NacosTransport implements RegistryTransport {
@@ -45,8 +50,11 @@ final class NacosTransport implements RegistryTransport {
     /** Each reader keeps the token of its login. */
     private final Map<ServerAddress, ServerReader> readers = new HashMap<>();
 
+    private final Set<CompletableFuture<?>> open = new HashSet<>();
     private long startNanos;
-    private long bytesRead;
+
+    /** Of the current reading. The HTTP client's threads add to it. */
+    private AtomicLong bytesRead = new AtomicLong();
 
     NacosTransport(
             RemoteAccess access,
@@ -64,6 +72,11 @@ final class NacosTransport implements RegistryTransport {
     }
 
     @Override
+    public boolean needsFullList() {
+        return true;
+    }
+
+    @Override
     public void send(ServerAddress server, RegistryRequest request, Consumer<RegistryReply> whenAnswered) {
         if (!(request instanceof RegistryRequest.FetchAll)) {
             whenAnswered.accept(new RegistryReply.Unknown());
@@ -78,7 +91,7 @@ final class NacosTransport implements RegistryTransport {
 
     private RegistryReply read(ServerAddress server) {
         startNanos = environment.nanos();
-        bytesRead = 0;
+        bytesRead = new AtomicLong();
         try {
             ServerReader.Content content =
                     readers.computeIfAbsent(server, this::reader).read();
@@ -93,6 +106,9 @@ final class NacosTransport implements RegistryTransport {
         } catch (RuntimeException unexpected) {
             // Without an answer, the client would never poll again.
             return new RegistryReply.Unreadable(Secrets.hide(unexpected.toString()));
+        } finally {
+            open.forEach(exchange -> exchange.cancel(true));
+            open.clear();
         }
     }
 
@@ -114,22 +130,29 @@ final class NacosTransport implements RegistryTransport {
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
         Remote remote = access.remote();
         var source = new ServerReader.Source(server.base(), credentials, remote.nacosNamespace(), remote.nacosGroups());
-        return access.nacos().open(source, this::exchange);
+        return access.nacos().open(source, this::start);
     }
 
-    private ServerReader.Answer exchange(HttpRequest.Builder request) {
+    private Supplier<ServerReader.Answer> start(HttpRequest.Builder request) {
         if (environment.nanos() - startNanos > READING.toNanos()) {
             throw failure("its services cannot be read within " + READING.toSeconds() + " s");
         }
-        if (bytesRead > maxBytes) {
-            throw failure("its answers have more than " + maxBytes + " bytes");
-        }
+        AtomicLong total = bytesRead;
+        CompletableFuture<Received<byte[]>> exchange = Received.from(
+                http, request.build(), head -> new CountedBody(new LimitedBody(head, maxBytes), total, maxBytes));
+        open.add(exchange);
+        return () -> await(exchange);
+    }
+
+    private ServerReader.Answer await(CompletableFuture<Received<byte[]>> exchange) {
         Duration limit = environment.realLimit(RemoteAccess.CALLS.requestTimeout());
-        CompletableFuture<Received<byte[]>> exchange =
-                Received.from(http, request.build(), head -> new LimitedBody(head, maxBytes));
         try {
             Received<byte[]> response = exchange.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-            bytesRead += response.body().length;
+            open.remove(exchange);
+            if (response.statusCode() == 403
+                    && HttpsGate.isRefusal(new String(response.body(), StandardCharsets.UTF_8))) {
+                throw failure(RemoteAccess.NEEDS_HTTPS);
+            }
             return new ServerReader.Answer(response.statusCode(), response.body());
         } catch (ExecutionException failed) {
             throw failure(HttpTransport.reasonOf(failed.getCause() == null ? failed : failed.getCause()));
@@ -138,8 +161,6 @@ final class NacosTransport implements RegistryTransport {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw failure("this node stops");
-        } finally {
-            exchange.cancel(true);
         }
     }
 

@@ -7,6 +7,7 @@ import io.rollcall.client.ServerAddress;
 import io.rollcall.client.WatchSignal;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.RegisteredInstance;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -21,21 +22,34 @@ final class ObservedTransport implements RegistryTransport {
         void listed(List<RegisteredInstance> all);
     }
 
+    /** The hash of a delta has only counts, so only a full list repairs a missed replacement of an instance. */
+    static final Duration FULL_LIST_INTERVAL = Duration.ofMinutes(3);
+
     private final RegistryTransport transport;
     private final Loop loop;
     private final Observer observer;
 
     private volatile Stream watch = () -> {};
 
+    /** Confined to the loop. */
+    private long fullListNanos;
+
     ObservedTransport(RegistryTransport transport, Loop loop, Observer observer) {
         this.transport = transport;
         this.loop = loop;
         this.observer = observer;
+        this.fullListNanos = loop.nanos();
+    }
+
+    @Override
+    public boolean needsFullList() {
+        return transport.needsFullList() || loop.nanos() - fullListNanos >= FULL_LIST_INTERVAL.toNanos();
     }
 
     @Override
     public void send(ServerAddress server, RegistryRequest request, Consumer<RegistryReply> whenAnswered) {
-        transport.send(server, request, reply -> {
+        transport.exchange(server, request, answer -> {
+            RegistryReply reply = RemoteAccess.replyOf(answer);
             loop.execute(() -> observe(server, request instanceof RegistryRequest.FetchAll, reply));
             whenAnswered.accept(reply);
         });
@@ -45,6 +59,7 @@ final class ObservedTransport implements RegistryTransport {
         boolean hasNoDeltas = reply instanceof RegistryReply.Unknown || reply.equals(new RegistryReply.Refused(403));
         if (reply instanceof RegistryReply.Listed listed) {
             if (isFull) {
+                fullListNanos = loop.nanos();
                 observer.listed(listed.applications().instances().toList());
             }
         } else if (isFull || !hasNoDeltas) {

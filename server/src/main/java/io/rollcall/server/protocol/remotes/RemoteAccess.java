@@ -12,7 +12,9 @@ import io.rollcall.client.tls.UnusableFileException;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.config.CredentialsFile;
 import io.rollcall.server.platform.config.InvalidConfigException;
+import io.rollcall.server.platform.http.guard.HttpsGate;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
+import io.rollcall.server.protocol.RelayHeader;
 import io.rollcall.server.protocol.ServerReader;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -20,17 +22,24 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The way to the servers of a remote, with its files read.
  *
  * @param servers with their credentials
+ * @param headers for the requests to a Rollcall or Eureka server; read once, when the node has started
  */
 record RemoteAccess(
-        Remote remote, List<ServerAddress> servers, Optional<TrustedFile> trusted, ServerReader.Factory nacos) {
+        Remote remote,
+        List<ServerAddress> servers,
+        Optional<TrustedFile> trusted,
+        ServerReader.Factory nacos,
+        Supplier<Map<String, String>> headers) {
 
     /** A region that comes back must be seen within seconds, so the retries stay more frequent than those of a client. */
     static final ClientSettings.Calls CALLS = new ClientSettings.Calls(
@@ -40,6 +49,8 @@ record RemoteAccess(
             Duration.ofSeconds(1),
             new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(1)),
             new Backoff(Duration.ofMillis(250), Duration.ofSeconds(5)));
+
+    static final String NEEDS_HTTPS = "its port speaks TLS; use https in place of http";
 
     /** Asked for a region that it does not know, a Eureka server leaves out its copies of other regions. */
     private static final String OWN_INSTANCES = "?regions=no-region";
@@ -59,7 +70,13 @@ record RemoteAccess(
                                 credentials.map(line -> with(server, line)).orElse(server))
                         .toList(),
                 remote.trustedFile().map(file -> trusted(setting, file)),
-                nacos);
+                nacos,
+                Map::of);
+    }
+
+    /** Tells the remote how long after a change this node's callers may still use the old list. */
+    RemoteAccess relaying(Supplier<Duration> delay) {
+        return new RemoteAccess(remote, servers, trusted, nacos, () -> RelayHeader.of(delay.get()));
     }
 
     private static ServerAddress with(ServerAddress server, String credentials) {
@@ -95,7 +112,12 @@ record RemoteAccess(
         }
         HttpClient built = http.build();
         Executor requests = environment.threads("remote-" + remote.name() + "-request", REQUEST_THREADS);
-        return new HttpTransport(() -> built, requests, loop, CALLS, maxBytes, OWN_INSTANCES);
+        return new HttpTransport(() -> built, requests, loop, CALLS, maxBytes, OWN_INSTANCES, headers.get());
+    }
+
+    /** Returns the reply, unless its status would hide that the URL has the wrong scheme. */
+    static RegistryReply replyOf(RegistryTransport.Answer answer) {
+        return HttpsGate.isRefusal(answer.explanation()) ? new RegistryReply.Unreachable(NEEDS_HTTPS) : answer.reply();
     }
 
     /** Returns the URL of a server, and why its reply has no list. */
@@ -118,6 +140,9 @@ record RemoteAccess(
         String login = logsIn ? "it does not accept " + credentials : "it needs a login; add credentials-file=";
         if (status == 500 && logsIn && remote.isNacos()) {
             return "Nacos 3 does so for a wrong password; check " + credentials + ", and its log";
+        }
+        if (status == 400 && "http".equals(server.base().getScheme())) {
+            return "many servers do so if their port speaks TLS; try https in place of http";
         }
         return switch (status) {
             case 401 -> login;

@@ -6,6 +6,7 @@ import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.SystemEnvironment;
+import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.files.PrivateFile;
 import io.rollcall.server.protocol.Finding;
@@ -39,14 +40,28 @@ record RemoteCheck(List<Remote> remotes, ServerReader.Factory nacos) {
         }
     }
 
+    /** Only notes, because the settings do not say which namespaces have instances. */
+    List<Finding> otherFallbacks(Fallbacks fallbacks) {
+        List<String> names =
+                remotes.stream().map(remote -> remote.name().name()).toList();
+        return fallbacks.lenders().stream()
+                .filter(lender -> !lender.isPublic() && !names.contains(lender.name()))
+                .map(lender -> Finding.note(
+                        "The fallback " + lender + " is not a remote, so it must be a namespace of this cluster.",
+                        "If you mean a remote, write its name: " + String.join(", ", names)))
+                .toList();
+    }
+
     private static List<CompletableFuture<Finding>> ask(RemoteAccess access, Environment environment) {
         RegistryTransport transport =
                 access.transport(environment, environment.loop("remote"), environment.heapBytes() / 8, note -> {});
         List<CompletableFuture<Finding>> found = new ArrayList<>();
         for (ServerAddress server : access.servers()) {
             CompletableFuture<Finding> finding = new CompletableFuture<>();
-            transport.send(
-                    server, new RegistryRequest.FetchAll(), reply -> finding.complete(judge(access, server, reply)));
+            transport.exchange(
+                    server,
+                    new RegistryRequest.FetchAll(),
+                    answer -> finding.complete(judge(access, server, RemoteAccess.replyOf(answer))));
             found.add(finding);
         }
         return found;

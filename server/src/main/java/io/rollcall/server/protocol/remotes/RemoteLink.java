@@ -293,7 +293,9 @@ final class RemoteLink implements ObservedTransport.Observer {
                 copy.held(),
                 read == null ? null : Duration.ofNanos(loop.nanos() - read).toMillis(),
                 failure,
-                note.isEmpty() ? null : note);
+                note.isEmpty() ? null : note,
+                copy.bytes(),
+                limits.heapBytes.getAsLong());
     }
 
     void close() {

@@ -29,7 +29,9 @@ record Remotes(List<RemoteLink> links) implements Feature.Part {
                 () -> node.budget().capacity(Share.COPIES) / remotes.size());
         List<RemoteLink> links = new ArrayList<>();
         for (Remote remote : remotes) {
-            RemoteAccess access = RemoteAccess.open(remote, nacos);
+            RemoteAccess access = RemoteAccess.open(remote, nacos)
+                    .relaying(() ->
+                            node.core().watches().pollers().answerLifetime().plus(limits.poll()));
             RemoteNamespace namespace = node.core().views().remote(remote.name());
             Loop loop = node.environment().loop("remote-" + remote.name());
             Copy copy = new Copy(loop, updates -> updates.forEach(each -> show(namespace, each)));
@@ -70,10 +72,15 @@ record Remotes(List<RemoteLink> links) implements Feature.Part {
         Metric up = page.gauge("registry_remote_up", "1 if the copy of a remote is current", "remote");
         Metric age = page.gauge("registry_remote_age_seconds", "Time since a remote was last read", "remote");
         Metric instances = page.gauge("registry_remote_instances", "Instances in the copy of a remote", "remote");
+        Metric used = page.gauge("registry_remote_heap_used_bytes", "Heap that the copy of a remote takes", "remote");
+        Metric capacity = page.gauge(
+                "registry_remote_heap_capacity_bytes", "Heap that the copy of a remote may take now", "remote");
         for (RemoteReport remote : reports()) {
             Long read = remote.readMillisAgo();
             up.add(remote.failure() == null && read != null ? 1 : 0, remote.name());
             instances.add(remote.instances(), remote.name());
+            used.add(remote.usedBytes(), remote.name());
+            capacity.add(remote.capacityBytes(), remote.name());
             if (read != null) {
                 age.add(read / 1_000.0, remote.name());
             }

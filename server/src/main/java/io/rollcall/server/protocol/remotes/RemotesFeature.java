@@ -8,6 +8,7 @@ import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.protocol.ServerReader;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Other registries as read-only namespaces. Each node reads them by itself, and stores and replicates nothing of them.
@@ -41,7 +42,9 @@ public record RemotesFeature(ServerReader.Factory nacos) implements Feature {
 
     @Override
     public List<Finding> examine(Config config) {
-        return new RemoteCheck(config.get(REMOTES), nacos).run();
+        RemoteCheck check = new RemoteCheck(config.get(REMOTES), nacos);
+        return Stream.concat(check.run().stream(), check.otherFallbacks(config.fallbacks()).stream())
+                .toList();
     }
 
     @Override

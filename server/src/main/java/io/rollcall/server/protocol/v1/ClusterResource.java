@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +62,9 @@ public record ClusterResource(NodeContext node) {
                 node.notReadyBecause().stream().map(NotReadyReason::detail).toList();
         ClusterView view = report.view();
         List<ClusterReport.Missing> missing = report.missing();
-        boolean showsCallers = sender == null || sender.mayRead(Namespace.PUBLIC);
+        Predicate<Namespace> mayRead = namespace -> sender == null || sender.mayRead(namespace);
+        boolean showsCallers = mayRead.test(Namespace.PUBLIC);
+        FallbackRisks risks = new FallbackRisks(node.config().fallbacks(), node.reader(), mayRead);
         return new ClusterDocument(
                 view.self().name(),
                 view.self().incarnation(),
@@ -85,8 +88,10 @@ public record ClusterResource(NodeContext node) {
                 showsCallers ? report.configClients() : List.of(),
                 report.remotes(),
                 node.reader().failovers().stream()
-                        .filter(each -> sender == null || sender.mayRead(new Namespace(each.namespace())))
+                        .filter(each -> mayRead.test(new Namespace(each.namespace())))
                         .toList(),
+                risks.unknown(),
+                risks.persistent(),
                 new TreeMap<>(view.counters()));
     }
 

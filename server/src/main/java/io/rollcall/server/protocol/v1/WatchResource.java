@@ -14,6 +14,7 @@ import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.AcceptedTypes;
 import io.rollcall.server.protocol.HttpCallers;
 import io.rollcall.server.protocol.Parameters;
+import io.rollcall.server.protocol.RelayHeader;
 import io.rollcall.server.registry.watch.WatchFilter;
 import io.rollcall.server.registry.watch.WatchHub;
 import io.rollcall.server.registry.watch.WatchRequest;
@@ -89,7 +90,8 @@ public record WatchResource(WatchHub hub, Executor longPolls) implements DirectR
                 document ? Parameters.wait(request.getParameter("wait"), DEFAULT_WAIT, LONGEST_WAIT) : null,
                 address,
                 Admission.identity(request.getRequest()),
-                Admission.whileCurrent(request.getRequest(), namespace));
+                Admission.whileCurrent(request.getRequest(), namespace),
+                RelayHeader.parse(request.getHeader(RelayHeader.NAME)));
     }
 
     private static SortedSet<String> names(Request request, String parameter) {

@@ -120,7 +120,7 @@ public final class RegistryReader {
 
     public byte[] summary(Namespace namespace) {
         try (Grant grant = grant()) {
-            return RegistrySummary.counts(views.current(namespace), grant);
+            return RegistrySummary.counts(namespace, views.current(namespace), grant);
         }
     }
 }

@@ -35,7 +35,7 @@ final class RegistrySummary {
         });
     }
 
-    static byte[] counts(RegistryView view, Grant grant) {
+    static byte[] counts(Namespace namespace, RegistryView view, Grant grant) {
         return write(grant, json -> {
             json.writeStartObject();
             json.writeNumberField("version", view.version());
@@ -44,6 +44,10 @@ final class RegistrySummary {
             for (ApplicationView application : view.applications().all()) {
                 json.writeStartObject();
                 json.writeStringField("name", Namespace.shown(application.name()));
+                Namespace origin = Namespace.ofStored(application.name());
+                if (!origin.equals(namespace)) {
+                    json.writeStringField("origin", origin.name());
+                }
                 json.writeObjectFieldStart("statuses");
                 for (InstanceStatus status : InstanceStatus.values()) {
                     int count = application.counts().of(status);

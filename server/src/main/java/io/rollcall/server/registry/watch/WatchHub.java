@@ -170,10 +170,19 @@ public final class WatchHub implements Audience {
             watcher.connection.write(WatchFormat.BEAT);
         }
         watchers.add(watcher);
+        countRelay(watcher);
         join(watcher);
         if (!ticking) {
             ticking = true;
             loop.after(KeepAlive.TICK, this::tick);
+        }
+    }
+
+    /** Counts the callers of a relay as one poller. They still count for some minutes after its connection has ended. */
+    private void countRelay(Watcher watcher) {
+        Duration delay = watcher.request.relayDelay();
+        if (!delay.isZero()) {
+            pollers.polledAndCaches(watcher.request.address(), delay.plus(KeepAlive.TICK));
         }
     }
 
@@ -318,6 +327,7 @@ public final class WatchHub implements Audience {
             return;
         }
         watchers.groups().forEach(group -> group.dropOldSnapshot(loop.nanos()));
+        watchers.relays().forEach(this::countRelay);
         // Positions advance without visible changes, too. A round puts them into the tokens.
         requestRound();
         writer.disconnectLagging(longestLag);

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param address counted against {@code limits.watchers-per-address}
  * @param identity of its sender; null for an anonymous one
  * @param isAllowed whether its sender may still watch; a watch ends soon after it becomes false
+ * @param relayDelay how long after a change the watcher's own callers may use the old list; zero if it has none
  */
 public record WatchRequest(
         WatchFilter filter,
@@ -23,7 +24,8 @@ public record WatchRequest(
         @Nullable Duration patience,
         InetAddress address,
         @Nullable Identity identity,
-        BooleanSupplier isAllowed) {
+        BooleanSupplier isAllowed,
+        Duration relayDelay) {
     boolean isPoll() {
         return patience != null;
     }

@@ -25,6 +25,7 @@ final class Watchers {
     private final List<Set<Watcher>> slots = new ArrayList<>();
     private final AtomicInteger polls = new AtomicInteger();
     private final Set<Watcher> streams = ConcurrentHashMap.newKeySet();
+    private final Set<Watcher> relays = new LinkedHashSet<>();
     private int added;
 
     Watchers(WatcherAdmission admission) {
@@ -38,6 +39,9 @@ final class Watchers {
         watcher.group = groups.computeIfAbsent(watcher.group.name, unused -> watcher.group);
         watcher.group.watchers.add(watcher);
         slots.get(added++ % KeepAlive.SLOTS).add(watcher);
+        if (!watcher.request.relayDelay().isZero()) {
+            relays.add(watcher);
+        }
         if (watcher.request.isPoll()) {
             polls.incrementAndGet();
         } else {
@@ -52,6 +56,7 @@ final class Watchers {
         }
         watcher.leave();
         streams.remove(watcher);
+        relays.remove(watcher);
         slots.forEach(slot -> slot.remove(watcher));
         if (watcher.group.watchers.remove(watcher)) {
             if (watcher.group.watchers.isEmpty()) {
@@ -91,6 +96,11 @@ final class Watchers {
     /** The requests of the watchers that are no long polls. Thread-safe. */
     Stream<WatchRequest> streams() {
         return streams.stream().map(watcher -> watcher.request);
+    }
+
+    /** The watchers that pass changes on to pollers. */
+    List<Watcher> relays() {
+        return List.copyOf(relays);
     }
 
     /** The number of long polls. Thread-safe. */

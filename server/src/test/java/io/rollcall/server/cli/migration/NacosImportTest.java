@@ -18,6 +18,8 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.registry.routing.Backends;
+import io.rollcall.testkit.Eventually;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -191,5 +193,36 @@ class NacosImportTest {
         assertThat(dryRun(url(), "--to", url()).err()).contains("does not write to a Nacos server");
         assertThat(dryRun(server.url(""), "--group", "PAY").err()).contains("--group goes with a Nacos server only");
         assertThat(nacos.getAllServeEvents()).isEmpty();
+    }
+
+    @Test
+    void only_persistent_instances_are_imported_of_what_the_target_borrows_from_the_source() {
+        answers(
+                CATALOG,
+                "{'count':2,'serviceList':[{'name':'Shop','groupName':'DEFAULT_GROUP'},{'name':'db','groupName':'PAY'}]}");
+        hosts("DEFAULT_GROUP@@Shop", WEB);
+        hosts("PAY@@db", DATABASE);
+        try (LocalNode node = new LocalNode("remotes=old=" + url(), "fallback=public=old")) {
+            Eventually.until(() ->
+                    node.json("/ns/old/eureka/apps").findValues("instanceId").size() == 2);
+            hosts("DEFAULT_GROUP@@Shop", WEB, "{'ip':'10.0.0.9','port':80}");
+
+            CommandRun run =
+                    CommandRun.of("import", "--from", url(), "--to", node.url()).expect(0);
+
+            assertThat(run.out()).contains("left: SHOP/10.0.0.9:80: the target borrows", "2 were left");
+            assertThat(node.json("/eureka/apps?own=true").findValuesAsText("instanceId"))
+                    .containsExactly("10.0.0.2:5432:east");
+        }
+    }
+
+    @Test
+    void an_application_that_the_target_borrows_from_elsewhere_is_imported() {
+        hasShop(WEB);
+        try (LocalNode node = new LocalNode("fallback=public=dev")) {
+            node.register(Backends.in("dev", Backends.at("SHOP", "other", "10.0.0.7", 80)));
+
+            assertThat(dryRun(url(), "--to", node.url()).out()).contains("1 instance would come over");
+        }
     }
 }

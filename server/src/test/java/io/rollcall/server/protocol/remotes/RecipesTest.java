@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.remotes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.registry.routing.Backends;
@@ -10,6 +11,7 @@ import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestIdentity;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Tag;
@@ -59,7 +61,7 @@ class RecipesTest {
 
     @Test
     @Tag("system")
-    void a_remote_with_an_unknown_certificate_is_read_only_with_its_trusted_file(@TempDir Path folder) {
+    void a_remote_with_an_unknown_certificate_is_read_only_by_https_with_its_trusted_file(@TempDir Path folder) {
         TestIdentity identity = TestIdentity.create(folder, "west");
         try (LocalNode west = LocalNode.inRealTime(
                 "data-dir=" + folder.resolve("data"),
@@ -68,6 +70,18 @@ class RecipesTest {
             west.register(Backends.at("ORDERS", "a", "10.0.0.1", 80));
             String remote = "remotes=west=https://localhost:" + west.port();
 
+            for (String path : List.of("/eureka", "/nacos")) {
+                String plain = "http://localhost:" + west.port() + path;
+                try (LocalNode east = new LocalNode("remotes=west=" + plain)) {
+                    awaitFailure(east, "use https");
+                }
+                assertThat(CommandRun.of("doctor", "--port", "0", "--remotes", "west=" + plain)
+                                .out())
+                        .contains("use https")
+                        .doesNotContain("login");
+                assertThat(CommandRun.of("import", "--dry-run", "--from", plain).err())
+                        .contains("use https");
+            }
             try (LocalNode east = new LocalNode(remote)) {
                 awaitFailure(east, "name its CA with trusted-file=");
             }

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.remotes;
 
+import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
@@ -19,6 +20,7 @@ import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.routing.Backends;
 import io.rollcall.testkit.Eventually;
@@ -41,6 +43,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RemotesTest {
     private final WireMockServer server =
@@ -281,11 +285,34 @@ class RemotesTest {
     }
 
     @Test
-    void a_nacos_server_is_polled() {
+    void a_full_list_repairs_a_missed_replacement_although_the_counts_agree() {
+        answer(document("UP_1_", "", "old"));
+        server.stubFor(get("/eureka/apps/delta?regions=no-region").willReturn(document("UP_1_", "")));
+        try (LocalNode node = new LocalNode("remotes=west=" + url(), "remotes-poll=30s")) {
+            passUntil(node, () -> ids(node).equals(List.of("old")));
+            long due = node.time.millis() + ObservedTransport.FULL_LIST_INTERVAL.toMillis();
+            answer(document("UP_1_", "", "new"));
+
+            for (long early : List.of(120_000L, 60_000L, 10_000L)) {
+                passUntil(node, () -> node.time.millis() > due - early);
+                assertThat(ids(node)).containsExactly("old");
+            }
+
+            passUntil(node, () -> node.time.millis() > due + 31_000);
+            assertThat(ids(node)).containsExactly("new");
+        }
+    }
+
+    private void listAtNacos() {
         server.stubFor(get(urlPathEqualTo("/nacos/v1/ns/service/list"))
                 .willReturn(okJson("{\"count\":1,\"doms\":[\"orders\"]}")));
         server.stubFor(get(urlPathEqualTo("/nacos/v1/ns/instance/list"))
                 .willReturn(okJson("{\"hosts\":[{\"ip\":\"10.0.0.1\",\"port\":80}]}")));
+    }
+
+    @Test
+    void a_nacos_server_is_polled() {
+        listAtNacos();
         try (LocalNode node = new LocalNode("remotes=west=" + url() + "/nacos")) {
             node.time.passUntil(() -> ids(node).equals(List.of("10.0.0.1:80")));
             assertThat(remote(node).path("note").asText()).contains("only DEFAULT_GROUP");
@@ -294,6 +321,22 @@ class RemotesTest {
                                 .out())
                         .containsPattern("registered:? +at an unknown time");
             }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/nacos, 503", "/eureka, 403"})
+    void a_server_that_keeps_failing_is_not_logged_as_recovered(String path, int status) {
+        list("a");
+        listAtNacos();
+        try (CapturedLog log = new CapturedLog("io.rollcall.client");
+                LocalNode node = new LocalNode("remotes=west=" + url() + path, "remotes-poll=1s")) {
+            passUntil(node, () -> !ids(node).isEmpty());
+            server.stubFor(get(anyUrl()).willReturn(status(status)));
+
+            passUntil(node, () -> log.linesWith(url() + path + "/ failed").size() >= 3);
+
+            assertThat(log.linesWith(url() + path + "/ has recovered")).isEmpty();
         }
     }
 

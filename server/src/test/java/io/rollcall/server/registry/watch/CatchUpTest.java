@@ -70,7 +70,8 @@ class CatchUpTest {
 
     private static Watcher watcher(WatchFilter filter, WatchToken since) {
         return new Watcher(
-                new WatchRequest(filter, since, null, InetAddress.getLoopbackAddress(), null, () -> true),
+                new WatchRequest(
+                        filter, since, null, InetAddress.getLoopbackAddress(), null, () -> true, Duration.ZERO),
                 new ScriptedConnection(),
                 0);
     }

@@ -95,7 +95,7 @@ final class WatchRig {
         if (hub.admit(address).isPresent()) {
             throw new IllegalStateException("no room");
         }
-        hub.watch(new WatchRequest(filter, since, wait, address, null, () -> true), connection);
+        hub.watch(new WatchRequest(filter, since, wait, address, null, () -> true, Duration.ZERO), connection);
         return connection;
     }
 

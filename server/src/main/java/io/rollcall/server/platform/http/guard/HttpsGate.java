@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers 403 to plain HTTP at a port that speaks TLS, except for health probes, which often know no certificate. */
 public final class HttpsGate extends BaseFilter {
+    private static final String USE_HTTPS = "this port speaks TLS: use https";
+
     private final AuditLog audit;
     private final @Nullable AccessControl access;
     private final FilterRefusals refusals;
@@ -30,9 +32,13 @@ public final class HttpsGate extends BaseFilter {
                 || refusals.routes().of(request).isForAnyone()) {
             return context.getInvokeAction();
         }
-        Problem why = new Problem(
-                403, "TLS required", "this port speaks TLS: use https, and replace a secret that was sent without it");
+        Problem why = new Problem(403, "TLS required", USE_HTTPS + ", and replace a secret that was sent without it");
         AccessJournal.refused(audit, request, AccessJournal.claimedName(request, access), why);
         return refusals.refuse(context, request, why.reply());
+    }
+
+    /** Whether the text of an answer is this refusal. A missing right has the same status. */
+    public static boolean isRefusal(String answer) {
+        return answer.contains(USE_HTTPS);
     }
 }

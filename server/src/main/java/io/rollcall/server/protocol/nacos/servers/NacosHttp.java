@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -33,12 +34,40 @@ final class NacosHttp {
         this.source = source;
     }
 
+    /**
+     * Runs a reading, and once more with a new login if the server refuses the token. The whole reading repeats, because
+     * {@link #find} cannot tell an expired token from a missing right.
+     */
+    <T> T withValidToken(Supplier<T> reading) {
+        try {
+            return reading.get();
+        } catch (ServerReader.RefusedException refused) {
+            boolean hadToken = token != null && source.credentials().isPresent();
+            token = null;
+            if (hadToken && isDenial(refused.status())) {
+                return reading.get();
+            }
+            throw refused;
+        }
+    }
+
+    private static boolean isDenial(int status) {
+        return status == 401 || status == 403;
+    }
+
     /** Returns an answer, or throws {@link ServerReader.RefusedException}. */
     Fields get(String path, Map<String, String> parameters) {
-        ServerReader.Answer answer = send(path, parameters);
+        return start(path, parameters).get();
+    }
+
+    /** Same as {@link #get}, but only the result waits. */
+    Supplier<Fields> start(String path, Map<String, String> parameters) {
+        Supplier<ServerReader.Answer> pending = send(path, parameters);
+        return () -> fields(pending.get());
+    }
+
+    private Fields fields(ServerReader.Answer answer) {
         if (answer.status() != 200) {
-            // The token may have expired, and the next reading logs in again.
-            token = null;
             throw refused(answer);
         }
         return Fields.parse(answer.body());
@@ -46,17 +75,13 @@ final class NacosHttp {
 
     /** Same as {@link #get}, but returns nothing if the server lacks the route, or this user may not call it. */
     Optional<Fields> find(String path, Map<String, String> parameters) {
-        ServerReader.Answer answer = send(path, parameters);
-        if (NO_ROUTE.contains(answer.status()) || answer.status() == 401 || answer.status() == 403) {
-            return Optional.empty();
-        }
-        if (answer.status() != 200) {
-            throw refused(answer);
-        }
-        return Optional.of(Fields.parse(answer.body()));
+        ServerReader.Answer answer = send(path, parameters).get();
+        return NO_ROUTE.contains(answer.status()) || isDenial(answer.status())
+                ? Optional.empty()
+                : Optional.of(fields(answer));
     }
 
-    private ServerReader.Answer send(String path, Map<String, String> parameters) {
+    private Supplier<ServerReader.Answer> send(String path, Map<String, String> parameters) {
         if (token == null) {
             token = source.credentials().map(this::logIn).orElse("");
         }
@@ -64,16 +89,17 @@ final class NacosHttp {
         if (!token.isEmpty()) {
             query.put("accessToken", token);
         }
-        return http.send(request(path + "?" + form(query)));
+        return http.start(request(path + "?" + form(query)));
     }
 
     private String logIn(String credentials) {
         String[] user = credentials.split(":", 2);
         String form = form(new TreeMap<>(Map.of("username", user[0], "password", user.length == 2 ? user[1] : "")));
         for (String path : LOGINS) {
-            ServerReader.Answer answer = http.send(request(path)
-                    .header("Content-Type", "application/x-www-form-urlencoded")
-                    .POST(HttpRequest.BodyPublishers.ofString(form)));
+            ServerReader.Answer answer = http.start(request(path)
+                            .header("Content-Type", "application/x-www-form-urlencoded")
+                            .POST(HttpRequest.BodyPublishers.ofString(form)))
+                    .get();
             if (answer.status() == 200) {
                 return Fields.parse(answer.body()).text("accessToken");
             }

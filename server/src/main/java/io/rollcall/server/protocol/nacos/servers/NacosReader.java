@@ -15,16 +15,20 @@ import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.mapping.NacosJson;
 import io.rollcall.server.protocol.nacos.mapping.ServiceName;
 import io.rollcall.server.registry.ConsistencyRules;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
  * Reads one namespace of a Nacos server: first the names of its services, then the instances of each. Nacos leaves
@@ -33,8 +37,15 @@ import java.util.function.IntFunction;
 public final class NacosReader implements ServerReader {
     private static final int PAGE_SIZE = 500;
 
+    /** Each service needs a request. With this many at once, 2,000 services at 70 ms take 9 s. */
+    private static final int IN_FLIGHT = 16;
+
     /** A service as the server names it. The registry may not accept the name. */
-    private record Service(String group, String name) {}
+    private record Service(String group, String name) {
+        String grouped() {
+            return group + "@@" + name;
+        }
+    }
 
     /** @param count of the services on all pages */
     private record Page(int count, List<Service> services) {}
@@ -61,11 +72,22 @@ public final class NacosReader implements ServerReader {
 
     @Override
     public Content read() {
+        return http.withValidToken(this::readAll);
+    }
+
+    private Content readAll() {
         List<Application> applications = new ArrayList<>();
         List<UnusableInstance> unusable = new ArrayList<>();
         Optional<? extends Collection<Service>> all = services();
-        for (Service service : all.isPresent() ? all.get() : ofGroup(ServiceName.DEFAULT_GROUP)) {
-            List<RegisteredInstance> instances = instances(service, unusable);
+        Collection<Service> services = all.isPresent() ? all.get() : ofGroup(ServiceName.DEFAULT_GROUP);
+        Iterator<Service> unasked = services.iterator();
+        Queue<Supplier<Fields>> inFlight = new ArrayDeque<>();
+        for (Service service : services) {
+            while (inFlight.size() < IN_FLIGHT && unasked.hasNext()) {
+                inFlight.add(ask(unasked.next()));
+            }
+            List<RegisteredInstance> instances =
+                    instances(service, inFlight.remove().get(), unusable);
             if (!instances.isEmpty()) {
                 applications.add(new Application(instances.get(0).key().app(), instances));
             }
@@ -129,18 +151,22 @@ public final class NacosReader implements ServerReader {
         }
     }
 
-    private List<RegisteredInstance> instances(Service service, List<UnusableInstance> unusable) {
-        String grouped = service.group() + "@@" + service.name();
-        Map<String, String> query = Map.of("namespaceId", namespace, "serviceName", grouped, "healthyOnly", "false");
+    private Supplier<Fields> ask(Service service) {
+        return http.start(
+                "v1/ns/instance/list",
+                Map.of("namespaceId", namespace, "serviceName", service.grouped(), "healthyOnly", "false"));
+    }
+
+    private static List<RegisteredInstance> instances(Service service, Fields answer, List<UnusableInstance> unusable) {
         List<RegisteredInstance> instances = new ArrayList<>();
-        for (Fields host : http.get("v1/ns/instance/list", query).objects("hosts")) {
+        for (Fields host : answer.objects("hosts")) {
             try {
                 ServiceName name = new ServiceName(service.group(), service.name());
                 instances.add(new RegisteredInstance(mapped(name, NacosJson.read(host)), Registration.NONE));
             } catch (InvalidInstanceException | MalformedDocumentException wrong) {
                 String id = host.text("ip") + ":" + host.text("port");
-                unusable.add(
-                        new UnusableInstance(Excerpt.of(grouped), Excerpt.of(id), String.valueOf(wrong.getMessage())));
+                unusable.add(new UnusableInstance(
+                        Excerpt.of(service.grouped()), Excerpt.of(id), String.valueOf(wrong.getMessage())));
             }
         }
         return instances;

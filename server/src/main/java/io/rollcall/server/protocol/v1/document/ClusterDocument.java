@@ -36,6 +36,8 @@ public record ClusterDocument(
         List<ConfigClient> configClients,
         List<RemoteReport> remotes,
         List<FailedOver> failovers,
+        List<String> unknownFallbacks,
+        List<String> persistentWithFallback,
         Map<String, Long> counters) {
     public record Mesh(boolean whole, String summary, List<ClusterReport.Missing> missing) {}
 

@@ -1,11 +1,16 @@
 package io.rollcall.server.protocol.v1.document;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The answer to {@code GET applications}. Tools poll it, so the registry writes it without this record. */
 public record OverviewDocument(long version, int instances, List<Application> applications) {
 
-    /** An application with the number of its instances by status. */
-    public record Application(String name, Map<String, Integer> statuses) {}
+    /** An application with the number of its instances by status. Only a borrowed one has an origin. */
+    public record Application(
+            String name,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String origin,
+            Map<String, Integer> statuses) {}
 }

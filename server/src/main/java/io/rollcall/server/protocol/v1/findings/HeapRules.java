@@ -3,6 +3,7 @@ package io.rollcall.server.protocol.v1.findings;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.protocol.Finding;
+import io.rollcall.server.protocol.RemoteReport;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,18 @@ final class HeapRules {
         List<Finding> found = new ArrayList<>(List.of(liveHeap(node, heap)));
         LASTING_SHARES.forEach(share -> budget(node, heap, share).ifPresent(found::add));
         return found;
+    }
+
+    /** Each remote has its own part of the share for copies, so the sum of that share says too little. */
+    static List<Finding> ofCopies(String node, ClusterDocument.Heap heap, List<RemoteReport> remotes) {
+        return remotes.stream()
+                .filter(remote -> remote.usedBytes() > NEARLY_USED_UP * remote.capacityBytes())
+                .map(remote -> Finding.problem(
+                        "Node " + node + " uses " + remote.usedBytes() / MIB + " of the " + remote.capacityBytes() / MIB
+                                + " MiB that its heap budget has for remote " + remote.name()
+                                + ". Beyond that, no further application can fail over to it.",
+                        "ROLLCALL_JAVA_OPTS=-Xmx" + 2 * heap.maxBytes() / MIB + "m   (node " + node + ")"))
+                .toList();
     }
 
     private static Finding liveHeap(String node, ClusterDocument.Heap heap) {

@@ -29,11 +29,13 @@ public final class NodeRules {
         found.addAll(eurekaServers(cluster));
         found.addAll(RemoteRules.of(cluster.node(), cluster.remotes()));
         found.addAll(RemoteRules.ofFailovers(cluster.node(), cluster.failovers()));
+        found.addAll(RemoteRules.ofFallbacks(cluster));
         found.addAll(warnings(cluster));
         found.addAll(ConfigClientRules.of(cluster.node(), cluster.configClients()));
         fullRegistry(cluster).ifPresent(found::add);
         if (cluster.heap() != null) {
             found.addAll(HeapRules.of(cluster.node(), cluster.heap()));
+            found.addAll(HeapRules.ofCopies(cluster.node(), cluster.heap(), cluster.remotes()));
         }
         return found;
     }

@@ -7,6 +7,7 @@ import static io.rollcall.server.protocol.v1.findings.Sentences.lookAt;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.protocol.RemoteReport;
+import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.why.Borrowed;
 import io.rollcall.server.registry.compose.FailedOver;
 import java.time.Duration;
@@ -39,6 +40,28 @@ final class RemoteRules {
             } else {
                 found.add(Finding.ok(ended(copy)));
             }
+        }
+        return found;
+    }
+
+    /** Only notes, because a namespace may get instances later, and a persistent entry may have no state. */
+    static List<Finding> ofFallbacks(ClusterDocument cluster) {
+        List<Finding> found = new ArrayList<>();
+        List<String> remotes =
+                cluster.remotes().stream().map(RemoteReport::name).toList();
+        for (String name : cluster.unknownFallbacks()) {
+            found.add(Finding.note(
+                    "The fallback " + name + " of node " + cluster.node()
+                            + " is neither a remote nor a namespace with instances, so nothing can fail over to it.",
+                    lookAt("the setting 'fallback' of node " + cluster.node()
+                            + (remotes.isEmpty() ? "" : "; its remotes are: " + String.join(", ", remotes)))));
+        }
+        if (!cluster.persistentWithFallback().isEmpty()) {
+            found.add(
+                    Finding.note(
+                            "These applications have persistent entries, and can fail over: "
+                                    + Words.printable(String.join(", ", cluster.persistentWithFallback())) + ".",
+                            "If callers must never get another one, as with a database, add it to the setting 'fallback-except'."));
         }
         return found;
     }

@@ -67,9 +67,23 @@ class HeapRulesTest {
         }
         String shares = HeapRules.LASTING_SHARES.stream().map(Share::label).collect(Collectors.joining("|"));
 
+        assertThat(alerts.get("RollcallRemoteNearlyTooLarge")).endsWith("> " + HeapRules.NEARLY_USED_UP);
         assertThat(alerts.get("RollcallHeapNearlyFull")).endsWith("> " + HeapRules.FULL_HEAP);
         assertThat(alerts.get("RollcallHeapBudgetNearlyUsedUp"))
                 .contains("{share=~\"" + shares + "\"}")
                 .endsWith("> " + HeapRules.NEARLY_USED_UP);
+    }
+
+    @Test
+    void each_remote_is_found_before_it_outgrows_its_part_of_the_heap() {
+        String remote = "{'name':'%s','usedBytes':%d,'capacityBytes':" + (100 << 20) + "}";
+
+        List<Finding> found = check("{'node':'a','heap':{'maxBytes':%d},'remotes':[%s,%s,{'name':'earlier'}]}"
+                .formatted(512 << 20, remote.formatted("west", 81 << 20), remote.formatted("north", 79 << 20)));
+
+        assertThat(found).filteredOn(Finding::isProblem).singleElement().satisfies(finding -> {
+            assertThat(finding.what()).contains("81 of the 100 MiB", "remote west");
+            assertThat(finding.change()).contains("-Xmx1024m");
+        });
     }
 }
