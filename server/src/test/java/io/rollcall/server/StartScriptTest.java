@@ -12,17 +12,23 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
+import org.glassfish.grizzly.nio.transport.TCPNIOServerConnection;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the arguments that the start script passes to the JVM. A script that prints them replaces the JVM. */
 @Tag("system")
 class StartScriptTest {
     private static final Path SCRIPT = Path.of("bin", "rollcall");
+    private static final String LISTING = "-XX:DumpLoadedClassList=/dev/fd/9";
+    private static final String PORT_CLASS =
+            TCPNIOServerConnection.class.getName().replace('.', '/');
     private static final String SAYS =
             """
             #!/bin/sh
@@ -31,8 +37,9 @@ class StartScriptTest {
             for each in "$@"; do
               echo "$each"
               case $each in
-                -XX:DumpLoadedClassList=*) echo "java/lang/Object id: 0" >"${each#*=}" ;;
-                -XX:SharedArchiveFile=*.new) echo complete >"${each#*=}" ;;
+                -XX:DumpLoadedClassList=*) (trap '' PIPE; printf '%s id: 1\\n' $LOADS cut/of >"${each#*=}") || true ;;
+                -XX:SharedClassListFile=*) list=${each#*=} ;;
+                -XX:SharedArchiveFile=*.new) cp "$list" "${each#*=}" ;;
               esac
             done
             """;
@@ -70,6 +77,8 @@ class StartScriptTest {
         TestProcess process = TestProcess.start(builder, line -> {});
         int exit = process.awaitEnd(Duration.ofSeconds(20));
         assertThat(exit).as(process.output()).isZero();
+        Eventually.until("the builder has ended", () -> ProcessHandle.allProcesses()
+                .noneMatch(other -> other.info().commandLine().orElse("").contains(script.toString())));
         return process.output().lines().toList();
     }
 
@@ -115,30 +124,29 @@ class StartScriptTest {
 
     @Test
     void each_java_is_given_only_flags_that_it_knows() throws Exception {
-        Set<String> of17 = Set.copyOf(started("17.0.15", Map.of()));
-        Set<String> of21 = Set.copyOf(started("21.0.8", Map.of()));
-        Set<String> of25 = Set.copyOf(started("25.0.1", Map.of()));
-
-        assertThat(of17).doesNotContain("-XX:+AutoCreateSharedArchive");
-        assertThat(of21).contains("-XX:+AutoCreateSharedArchive").noneMatch(flag -> flag.contains("sun-misc-unsafe"));
-        assertThat(of25).contains("-XX:+AutoCreateSharedArchive", "--sun-misc-unsafe-memory-access=allow");
+        assertThat(started("21.0.8", Map.of())).noneMatch(flag -> flag.contains("sun-misc-unsafe"));
+        assertThat(started("25.0.1", Map.of())).contains("--sun-misc-unsafe-memory-access=allow");
     }
 
-    @Test
-    void a_node_asks_for_large_pages_where_the_kernel_has_them() throws Exception {
-        String option = "-XX:+UseTransparentHugePages";
-        assertThat(startedOn("always [madvise] never")).contains(option);
-        assertThat(startedOn("[always] madvise never")).contains(option);
-        assertThat(startedOn("always madvise [never]")).doesNotContain(option);
-        assertThat(startedOn("")).as("no such file").doesNotContain(option);
-    }
-
-    /** Returns the JVM flags on a machine whose system files all have this content. */
-    private List<String> startedOn(String file) throws IOException {
+    @ParameterizedTest
+    @CsvSource({
+        "always [madvise] never, -Xmx1g, true",
+        "[always] madvise never, -Xmx256m -Xmx2048M, true",
+        "always [madvise] never, -Xmx4g -Xmx512m, false",
+        "always [madvise] never, '', false",
+        "always madvise [never], -Xmx1g, false",
+        "'', -Xmx1g, false"
+    })
+    void only_a_large_heap_gets_large_pages_where_the_kernel_has_them(String kernel, String options, boolean gets)
+            throws Exception {
         Path tools = Files.createDirectories(folder.resolve("tools"));
-        Path cat = Files.writeString(tools.resolve("cat"), "#!/bin/sh\nprintf '%s\\n' '" + file + "'\n");
+        Path cat = Files.writeString(tools.resolve("cat"), "#!/bin/sh\necho '" + kernel + "'\n");
         assertThat(cat.toFile().setExecutable(true)).isTrue();
-        return started("17.0.15", Map.of("PATH", tools + ":" + System.getenv("PATH")));
+
+        List<String> flags =
+                started("17.0.15", Map.of("PATH", tools + ":" + System.getenv("PATH"), "ROLLCALL_JAVA_OPTS", options));
+
+        assertThat(flags.contains("-XX:+UseTransparentHugePages")).isEqualTo(gets);
     }
 
     @Test
@@ -147,7 +155,7 @@ class StartScriptTest {
 
         assertThat(started("21.0.8", Map.of("XDG_CACHE_HOME", taken.toString())))
                 .contains("-jar")
-                .noneMatch(flag -> flag.contains("SharedArchive"));
+                .doesNotContain(LISTING);
     }
 
     @Test
@@ -179,82 +187,103 @@ class StartScriptTest {
         Path planted = Files.writeString(home.resolve(".cache/rollcall/java-21.jsa"), "from another user");
 
         assertThat(started("21.0.8", Map.of("XDG_CACHE_HOME", "", "HOME", home.toString())))
-                .contains("-XX:SharedArchiveFile=" + home + "/.cache/rollcall/java-21.jsa");
+                .contains(LISTING);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.resolve(".cache/rollcall"))))
                 .isEqualTo("rwx------");
         assertThat(planted).doesNotExist();
         assertThat(started("21.0.8", Map.of("XDG_CACHE_HOME", "")))
                 .contains("-jar")
-                .noneMatch(flag -> flag.contains("SharedArchive"));
+                .doesNotContain(LISTING);
     }
 
     @Test
-    void java_17_writes_an_archive_at_its_first_end_and_uses_it_until_the_jar_or_the_jvm_changes() throws Exception {
-        Path archive = archiveWrittenAtExit();
-        Files.write(archive, new byte[4_096]);
-        assertThat(archiveWrittenAtExit())
-                .as("after a JVM that was killed while it wrote")
-                .isEqualTo(archive);
+    void a_node_lists_its_classes_until_it_has_an_archive_of_this_jar_and_jvm() throws Exception {
+        Path archive = buildArchive("java-17-", PORT_CLASS, "serve");
+        String use = "-XX:SharedArchiveFile=" + archive;
 
-        Files.writeString(archive, "complete");
-        assertThat(started("17.0.15", Map.of()))
-                .contains("-XX:SharedArchiveFile=" + archive)
-                .noneMatch(flag -> flag.contains("ArchiveClassesAtExit"));
-
-        Files.writeString(folder.resolve("rollcall.jar"), "another version");
-        Path ofNewJar = archiveWrittenAtExit();
-        assertThat(ofNewJar).isNotEqualTo(archive);
-        assertThat(archive).as("the archive of the old version").doesNotExist();
-        Files.writeString(ofNewJar, "complete");
-        Files.writeString(folder.resolve("jdk/lib/modules"), "classes of an update");
-        assertThat(archiveWrittenAtExit()).isNotEqualTo(ofNewJar);
-    }
-
-    private Path archiveWrittenAtExit() throws IOException {
-        String flag = "-XX:ArchiveClassesAtExit=";
-        return Path.of(started("17.0.15", Map.of(), "serve").stream()
-                .filter(line -> line.startsWith(flag))
-                .findFirst()
-                .orElseThrow()
-                .substring(flag.length()));
-    }
-
-    /** They load few classes, and the JVM would keep such an archive for all later nodes. */
-    @Test
-    void other_commands_use_the_archive_of_the_node_and_write_none() throws Exception {
-        for (String version : List.of("17.0.15", "21.0.8")) {
-            assertThat(started(version, Map.of(), "doctor")).noneMatch(flag -> flag.contains("Archive"));
-            assertThat(started(version, Map.of(), "--port", "0")).anyMatch(flag -> flag.contains("Archive"));
+        assertThat(archive).hasContent(PORT_CLASS);
+        assertThat(started("17.0.15", Map.of(), "--port", "0")).contains(use).doesNotContain(LISTING);
+        assertThat(started("17.0.15", Map.of(), "doctor")).contains(use).doesNotContain(LISTING);
+        assertThat(started("17.0.15", Map.of("ROLLCALL_JAVA_OPTS", "-XX:+UseZGC")))
+                .doesNotContain(use);
+        for (String changed : List.of("rollcall.jar", "jdk/lib/modules")) {
+            Files.writeString(folder.resolve(changed), "another version");
+            Path next = buildArchive("java-17-", PORT_CLASS + " " + changed, "serve");
+            assertThat(archive).doesNotExist();
+            archive = next;
         }
-        Path archive = Files.writeString(folder.resolve("cache/rollcall/java-21.jsa"), "complete");
+    }
 
-        assertThat(started("21.0.8", Map.of(), "doctor"))
-                .contains("-XX:SharedArchiveFile=" + archive)
-                .doesNotContain("-XX:+AutoCreateSharedArchive");
+    /** Runs a command that loads these classes, and returns the archive. */
+    private Path buildArchive(String prefix, String classes, String command) throws IOException {
+        assertThat(started("17.0.15", Map.of("LOADS", classes), command)).contains(LISTING);
+        try (Stream<Path> files = Files.list(folder.resolve("cache/rollcall"))) {
+            Path archive = files.filter(file -> file.getFileName().toString().matches(prefix + ".*[.]jsa"))
+                    .findFirst()
+                    .orElseThrow();
+            assertThat(Files.readAllLines(archive)).contains(classes.split(" ", -1));
+            return archive;
+        }
     }
 
     @Test
-    void a_short_command_lists_its_classes_once_and_then_has_an_archive_of_its_own() throws Exception {
-        assertThat(started("17.0.15", Map.of(), "ls"))
-                .contains("-XX:TieredStopAtLevel=1")
-                .anyMatch(flag -> flag.startsWith("-XX:DumpLoadedClassList="))
-                .noneMatch(flag -> flag.contains("Archive"));
+    void short_commands_share_an_archive_to_which_each_adds_its_classes_once() throws Exception {
+        String main = Main.class.getName().replace('.', '/');
+        String answer = Class.forName("io.rollcall.server.cli.remote.DocumentReader")
+                .getName()
+                .replace('.', '/');
+        buildArchive("commands-17-", main, "help");
+        started("17.0.15", Map.of("LOADS", "of/a/Failure"), "ls");
+        Path archive = buildArchive("commands-17-", answer, "ls");
 
-        Eventually.until("the archive is built", () -> cached().equals(List.of("classes", "jsa")));
-
-        assertThat(started("17.0.15", Map.of(), "ls"))
-                .anyMatch(flag -> flag.matches("-XX:SharedArchiveFile=.*/commands-17-.*[.]jsa"))
-                .noneMatch(flag -> flag.contains("DumpLoadedClassList"));
+        assertThat(Files.readAllLines(archive)).containsExactly(main, answer);
+        for (String command : List.of("help", "ls")) {
+            assertThat(started("17.0.15", Map.of(), command))
+                    .contains("-XX:TieredStopAtLevel=1", "-XX:SharedArchiveFile=" + archive)
+                    .doesNotContain(LISTING);
+        }
         assertThat(started("17.0.15", Map.of(), "serve"))
                 .noneMatch(flag -> flag.contains("TieredStopAtLevel") || flag.contains("commands-"));
     }
 
-    /** Returns the extensions of the files in the cache, sorted. */
-    private List<String> cached() {
-        return Stream.of(folder.resolve("cache/rollcall").toFile().list())
-                .map(name -> name.substring(name.lastIndexOf('.') + 1))
-                .sorted()
-                .toList();
+    @ParameterizedTest
+    @CsvSource({
+        "ROLLCALL_JAVA_OPTS,-javaagent:a.jar",
+        "JAVA_TOOL_OPTIONS,-javaagent:a.jar",
+        "JDK_JAVA_OPTIONS,-agentlib:jdwp"
+    })
+    void a_node_with_an_agent_builds_no_archive(String variable, String option) throws Exception {
+        assertThat(started("17.0.15", Map.of(variable, option)))
+                .doesNotContain(LISTING)
+                .noneMatch(flag -> flag.contains("Archive"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-Xshare:on", "-XX:AOTCache=own.aot", "@options"})
+    void the_script_passes_no_archive_beside_options_that_may_conflict(String option) throws Exception {
+        Files.createFile(folder.resolve("rollcall.jsa"));
+
+        assertThat(started("25.0.1", Map.of("ROLLCALL_JAVA_OPTS", option))).noneMatch(flag -> flag.contains("Archive"));
+    }
+
+    /** The JVM would block on a full pipe. A program that ends at once stands for the end of the first minute. */
+    @Test
+    void the_builder_closes_the_pipe_before_it_goes_on() throws Exception {
+        Path tools = Files.createDirectories(folder.resolve("tools"));
+        Path ended = folder.resolve("ended");
+        Map<Path, String> programs = Map.of(
+                tools.resolve("timeout"), "echo " + PORT_CLASS + "; echo",
+                tools.resolve("flock"),
+                        "while [ -d " + tools + " ] && [ ! -e " + ended + " ]; do sleep 0.1; done; exit 1",
+                folder.resolve("jdk/bin/java"), "yes >&9; touch " + ended);
+        for (Map.Entry<Path, String> program : programs.entrySet()) {
+            Files.writeString(program.getKey(), "#!/bin/sh\n" + program.getValue() + "\n");
+            assertThat(program.getKey().toFile().setExecutable(true)).isTrue();
+        }
+
+        started("17.0.15", Map.of("PATH", tools + ":" + System.getenv("PATH")));
+
+        assertThat(ended).exists();
     }
 
     @Test

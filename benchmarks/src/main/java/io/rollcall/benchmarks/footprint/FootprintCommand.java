@@ -66,7 +66,7 @@ public final class FootprintCommand {
         try (RunningCluster ours = new RunningCluster(new Product.Rollcall(settings.script(), cache), NODES);
                 RunningCluster theirs = new RunningCluster(new Product.Consul(settings.consul()), NODES)) {
             FootprintCommand command = new FootprintCommand(settings, table, ours, theirs);
-            command.starts(folder);
+            command.starts(folder, cache);
             command.idle();
             command.loads(cache);
         } finally {
@@ -76,7 +76,7 @@ public final class FootprintCommand {
         report.write(Files.createDirectories(settings.out()).resolve("footprint.json"));
     }
 
-    private void starts(Path folder) throws IOException {
+    private void starts(Path folder, Path cache) throws IOException {
         Figure alone = cluster -> {
             try (RunningCluster one = new RunningCluster(cluster.product, 1)) {
                 double seconds = one.start(folder);
@@ -85,6 +85,7 @@ public final class FootprintCommand {
             }
         };
         alone.of(ours); // Leaves the class archive that every later start has.
+        awaitArchive(cache, "java");
         row("one node is ready, s", alone);
         row("three nodes are ready, s", cluster -> cluster.start(folder));
     }
@@ -118,15 +119,19 @@ public final class FootprintCommand {
 
     private void commands(Path cache) throws IOException {
         millis(ours.product.list(ours.first()));
-        Pace.await("the class archive of the commands", Duration.ofMinutes(1), Duration.ofMillis(100), () -> {
-            try (Stream<Path> files = Files.list(cache.resolve("rollcall"))) {
-                return files.anyMatch(file -> file.getFileName().toString().matches("commands-.*\\.jsa"));
-            }
-        });
+        awaitArchive(cache, "commands");
         double empty = medianMillis(new ProcessBuilder(TestProcess.javaHome("java"), "-version"));
         row(
                 "`ls`, ms (`java -version` takes " + Math.round(empty) + ")",
                 cluster -> medianMillis(cluster.product.list(cluster.first())));
+    }
+
+    private static void awaitArchive(Path cache, String kind) throws IOException {
+        Pace.await("the class archive " + kind, Duration.ofMinutes(1), Duration.ofMillis(100), () -> {
+            try (Stream<Path> files = Files.list(cache.resolve("rollcall"))) {
+                return files.anyMatch(file -> file.getFileName().toString().matches(kind + "-.*\\.jsa"));
+            }
+        });
     }
 
     private void row(String name, Figure figure) throws IOException {

@@ -77,7 +77,6 @@ final class RunningCluster implements AutoCloseable {
         return kib / 1_024 / processes.size();
     }
 
-    /** Stops the nodes in order, so that Rollcall writes its class archive. */
     void stop() {
         processes.forEach(TestProcess::stop);
     }

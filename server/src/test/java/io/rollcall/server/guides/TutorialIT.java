@@ -52,7 +52,9 @@ class TutorialIT {
         try (PrivateRepository repository = new PrivateRepository(folder.resolve("repository"));
                 Shell shell = new Shell(folder)) {
             shell.environment.put("MAVEN_OPTS", repository.mavenOption());
-            shell.environment.put("XDG_CACHE_HOME", folder.resolve("cache").toString());
+            // The start script may still write a class archive while JUnit deletes the folder.
+            shell.environment.put(
+                    "XDG_CACHE_HOME", Path.of("target/cache").toAbsolutePath().toString());
             shell.run("git clone -q '" + Path.of("..").toRealPath() + "' clone");
             TestProcess build = shell.start("cd clone\n" + TUTORIAL.text("build"));
             assertThat(build.awaitEnd(PATIENCE)).as(build::output).isZero();
