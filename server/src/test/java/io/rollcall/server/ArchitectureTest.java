@@ -117,6 +117,7 @@ class ArchitectureTest {
                             "AccessFilter.java",
                             "AccessJournal.java",
                             "HttpCallers.java",
+                            "NamingCalls.java",
                             "PeerResource.java",
                             // These send credentials.
                             "HttpEurekaTransport.java",

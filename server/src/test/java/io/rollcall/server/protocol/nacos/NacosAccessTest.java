@@ -93,8 +93,22 @@ class NacosAccessTest {
 
         node.get("/ns/service/list?accessToken=" + ofNacos).expect(200);
         node.get("/ns/service/list?accessToken=" + ofPage).expect(403);
+        node.get("/ns/service/list", "Authorization", "Bearer " + ofPage).expect(403);
         node.local.get("/api/v1/identity", "Authorization", "Bearer " + ofPage).expect(200);
         node.local.get("/api/v1/identity", "Authorization", "Bearer " + ofNacos).expect(401);
+    }
+
+    @Test
+    void a_bearer_token_counts_unless_the_request_has_other_credentials() {
+        String list = "/ns/service/list?namespaceId=";
+        String token = token(node, "reader");
+
+        node.get(list + "dev", "Authorization", "Bearer " + token).expect(200);
+        node.get(list + "dev", "Authorization", "bearer  " + token).expect(200);
+        node.get(list + "public", "Authorization", "Bearer " + token).expect(403);
+        node.get(list + "dev", "Authorization", "Bearer").expect(403);
+        node.get(list + "dev&accessToken=" + token, "Authorization", "Bearer of-a-proxy")
+                .expect(200);
     }
 
     @Test

@@ -22,6 +22,8 @@ import org.glassfish.grizzly.http.server.Request;
  * not see. The routes therefore admit anyone, and the registry checks the rights of this caller.
  */
 public record NamingCalls(Logins logins, Naming naming) {
+    private static final String BEARER = "Bearer ";
+
     /** A request of a known caller. */
     record Call(ApiVersion version, Fields fields, Logins.Login login) {
         Caller caller() {
@@ -41,18 +43,32 @@ public record NamingCalls(Logins logins, Naming naming) {
         }
     }
 
-    /** Node.js clients do not log in. They send name and password with each request. */
     CompletionStage<Response> answer(Request request, byte[] body, Function<Call, CompletableFuture<Response>> action) {
         ApiVersion version = ApiVersion.of(request);
         return HttpRequests.answer(version, () -> {
             Fields fields = HttpRequests.parameters(request, body);
-            Logins.Origin origin = HttpRequests.origin(request);
-            String token = Objects.requireNonNullElse(request.getHeader("accessToken"), fields.text("accessToken"));
-            CompletableFuture<Logins.Login> login = token.isEmpty() && fields.has("password")
-                    ? logins.byPassword(origin, fields.text("username"), fields.text("password"))
-                    : completedFuture(logins.byToken(origin, token));
-            return login.thenCompose(known -> action.apply(new Call(version, fields, known)));
+            return login(request, fields).thenCompose(known -> action.apply(new Call(version, fields, known)));
         });
+    }
+
+    /**
+     * Node.js clients send name and password with each request, and Armeria a Bearer token. That token counts last,
+     * because a proxy may add one of its own.
+     */
+    private CompletableFuture<Logins.Login> login(Request request, Fields fields) {
+        Logins.Origin origin = HttpRequests.origin(request);
+        String token = Objects.requireNonNullElse(request.getHeader("accessToken"), fields.text("accessToken"));
+        if (token.isEmpty() && fields.has("password")) {
+            return logins.byPassword(origin, fields.text("username"), fields.text("password"));
+        }
+        return completedFuture(logins.byToken(origin, token.isEmpty() ? bearerToken(request) : token));
+    }
+
+    private static String bearerToken(Request request) {
+        String header = request.getHeader("Authorization");
+        return header != null && header.regionMatches(true, 0, BEARER, 0, BEARER.length())
+                ? header.substring(BEARER.length()).strip()
+                : "";
     }
 
     /** Answers a read, if the caller may read the namespace of the request. */
