@@ -249,7 +249,7 @@ public final class HttpTransport implements RegistryTransport {
                 : new RegistryReply.Accepted();
     }
 
-    /** Reads a node's problem document, or the plain text with which Eureka refuses a registration. */
+    /** Reads a problem document, or the plain text with which a node refuses a list and Eureka a registration. */
     private static String explanation(HttpResponse<byte[]> response) {
         if (response.statusCode() < 400) {
             return "";
@@ -258,8 +258,8 @@ public final class HttpTransport implements RegistryTransport {
         try {
             text = RollcallJson.readDetail(response.body());
         } catch (MalformedDocumentException noJson) {
-            boolean isPlain = response.statusCode() == 400
-                    && !header(response, "Content-Type").contains("html");
+            String type = header(response, "Content-Type");
+            boolean isPlain = type.startsWith("text/plain") || (response.statusCode() == 400 && !type.contains("html"));
             text = isPlain ? new String(response.body(), StandardCharsets.UTF_8) : "";
         }
         return Excerpt.of(text.strip(), LONGEST_EXPLANATION);

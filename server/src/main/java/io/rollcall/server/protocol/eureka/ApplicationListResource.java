@@ -37,7 +37,12 @@ public record ApplicationListResource(RegistryReader reader, Pollers pollers, Ca
         implements DirectResource {
     @GET
     @HEAD
-    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true, fastPath = CachedList.class)
+    @RoutePolicy(
+            role = Role.READ,
+            pool = WorkerPool.READS,
+            needsSync = true,
+            refusesInText = true,
+            fastPath = CachedList.class)
     public Reply all(Request request, byte[] body) {
         Namespace namespace = ContextPath.namespace(request.getRequest());
         boolean onlyOwn = parameter(request, "own").contains("true");
@@ -49,7 +54,12 @@ public record ApplicationListResource(RegistryReader reader, Pollers pollers, Ca
     @GET
     @HEAD
     @Path("delta")
-    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true, fastPath = CachedDelta.class)
+    @RoutePolicy(
+            role = Role.READ,
+            pool = WorkerPool.READS,
+            needsSync = true,
+            refusesInText = true,
+            fastPath = CachedDelta.class)
     public Reply delta(Request request, byte[] body) {
         // After a 403, clients read the full list. Spring clients would try to decode a body, and stop refreshing.
         return deltaEnabled

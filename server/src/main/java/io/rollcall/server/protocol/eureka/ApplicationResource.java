@@ -41,7 +41,12 @@ import org.jspecify.annotations.Nullable;
 public record ApplicationResource(Registry registry, RegistryReader reader, CallerTable callers, InstantSource wall) {
     @GET
     @Path("{app}")
-    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true, fastPath = CachedApplication.class)
+    @RoutePolicy(
+            role = Role.READ,
+            pool = WorkerPool.READS,
+            needsSync = true,
+            refusesInText = true,
+            fastPath = CachedApplication.class)
     public Response application(@Context Namespace namespace, @PathParam("app") String app, @Context Request request) {
         callers.read(EurekaFeature.interest(request.getRequest(), app));
         return Negotiation.read(reader, new Query.OneApplication(namespace.stored(app)), request.getRequest());

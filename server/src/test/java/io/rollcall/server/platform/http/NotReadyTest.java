@@ -41,11 +41,27 @@ class NotReadyTest {
         node.register("SHOP", "shop-1");
         node.state.mayBeRead(false);
 
-        assertRetry(node.get(path), "ask another");
+        assertRetry(node.get(path, "Accept", "application/json, application/problem+json"), "ask another");
         node.send("HEAD", path, "").expect(503);
 
         node.state.mayBeRead(true);
         assertThat(node.get(path).status()).isIn(200, 404);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/eureka/apps", "/eureka/v2/apps/delta", "/ns/dev/eureka/apps/SHOP", "/eureka/vips/shop"})
+    void a_eureka_list_is_refused_in_plain_text(String path) {
+        node.state.mayBeRead(false);
+
+        HttpAnswer answer = node.getJson(path).expect(503);
+
+        assertThat(answer.mediaType()).isEqualTo("text/plain");
+        assertThat(answer.text())
+                .startsWith("Not ready: ")
+                .contains("ask another")
+                .hasLineCount(1);
+        assertThat(answer.header("Retry-After")).isEqualTo("2");
+        node.getJson("/api/v1/applications").expectProblem(503);
     }
 
     @ParameterizedTest

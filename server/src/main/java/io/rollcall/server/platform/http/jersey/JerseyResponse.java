@@ -92,7 +92,8 @@ final class JerseyResponse implements ContainerResponseWriter {
     /** Takes a {@link Reply} or a large body from Jersey, whose streams copy it and block on slow clients. */
     void takeOver(ContainerResponse answer) {
         Object entity = answer.getEntity();
-        if (entity instanceof byte[] bytes && bytes.length > ReplySender.USUAL_BYTES) {
+        if (entity instanceof byte[] bytes
+                && (bytes.length > ReplySender.USUAL_BYTES || sender.isTextRefusal(request, answer.getStatus()))) {
             instead = Reply.of(answer.getStatus(), headers(answer), bytes);
         } else if (entity instanceof StreamingOutput streamed
                 && request.getMethod() == Method.GET

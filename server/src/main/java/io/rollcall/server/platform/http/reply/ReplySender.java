@@ -10,6 +10,7 @@ import io.rollcall.server.platform.memory.NoRoomException;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Predicate;
 import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
@@ -31,7 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends replies without blocking on slow clients: the unread part is queued as a reference to its bytes. */
-public record ReplySender(Workers workers, InFlight inFlight, HttpTuning tuning) {
+public record ReplySender(
+        Workers workers, InFlight inFlight, HttpTuning tuning, Predicate<HttpRequestPacket> refusesInText) {
     private static final Logger log = LoggerFactory.getLogger(ReplySender.class);
 
     /** Unread bytes of a connection that delay its next request. Smaller answers are never refused. */
@@ -72,6 +74,9 @@ public record ReplySender(Workers workers, InFlight inFlight, HttpTuning tuning)
                 whole = Problem.overloaded(unread.refuse()).reply();
             }
         }
+        if (isTextRefusal(request, whole.status().getStatusCode())) {
+            whole = TextRefusal.of(whole, request.getRequest());
+        }
         response.setStatus(whole.status());
         whole.headers().forEach(response::setHeader);
         if (whole.status() != HttpStatus.NO_CONTENT_204) {
@@ -94,6 +99,11 @@ public record ReplySender(Workers workers, InFlight inFlight, HttpTuning tuning)
             log.debug("a client is gone", gone);
         }
         endOnceRead(connection, response);
+    }
+
+    /** Whether {@link #send} may convert a reply with this status to a {@link TextRefusal}. */
+    public boolean isTextRefusal(Request request, int status) {
+        return TextRefusal.isRefusal(status) && refusesInText.test(request.getRequest());
     }
 
     /** Lets a suspended request wait without a thread, and sends its reply from a worker. */

@@ -28,6 +28,7 @@ public record Route(
         int mostBodyBytes,
         boolean needsSync,
         boolean worksWithoutEntries,
+        boolean refusesInText,
         String tokenHeader,
         RouteHandler handler,
         @Nullable FastPath fastPath,

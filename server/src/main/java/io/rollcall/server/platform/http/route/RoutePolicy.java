@@ -34,6 +34,9 @@ public @interface RoutePolicy {
      */
     boolean worksWithoutEntries() default false;
 
+    /** Whether a refusal is plain text, for clients that decode every JSON body as a list. */
+    boolean refusesInText() default false;
+
     /**
      * A header that may carry a Bearer secret, for clients that cannot send it in the usual one; empty for none. A route
      * with such a header also takes the secret from the parameter {@code token}.

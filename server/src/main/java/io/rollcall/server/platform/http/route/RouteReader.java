@@ -74,6 +74,7 @@ public record RouteReader(
                     policy.body().bytes(config),
                     policy.needsSync(),
                     policy.worksWithoutEntries(),
+                    policy.refusesInText(),
                     policy.tokenHeader(),
                     handler,
                     verb.equals("HEAD") ? null : fastPath(policy, method),

@@ -42,6 +42,7 @@ public final class RouteTable {
                 unmatchedBodyBytes,
                 false,
                 false,
+                false,
                 "",
                 (request, response, body) -> explain(request.getRequest()),
                 null,
@@ -75,6 +76,12 @@ public final class RouteTable {
     /** The route of a request that the dispatcher has received. */
     public static @Nullable Route kept(HttpRequestPacket request) {
         return ROUTE.get(request);
+    }
+
+    /** Whether the dispatcher has received the request for a route with {@link RoutePolicy#refusesInText}. */
+    public static boolean refusesInText(HttpRequestPacket request) {
+        Route route = kept(request);
+        return route != null && route.refusesInText();
     }
 
     public Route find(HttpRequestPacket request) {

@@ -192,7 +192,7 @@ class NetworkBudgetTest {
     private static boolean isRefused(HttpConnection connection) {
         try {
             HttpAnswer head = connection.read(true);
-            return head.status() == 503 && head.header("Content-Type").contains("problem+json");
+            return head.status() == 503 && !head.header("Retry-After").isEmpty();
         } catch (IOException disconnected) {
             return false;
         }

@@ -117,7 +117,7 @@ class NginxTest {
                                     .at(port)
                                     .get("/registry/eureka/apps")
                                     .expect(401)
-                                    .detail(),
+                                    .text(),
                             CommandRun.of("ls", "--at", url, "--trusted-file", trusted)
                                     .err(),
                             CommandRun.of("diff", url, url, "--trusted-file", trusted)
