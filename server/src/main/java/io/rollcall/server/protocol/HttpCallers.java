@@ -12,10 +12,14 @@ import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.EurekaPeerRequests;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.watch.CallerTable;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the {@link Caller} of an HTTP request, from its connection and from the decision of the access filter. */
 public final class HttpCallers {
+    private static final String APPLICATION_HEADER = "Rollcall-Application";
 
     private HttpCallers() {}
 
@@ -28,11 +32,25 @@ public final class HttpCallers {
     public static CallerTable.Interest interest(
             HttpRequestPacket request, Namespace namespace, String name, String protocol) {
         return CallerTable.Interest.of(
-                namespace,
-                name,
-                ClientAddress.orLoopback(request.getConnection()),
-                Admission.identity(request),
-                protocol);
+                        namespace,
+                        name,
+                        ClientAddress.orLoopback(request.getConnection()),
+                        Admission.identity(request),
+                        protocol)
+                .by(claim(request));
+    }
+
+    /** The application that the sender names, if any. A value that is not URL-encoded counts as plain text. */
+    public static CallerTable.@Nullable Claim claim(HttpRequestPacket request) {
+        String text = request.getHeader(APPLICATION_HEADER);
+        if (text == null) {
+            return null;
+        }
+        try {
+            return CallerTable.Claim.of(URLDecoder.decode(text, StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException notEncoded) {
+            return CallerTable.Claim.of(text);
+        }
     }
 
     /** For a route that Eureka servers use too. They mark their requests with a replication header. */

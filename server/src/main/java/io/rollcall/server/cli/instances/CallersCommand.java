@@ -9,6 +9,8 @@ import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.CallersDocument;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -18,7 +20,7 @@ import picocli.CommandLine.Parameters;
         name = "callers",
         description =
                 "Lists the clients of all nodes that subscribe to an application, or have read it in the last five"
-                        + " minutes. Needs the role operate.")
+                        + " minutes, with their applications, and what the application calls. Needs the role operate.")
 public final class CallersCommand extends NodeCommand {
     @Parameters(paramLabel = "APP", description = "The application.")
     private String app = "";
@@ -30,13 +32,38 @@ public final class CallersCommand extends NodeCommand {
         if (json.isWanted()) {
             console.printJson(answer);
         } else {
-            print(node.as(CallersDocument.class, answer), console.out());
+            CallersDocument found = node.as(CallersDocument.class, answer);
+            printDependencies(found, node.namespace().name(), console.out());
+            printClients(found, console.out());
         }
         return 0;
     }
 
-    private static void print(CallersDocument found, PrintWriter out) {
-        TextTable table = new TextTable("ADDRESS", "IDENTITY", "PROTOCOL", "NAMESPACE", "READS", "NODES");
+    private static void printDependencies(CallersDocument found, String namespace, PrintWriter out) {
+        List<String> lines = new ArrayList<>();
+        for (CallersDocument.Dependency caller : found.calledBy()) {
+            String where = caller.namespace().equals(namespace) ? "" : " in " + caller.namespace();
+            lines.add("is called by " + caller.name() + where + ", " + instances(caller.instances()));
+        }
+        found.calls()
+                .forEach(called -> lines.add("calls " + called.name() + ", from " + instances(called.instances())));
+        if (found.instancesWithWholeList() > 0) {
+            lines.add("reads the whole list, and may call any application, from "
+                    + instances(found.instancesWithWholeList()));
+        }
+        lines.forEach(line -> out.println(Words.printable(found.app() + " " + line + ".")));
+        if (!lines.isEmpty()) {
+            out.println();
+        }
+    }
+
+    private static String instances(int count) {
+        return count + (count == 1 ? " instance" : " instances");
+    }
+
+    private static void printClients(CallersDocument found, PrintWriter out) {
+        TextTable table =
+                new TextTable("ADDRESS", "IDENTITY", "PROTOCOL", "NAMESPACE", "READS", "NODES", "APPLICATION");
         for (CallersDocument.Client client : found.callers()) {
             Long ago = client.readSecondsAgo();
             table.add(
@@ -45,7 +72,8 @@ public final class CallersCommand extends NodeCommand {
                     Words.printable(client.protocol()),
                     Words.printable(client.namespace()),
                     ago == null ? "subscribed" : Words.time(Duration.ofSeconds(ago)) + " ago",
-                    Words.printable(String.join(",", client.nodes())));
+                    Words.printable(String.join(",", client.nodes())),
+                    Words.printable(Objects.requireNonNullElse(client.application(), "-")));
         }
         if (found.callers().isEmpty()) {
             String nobody = found.gaps().isEmpty() ? "No client" : "No known client";

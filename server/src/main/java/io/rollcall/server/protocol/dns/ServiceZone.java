@@ -148,7 +148,7 @@ final class ServiceZone {
 
     private void noteCaller(QueryName.Service name, Reading reading, InetAddress client) {
         callers.read(
-                new CallerTable.Interest(name.namespace(), reading.application(), client, null, "DNS"), domain.ttl());
+                CallerTable.Interest.of(name.namespace(), reading.application(), client, null, "DNS"), domain.ttl());
     }
 
     private ResponseCode absent(CallerList list, QueryName.Service name, boolean isKnown) {

@@ -15,6 +15,7 @@ import io.rollcall.server.protocol.AcceptedTypes;
 import io.rollcall.server.protocol.HttpCallers;
 import io.rollcall.server.protocol.Parameters;
 import io.rollcall.server.protocol.RelayHeader;
+import io.rollcall.server.registry.watch.CallerTable;
 import io.rollcall.server.registry.watch.WatchFilter;
 import io.rollcall.server.registry.watch.WatchHub;
 import io.rollcall.server.registry.watch.WatchRequest;
@@ -52,7 +53,7 @@ public record WatchResource(WatchHub hub, Executor longPolls) implements DirectR
         WatchRequest asked = asked(request, address == null ? InetAddress.getLoopbackAddress() : address);
         NIOConnection connection = (NIOConnection) request.getRequest().getConnection();
         Optional<String> full = ConnectionMemory.of(connection)
-                .startWatch(filterBytes(request, asked.filter()))
+                .startWatch(filterBytes(request, asked.filter()) + CallerTable.Claim.bytes(asked.claim()))
                 .or(() -> hub.admit(asked.address()));
         if (full.isPresent()) {
             return new Problem(503, "No room", full.get(), FULL_RETRY_SECONDS).reply();
@@ -90,6 +91,7 @@ public record WatchResource(WatchHub hub, Executor longPolls) implements DirectR
                 document ? Parameters.wait(request.getParameter("wait"), DEFAULT_WAIT, LONGEST_WAIT) : null,
                 address,
                 Admission.identity(request.getRequest()),
+                HttpCallers.claim(request.getRequest()),
                 Admission.whileCurrent(request.getRequest(), namespace),
                 RelayHeader.parse(request.getHeader(RelayHeader.NAME)));
     }

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -46,21 +45,63 @@ public final class CallerTable {
     private volatile long incompleteUntil;
     private volatile long lacksLastRunUntil;
 
+    /** The application to which a client says it belongs. Nothing verifies the name, so it must never grant a right. */
+    public record Claim(String name) {
+        /** This object and its string, without the characters. */
+        private static final int BYTES = 64;
+
+        /** Returns null for a blank text. A long text is cut, because a name must not make a read fail. */
+        public static @Nullable Claim of(String text) {
+            String name = text.strip().toUpperCase(Locale.ROOT);
+            if (name.length() > InstanceKey.MAX_LENGTH) {
+                name = name.substring(0, name.offsetByCodePoints(InstanceKey.MAX_LENGTH + 1, -1));
+            }
+            return name.isEmpty() ? null : new Claim(name);
+        }
+
+        /** The approximate heap. */
+        public static int bytes(@Nullable Claim claim) {
+            return claim == null ? 0 : BYTES + 2 * claim.name.length();
+        }
+
+        /** Takes a name in upper case. A Nacos client names itself without its group, so it matches in each group. */
+        public boolean names(String application) {
+            return application.equals(name)
+                    || (application.endsWith(name)
+                            && application.startsWith("@@", application.length() - name.length() - 2));
+        }
+    }
+
     /**
      * What one client asks for.
      *
      * @param name an application or an alias, or the start of one and an asterisk; converted to upper case
      * @param identity the name in the access file; null for an anonymous client
+     * @param claim null if the client names no application
      */
     public record Interest(
-            Namespace namespace, String name, InetAddress address, @Nullable String identity, String protocol) {
+            Namespace namespace,
+            String name,
+            InetAddress address,
+            @Nullable String identity,
+            String protocol,
+            @Nullable Claim claim) {
         public Interest {
             name = name.toUpperCase(Locale.ROOT);
         }
 
         public static Interest of(
                 Namespace namespace, String name, InetAddress address, @Nullable Identity identity, String protocol) {
-            return new Interest(namespace, name, address, identity == null ? null : identity.name(), protocol);
+            return new Interest(namespace, name, address, identity == null ? null : identity.name(), protocol, null);
+        }
+
+        public Interest by(@Nullable Claim client) {
+            return client == null ? this : new Interest(namespace, name, address, identity, protocol, client);
+        }
+
+        /** The name of the claim, if there is one. */
+        public @Nullable String application() {
+            return claim == null ? null : claim.name;
         }
 
         /** The application and its aliases must be in upper case. */
@@ -78,24 +119,32 @@ public final class CallerTable {
                     && address.equals(that.address)
                     && namespace.equals(that.namespace)
                     && Objects.equals(identity, that.identity)
-                    && protocol.equals(that.protocol);
+                    && protocol.equals(that.protocol)
+                    && Objects.equals(application(), that.application());
         }
 
         @Override
         public int hashCode() {
-            return 31 * (31 * name.hashCode() + namespace.hashCode()) + 65_599 * address.hashCode();
+            return 31 * (31 * name.hashCode() + namespace.hashCode())
+                    + 65_599 * address.hashCode()
+                    + Objects.hashCode(application());
         }
 
         private long bytes() {
-            return READ_BYTES + 2L * name.length() + namespace.name().length();
+            return READ_BYTES + 2L * name.length() + namespace.name().length() + Claim.bytes(claim);
         }
     }
 
     /** The open subscriptions of one protocol. Any thread may call, and the method must not wait. */
     @FunctionalInterface
     public interface Subscribers {
-        /** Passes at least the subscriptions that can see an application, given by its stored name. */
-        void of(String application, Consumer<Interest> each);
+        /**
+         * Passes at least the subscriptions that can see an application, and those whose clients claim to be it.
+         *
+         * @param application its stored name
+         * @param each also gets an object whose identity stands for the client; a subscription may be passed twice
+         */
+        void of(String application, BiConsumer<Interest, Object> each);
     }
 
     /** Times by the node's clock, in nanoseconds. */
@@ -187,7 +236,7 @@ public final class CallerTable {
     }
 
     /** Like {@link Subscribers#of}, for all protocols. */
-    public void forEachSubscription(String application, Consumer<Interest> each) {
+    public void forEachSubscription(String application, BiConsumer<Interest, Object> each) {
         subscribers.forEach(protocol -> protocol.of(application, each));
     }
 }

@@ -90,8 +90,8 @@ public final class WatchHub implements Audience {
         this.pollers = new Pollers(loop::nanos);
         this.watchers = new Watchers(admission);
         this.callers = callers;
-        callers.include((application, each) ->
-                watchers.streams().flatMap(WatchRequest::interests).forEach(each));
+        callers.include((application, each) -> watchers.streams()
+                .forEach(stream -> stream.interests().forEach(interest -> each.accept(interest, stream))));
         this.writer = new WatcherWriter(watchers, loop, limitHits, this::join);
         this.keepAlive = new KeepAlive(watchers, writer, this::end);
         source.follow(() -> admission.count() > 0, loop::nanos, this::requestRound);

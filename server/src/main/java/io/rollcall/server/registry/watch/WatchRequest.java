@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param patience longest wait of a long poll; null for a stream
  * @param address counted against {@code limits.watchers-per-address}
  * @param identity of its sender; null for an anonymous one
+ * @param claim null if its sender names no application
  * @param isAllowed whether its sender may still watch; a watch ends soon after it becomes false
  * @param relayDelay how long after a change the watcher's own callers may use the old list; zero if it has none
  */
@@ -24,6 +25,7 @@ public record WatchRequest(
         @Nullable Duration patience,
         InetAddress address,
         @Nullable Identity identity,
+        CallerTable.@Nullable Claim claim,
         BooleanSupplier isAllowed,
         Duration relayDelay) {
     boolean isPoll() {
@@ -42,6 +44,7 @@ public record WatchRequest(
                 .findFirst()
                 .orElse(List.of(CallerTable.ALL))
                 .stream();
-        return names.map(name -> CallerTable.Interest.of(filter.namespace(), name, address, identity, "native API"));
+        return names.map(name -> CallerTable.Interest.of(filter.namespace(), name, address, identity, "native API")
+                .by(claim));
     }
 }

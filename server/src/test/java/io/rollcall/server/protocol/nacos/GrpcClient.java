@@ -33,6 +33,7 @@ public final class GrpcClient implements AutoCloseable {
     public final CompletableFuture<String> ended = new CompletableFuture<>();
 
     String token = "";
+    String app = "unknown";
     String namespace = "";
 
     private final ManagedChannel channel;
@@ -87,7 +88,7 @@ public final class GrpcClient implements AutoCloseable {
     }
 
     private byte[] encode(String type, String json) {
-        return new Payload(type, token, json.replace('\'', '"').getBytes(UTF_8)).encode();
+        return new Payload(type, token, app, json.replace('\'', '"').getBytes(UTF_8)).encode();
     }
 
     JsonNode ask(String type, String json) {

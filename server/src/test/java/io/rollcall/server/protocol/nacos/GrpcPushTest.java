@@ -54,7 +54,29 @@ class GrpcPushTest {
             JsonNode callers = NODE.local.json("/api/v1/applications/" + service + "/callers");
             assertThat(callers.findValuesAsText("protocol")).containsExactly("Nacos");
             assertThat(callers.findValue("readSecondsAgo").isNull()).isEqualTo(service.equals("followed"));
+            assertThat(callers.path("calledBy")).isEmpty();
         }
+    }
+
+    @Test
+    void clients_that_name_their_application_count_by_connection() {
+        for (GrpcClient each : List.of(client, NODE.connect())) {
+            each.app = "till";
+            each.subscribe("prices");
+            each.query("taxes", "");
+        }
+        NODE.get("/ns/instance/list?serviceName=coupons&app=till").expect(200);
+
+        assertThat(NODE.local.json("/api/v1/applications/prices/callers").path("calledBy"))
+                .hasToString("[{\"name\":\"TILL\",\"namespace\":\"public\",\"instances\":2}]");
+        for (String till : List.of("till", "stores@@till")) {
+            JsonNode calls =
+                    NODE.local.json("/api/v1/applications/" + till + "/callers").path("calls");
+            assertThat(calls.findValuesAsText("name")).containsExactly("COUPONS", "PRICES", "TAXES");
+            assertThat(calls.findValuesAsText("instances")).containsExactly("1", "2", "1");
+        }
+        assertThat(NODE.local.json("/api/v1/applications/still/callers").path("calls"))
+                .isEmpty();
     }
 
     @Test

@@ -18,7 +18,7 @@ class CallerTableTest {
 
     private void read(String name, Duration lasts) {
         table.read(
-                new CallerTable.Interest(Namespace.PUBLIC, name, InetAddress.getLoopbackAddress(), null, "DNS"), lasts);
+                CallerTable.Interest.of(Namespace.PUBLIC, name, InetAddress.getLoopbackAddress(), null, "DNS"), lasts);
     }
 
     private Map<String, Long> agesAfter(int seconds) {
@@ -39,6 +39,15 @@ class CallerTableTest {
         assertThat(agesAfter(300)).isEqualTo(Map.of("A", 300L, "B", 300L));
         assertThat(agesAfter(1)).containsOnlyKeys("B");
         assertThat(agesAfter(3_400)).isEmpty();
+    }
+
+    @Test
+    void the_name_of_a_client_takes_room() {
+        table.read(CallerTable.Interest.of(Namespace.PUBLIC, "a", InetAddress.getLoopbackAddress(), null, "Eureka")
+                .by(CallerTable.Claim.of("shop")));
+        read("b", Duration.ZERO);
+
+        assertThat(agesAfter(0)).containsOnlyKeys("A");
     }
 
     @Test

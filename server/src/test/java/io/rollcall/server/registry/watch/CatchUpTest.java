@@ -71,7 +71,7 @@ class CatchUpTest {
     private static Watcher watcher(WatchFilter filter, WatchToken since) {
         return new Watcher(
                 new WatchRequest(
-                        filter, since, null, InetAddress.getLoopbackAddress(), null, () -> true, Duration.ZERO),
+                        filter, since, null, InetAddress.getLoopbackAddress(), null, null, () -> true, Duration.ZERO),
                 new ScriptedConnection(),
                 0);
     }

@@ -95,7 +95,7 @@ final class WatchRig {
         if (hub.admit(address).isPresent()) {
             throw new IllegalStateException("no room");
         }
-        hub.watch(new WatchRequest(filter, since, wait, address, null, () -> true, Duration.ZERO), connection);
+        hub.watch(new WatchRequest(filter, since, wait, address, null, null, () -> true, Duration.ZERO), connection);
         return connection;
     }
 

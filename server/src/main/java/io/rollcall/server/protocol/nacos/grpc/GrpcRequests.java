@@ -67,8 +67,10 @@ public final class GrpcRequests {
 
     private final Map<Result, LongAdder> counts = new ConcurrentHashMap<>();
 
+    private record Sender(Caller caller, String app) {}
+
     private interface Handler {
-        CompletableFuture<byte[]> answer(GrpcSession session, Fields request, Caller caller);
+        CompletableFuture<byte[]> answer(GrpcSession session, Fields request, Sender sender);
     }
 
     /** A kind of answer. Requests that this node does not know have the type {@code other}. */
@@ -156,7 +158,7 @@ public final class GrpcRequests {
         }
         Logins.Login login = logins.byToken(session.origin(), payload.token());
         sessions.loggedIn(session, login);
-        return handler.answer(session, Fields.parseRequest(payload.body()), login.caller());
+        return handler.answer(session, Fields.parseRequest(payload.body()), new Sender(login.caller(), payload.app()));
     }
 
     private static NacosException notReady() {
@@ -167,15 +169,15 @@ public final class GrpcRequests {
         return Service.parse(request.text("namespace"), request.text("groupName"), request.text("serviceName"));
     }
 
-    private CompletableFuture<byte[]> instance(GrpcSession session, Fields request, Caller caller) {
+    private CompletableFuture<byte[]> instance(GrpcSession session, Fields request, Sender sender) {
         Service service = service(request);
         NacosInstance instance = NacosJson.read(request.object("instance"));
         String type = request.text("type");
         if (type.equals("registerInstance")) {
             if (!instance.ephemeral()) {
-                return logged(() -> naming.register(service, instance, caller), Messages.REGISTERED);
+                return logged(() -> naming.register(service, instance, sender.caller), Messages.REGISTERED);
             }
-            session.instances.replace(service, List.of(instance), caller);
+            session.instances.replace(service, List.of(instance), sender.caller);
             return completedFuture(Messages.REGISTERED);
         }
         if (!type.equals("deregisterInstance")) {
@@ -183,12 +185,12 @@ public final class GrpcRequests {
                     Code.INVALID, "type is '" + Excerpt.of(type) + "'; use registerInstance or deregisterInstance");
         }
         if (!instance.ephemeral()) {
-            return logged(() -> naming.deregister(service, instance, caller), Messages.DEREGISTERED);
+            return logged(() -> naming.deregister(service, instance, sender.caller), Messages.DEREGISTERED);
         }
         // After a move, a client deregisters what its last connection has registered.
-        return session.instances.deregister(service, instance, caller)
+        return session.instances.deregister(service, instance, sender.caller)
                 ? completedFuture(Messages.DEREGISTERED)
-                : naming.deregister(service, instance, caller).thenApply(done -> Messages.DEREGISTERED);
+                : naming.deregister(service, instance, sender.caller).thenApply(done -> Messages.DEREGISTERED);
     }
 
     /** Makes a change that waits for the log. */
@@ -203,39 +205,40 @@ public final class GrpcRequests {
                 .thenApply(done -> answer);
     }
 
-    private CompletableFuture<byte[]> batch(GrpcSession session, Fields request, Caller caller) {
+    private CompletableFuture<byte[]> batch(GrpcSession session, Fields request, Sender sender) {
         List<NacosInstance> instances =
                 request.objects("instances").stream().map(NacosJson::read).toList();
         if (!instances.stream().allMatch(NacosInstance::ephemeral)) {
             throw new NacosException(Code.INVALID, "a batch takes only ephemeral instances");
         }
-        session.instances.replace(service(request), instances, caller);
+        session.instances.replace(service(request), instances, sender.caller);
         return completedFuture(Messages.BATCH_REGISTERED);
     }
 
-    private CompletableFuture<byte[]> subscribe(GrpcSession session, Fields request, Caller caller) {
+    private CompletableFuture<byte[]> subscribe(GrpcSession session, Fields request, Sender sender) {
         ServiceQuery query = new ServiceQuery(service(request), request.text("clusters"), false, false);
-        naming.requireRightToRead(caller, query.service().namespace());
+        naming.requireRightToRead(sender.caller, query.service().namespace());
         if (request.flag("subscribe", true)) {
             listings.requireKnown(query.service());
-            return completedFuture(Messages.subscribed(session.subscriber.subscribe(query)));
+            return completedFuture(
+                    Messages.subscribed(session.subscriber.subscribe(query, ServiceQuery.claim(sender.app))));
         }
         session.subscriber.unsubscribe(query);
         return completedFuture(Messages.subscribed(listings.of(query)));
     }
 
-    private CompletableFuture<byte[]> query(GrpcSession session, Fields request, Caller caller) {
+    private CompletableFuture<byte[]> query(GrpcSession session, Fields request, Sender sender) {
         ServiceQuery query =
                 new ServiceQuery(service(request), request.text("cluster"), request.flag("healthyOnly", false), false);
-        naming.requireRightToRead(caller, query.service().namespace());
+        naming.requireRightToRead(sender.caller, query.service().namespace());
         listings.requireKnown(query.service());
-        callers.read(query.interest(session.address(), caller.identity()));
+        callers.read(query.interest(session.address(), sender.caller.identity()).by(ServiceQuery.claim(sender.app)));
         return completedFuture(Messages.queried(session.subscriber.query(query)));
     }
 
-    private CompletableFuture<byte[]> list(GrpcSession session, Fields request, Caller caller) {
+    private CompletableFuture<byte[]> list(GrpcSession session, Fields request, Sender sender) {
         var namespace = Service.namespace(request.text("namespace"));
-        naming.requireRightToRead(caller, namespace);
+        naming.requireRightToRead(sender.caller, namespace);
         return completedFuture(listings.servicesOfGroup(namespace, request, Integer.MAX_VALUE, Messages::services));
     }
 

@@ -89,7 +89,7 @@ final class Messages {
         byte[] head = ("{" + fields + ",\"serviceInfo\":").getBytes(UTF_8);
         return listing.document(
                 CACHE_MILLIS,
-                length -> Protobuf.join(Payload.head(type, "", head.length + length + 1), head),
+                length -> Protobuf.join(Payload.head(type, head.length + length + 1), head),
                 new byte[] {'}'});
     }
 }

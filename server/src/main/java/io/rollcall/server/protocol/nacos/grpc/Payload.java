@@ -21,11 +21,12 @@ import java.util.Objects;
  * </pre>
  *
  * @param type names the JSON document in the body, for example {@code InstanceRequest}
- * @param token the header {@code accessToken}; empty if there is none. No other header has a meaning here
+ * @param token the header {@code accessToken}; empty if there is none
+ * @param app the header that names the application of a client; empty if there is none. No other header has a meaning here
  * @param body not copied
  */
 @SuppressWarnings("ArrayRecordComponent") // Payloads are never compared.
-public record Payload(String type, String token, byte[] body) {
+public record Payload(String type, String token, String app, byte[] body) {
     /** A request of the client with its answer. */
     public static final MethodDescriptor<byte[], byte[]> REQUEST =
             method("Request/request", MethodDescriptor.MethodType.UNARY);
@@ -35,6 +36,11 @@ public record Payload(String type, String token, byte[] body) {
             method("BiRequestStream/requestBiStream", MethodDescriptor.MethodType.BIDI_STREAMING);
 
     private static final String TOKEN = "accessToken";
+    private static final String APP = "app";
+
+    public Payload(String type, String token, byte[] body) {
+        this(type, token, "", body);
+    }
 
     /** The methods carry bytes, so that a broken message gets an error of Nacos and not one of gRPC. */
     private static MethodDescriptor<byte[], byte[]> method(String name, MethodDescriptor.MethodType type) {
@@ -92,26 +98,34 @@ public record Payload(String type, String token, byte[] body) {
         Protobuf payload = new Protobuf(message);
         Protobuf metadata = payload.last(2);
         String token = "";
+        String app = "";
         for (Protobuf header : metadata.all(7)) {
-            if (header.last(1).text().equalsIgnoreCase(TOKEN)) {
+            String name = header.last(1).text();
+            if (name.equalsIgnoreCase(TOKEN)) {
                 token = header.last(2).text();
+            } else if (name.equalsIgnoreCase(APP)) {
+                app = header.last(2).text();
             }
         }
         return new Payload(
-                metadata.last(3).text(), token, payload.last(3).last(2).copy());
+                metadata.last(3).text(), token, app, payload.last(3).last(2).copy());
     }
 
     public byte[] encode() {
-        return join(head(type, token, body.length), body);
+        return join(head(join(field(3, type), header(TOKEN, token), header(APP, app)), body.length), body);
     }
 
     /** The bytes of a message that come before its body. */
-    static byte[] head(String type, String token, int bodyBytes) {
-        byte[] metadata = field(3, type);
-        if (!token.isEmpty()) {
-            metadata = join(metadata, field(7, join(field(1, TOKEN), field(2, token))));
-        }
+    static byte[] head(String type, int bodyBytes) {
+        return head(field(3, type), bodyBytes);
+    }
+
+    private static byte[] head(byte[] metadata, int bodyBytes) {
         byte[] value = Protobuf.head(2, bodyBytes);
         return join(field(2, metadata), Protobuf.head(3, value.length + bodyBytes), value);
+    }
+
+    private static byte[] header(String name, String value) {
+        return value.isEmpty() ? new byte[0] : field(7, join(field(1, name), field(2, value)));
     }
 }

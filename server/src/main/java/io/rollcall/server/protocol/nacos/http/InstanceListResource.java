@@ -18,6 +18,7 @@ import io.rollcall.server.protocol.nacos.naming.Service;
 import io.rollcall.server.protocol.nacos.naming.ServiceListing;
 import io.rollcall.server.protocol.nacos.naming.ServiceListings;
 import io.rollcall.server.protocol.nacos.naming.ServiceQuery;
+import io.rollcall.server.registry.watch.CallerTable.Claim;
 import io.rollcall.server.registry.watch.WatchHub;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -27,6 +28,7 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.glassfish.grizzly.http.server.Request;
+import org.jspecify.annotations.Nullable;
 
 /** Reads instances. Lists for clients leave out disabled instances; the catalog and the list for operators have them. */
 @Path("nacos")
@@ -47,7 +49,7 @@ public record InstanceListResource(NamingCalls calls, ServiceListings listings, 
             }
             // A datagram would show in plain text what TLS hides.
             Optional<ServiceListing> subscribed = udpPort > 0 && !origin.isTls()
-                    ? udp.subscribe(new InetSocketAddress(origin.address(), udpPort), query, call.login())
+                    ? udp.subscribe(new InetSocketAddress(origin.address(), udpPort), query, call.login(), claim(call))
                     : Optional.empty();
             return HttpRequests.json(
                     subscribed.isPresent()
@@ -92,9 +94,14 @@ public record InstanceListResource(NamingCalls calls, ServiceListings listings, 
         return query;
     }
 
+    private static @Nullable Claim claim(NamingCalls.Call call) {
+        return ServiceQuery.claim(call.fields().text("app"));
+    }
+
     private ServiceListing polled(Logins.Origin origin, NamingCalls.Call call, ServiceQuery query) {
         watches.pollers().polled(origin.address());
-        watches.callers().read(query.interest(origin.address(), call.caller().identity()));
+        watches.callers()
+                .read(query.interest(origin.address(), call.caller().identity()).by(claim(call)));
         return listings.of(query);
     }
 

@@ -21,6 +21,7 @@ import io.rollcall.server.protocol.nacos.naming.ServiceQuery;
 import io.rollcall.server.protocol.nacos.push.PushChannel;
 import io.rollcall.server.protocol.nacos.push.PushHub;
 import io.rollcall.server.protocol.nacos.push.Subscriber;
+import io.rollcall.server.registry.watch.CallerTable.Claim;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -83,14 +84,15 @@ public final class UdpPush {
      *
      * @param target must have the address that the request came from, or a caller could aim the node's traffic at others
      */
-    Optional<ServiceListing> subscribe(InetSocketAddress target, ServiceQuery query, Logins.Login login) {
+    Optional<ServiceListing> subscribe(
+            InetSocketAddress target, ServiceQuery query, Logins.Login login, @Nullable Claim claim) {
         AtomicReference<ServiceListing> listing = new AtomicReference<>();
         try {
             targets.compute(target, (unused, known) -> {
                 Target current = known == null || known.hasEnded() ? new Target(target) : known;
                 Optional.ofNullable(login.line()).ifPresent(current.lines::add);
                 try {
-                    listing.set(current.subscriber.poll(query));
+                    listing.set(current.subscriber.poll(query, claim));
                 } catch (NoRoomException refused) {
                     // The subscription has begun, so the target must stay until it expires.
                     log.debug("no room for the list of a new subscriber", refused);

@@ -23,6 +23,11 @@ public record ServiceQuery(Service service, String clusters, boolean healthyOnly
         }
     }
 
+    /** Reads the header or parameter {@code app}. Java clients send "unknown" unless {@code project.name} is set. */
+    public static CallerTable.@Nullable Claim claim(String app) {
+        return app.equals("unknown") ? null : CallerTable.Claim.of(app);
+    }
+
     public CallerTable.Interest interest(InetAddress address, @Nullable Identity identity) {
         return CallerTable.Interest.of(
                 service.namespace(), Namespace.shown(service.stored()), address, identity, "Nacos");

@@ -8,6 +8,7 @@ import io.rollcall.server.protocol.nacos.naming.ClientMemory;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
 import io.rollcall.server.protocol.nacos.naming.ServiceListings;
 import io.rollcall.server.registry.watch.Audience;
+import io.rollcall.server.registry.watch.CallerTable;
 import io.rollcall.server.registry.watch.WatchHub;
 import java.time.Duration;
 import java.util.HashSet;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,8 +67,24 @@ public final class PushHub implements Audience {
         this.loop = loop;
         queue = new PushQueue(loop);
         unread = new UnreadPushes(memory.budget());
-        watches.callers().include((application, each) -> index.getOrDefault(application, Set.of())
-                .forEach(one -> each.accept(one.query.interest(one.subscriber.address(), one.subscriber.identity()))));
+        watches.callers().include(this::subscriptionsOf);
+    }
+
+    private void subscriptionsOf(String application, BiConsumer<CallerTable.Interest, Object> each) {
+        String name = Namespace.shown(application);
+        index.forEach((source, all) -> {
+            boolean isCalled = source.equals(application);
+            for (ServiceSubscription one : all) {
+                if (isCalled || (one.claim != null && one.claim.names(name))) {
+                    Subscriber client = one.subscriber;
+                    each.accept(
+                            one.query
+                                    .interest(client.address(), client.identity())
+                                    .by(one.claim),
+                            client);
+                }
+            }
+        });
     }
 
     public Subscriber subscriber(PushChannel channel) {

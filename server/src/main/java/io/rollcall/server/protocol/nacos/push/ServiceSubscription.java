@@ -3,6 +3,8 @@ package io.rollcall.server.protocol.nacos.push;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.protocol.nacos.naming.ServiceListing;
 import io.rollcall.server.protocol.nacos.naming.ServiceQuery;
+import io.rollcall.server.registry.watch.CallerTable.Claim;
+import org.jspecify.annotations.Nullable;
 
 /** What one client has of one query. Guarded by its {@link Subscriber}, in whose ticks it counts times. */
 final class ServiceSubscription {
@@ -17,6 +19,9 @@ final class ServiceSubscription {
 
     final Subscriber subscriber;
     final ServiceQuery query;
+
+    /** From the request that began the subscription. */
+    final @Nullable Claim claim;
 
     /** Whether the client may lack the present listing. */
     boolean isDue;
@@ -37,13 +42,14 @@ final class ServiceSubscription {
     private long answeredAt;
     private boolean mayBeOvertaken;
 
-    ServiceSubscription(Subscriber subscriber, ServiceQuery query) {
+    ServiceSubscription(Subscriber subscriber, ServiceQuery query, @Nullable Claim claim) {
         this.subscriber = subscriber;
         this.query = query;
+        this.claim = claim;
     }
 
-    static long bytes(ServiceQuery query) {
-        return (long) BYTES + query.bytes();
+    long bytes() {
+        return (long) BYTES + query.bytes() + Claim.bytes(claim);
     }
 
     Namespace namespace() {

@@ -7,6 +7,7 @@ import io.rollcall.server.platform.memory.NoRoomException;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
 import io.rollcall.server.protocol.nacos.naming.ServiceListing;
 import io.rollcall.server.protocol.nacos.naming.ServiceQuery;
+import io.rollcall.server.registry.watch.CallerTable.Claim;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.HashMap;
@@ -69,16 +70,16 @@ public final class Subscriber {
      *
      * @throws NacosException if a limit refuses it
      */
-    public synchronized ServiceListing subscribe(ServiceQuery query) {
-        ServiceSubscription subscription = findOrAdd(query);
+    public synchronized ServiceListing subscribe(ServiceQuery query, @Nullable Claim claim) {
+        ServiceSubscription subscription = findOrAdd(query, claim);
         subscription.isInDoubt = true;
         changed(subscription);
         return answer(subscription);
     }
 
     /** The same for a client that polls, and uses each answer. The answer replaces a push without an acknowledgement. */
-    public synchronized ServiceListing poll(ServiceQuery query) {
-        ServiceSubscription subscription = findOrAdd(query);
+    public synchronized ServiceListing poll(ServiceQuery query, @Nullable Claim claim) {
+        ServiceSubscription subscription = findOrAdd(query, claim);
         ServiceListing listing = answer(subscription);
         settle(subscription);
         subscription.polledAt = ticks;
@@ -104,7 +105,7 @@ public final class Subscriber {
         return subscription.answered(listing, ticks);
     }
 
-    private ServiceSubscription findOrAdd(ServiceQuery query) {
+    private ServiceSubscription findOrAdd(ServiceQuery query, @Nullable Claim claim) {
         ServiceSubscription known = subscriptions.get(query);
         if (known != null) {
             return known;
@@ -117,17 +118,17 @@ public final class Subscriber {
                     NacosException.Code.UNAVAILABLE,
                     "this client has " + MAX_SUBSCRIPTIONS + " subscriptions, which is the most; end some of them");
         }
-        hub.memory.takeForSubscription(ServiceSubscription.bytes(query), bytes);
+        ServiceSubscription subscription = new ServiceSubscription(this, query, claim);
+        hub.memory.takeForSubscription(subscription.bytes(), bytes);
         if (subscriptions.isEmpty()) {
             try {
                 hub.join(this);
             } catch (NacosException tooMany) {
-                hub.memory.giveBack(ServiceSubscription.bytes(query));
+                hub.memory.giveBack(subscription.bytes());
                 throw tooMany;
             }
         }
-        bytes += ServiceSubscription.bytes(query);
-        ServiceSubscription subscription = new ServiceSubscription(this, query);
+        bytes += subscription.bytes();
         subscription.polledAt = ticks;
         subscriptions.put(query, subscription);
         hub.index(subscription);
@@ -140,8 +141,8 @@ public final class Subscriber {
             forgetPush(subscription);
             next.remove(subscription);
             hub.unindex(subscription);
-            bytes -= ServiceSubscription.bytes(query);
-            hub.memory.giveBack(ServiceSubscription.bytes(query));
+            bytes -= subscription.bytes();
+            hub.memory.giveBack(subscription.bytes());
             if (subscriptions.isEmpty()) {
                 hub.leave(this);
             }

@@ -107,8 +107,8 @@ class PushHubTest {
     @Test
     void a_push_does_not_wait_for_the_backlog_of_another_namespace() {
         Subscriber prod = subscriber();
-        prod.poll(query("prod", "turns", ""));
-        IntStream.range(0, 300).forEach(number -> subscriber().poll(query("dev", "turns", "DEFAULT,c" + number)));
+        prod.poll(query("prod", "turns", ""), null);
+        IntStream.range(0, 300).forEach(number -> subscriber().poll(query("dev", "turns", "DEFAULT,c" + number), null));
 
         onLoop(() -> {
             register("dev", "turns", "1", 1);
@@ -122,8 +122,8 @@ class PushHubTest {
     @Test
     void pushes_without_an_acknowledgement_leave_room_for_another_namespace() {
         Subscriber deaf = subscriber();
-        IntStream.range(0, 400).forEach(number -> deaf.poll(query("dev", "room", "DEFAULT,c" + number)));
-        subscriber().poll(query("prod", "room", ""));
+        IntStream.range(0, 400).forEach(number -> deaf.poll(query("dev", "room", "DEFAULT,c" + number), null));
+        subscriber().poll(query("prod", "room", ""), null);
 
         onLoop(() -> register("dev", "room", "1", 100_000));
         long half = budget.capacity(Share.UNREAD_FRAMES) / 2;
@@ -139,7 +139,7 @@ class PushHubTest {
         Subscriber subscriber = subscriber();
         long ahead = NOW + Duration.ofHours(1).toMillis();
         wallMillis.set(ahead);
-        subscriber.poll(query);
+        subscriber.poll(query, null);
         wallMillis.set(NOW);
         assertThat(subscriber().query(query).refTime()).isEqualTo(NOW);
 
@@ -158,12 +158,13 @@ class PushHubTest {
     @Test
     void a_client_has_at_most_ten_thousand_subscriptions() {
         Subscriber subscriber = subscriber();
-        IntStream.range(0, 10_000).forEach(number -> subscriber.poll(query("dev", "s" + number, "")));
+        IntStream.range(0, 10_000).forEach(number -> subscriber.poll(query("dev", "s" + number, ""), null));
 
-        assertThatThrownBy(() -> subscriber.poll(query("dev", "more", ""))).hasMessageContaining("10000 subscriptions");
+        assertThatThrownBy(() -> subscriber.poll(query("dev", "more", ""), null))
+                .hasMessageContaining("10000 subscriptions");
 
         subscriber.unsubscribe(query("dev", "s0", ""));
-        subscriber.poll(query("dev", "more", ""));
+        subscriber.poll(query("dev", "more", ""), null);
     }
 
     @Test
@@ -172,10 +173,10 @@ class PushHubTest {
         Subscriber greedy = subscriber();
 
         assertThatThrownBy(() -> IntStream.range(0, 10_000)
-                        .forEach(number -> greedy.poll(query("dev", "s" + number, "c".repeat(990)))))
+                        .forEach(number -> greedy.poll(query("dev", "s" + number, "c".repeat(990)), null)))
                 .hasMessageContaining("no room for more subscriptions of this client");
 
         assertThat(budget.used(Share.CONNECTIONS)).isLessThan(budget.capacity(Share.CONNECTIONS) / 3);
-        subscriber().poll(query("prod", "orders", ""));
+        subscriber().poll(query("prod", "orders", ""), null);
     }
 }

@@ -3,6 +3,7 @@ package io.rollcall.server.protocol.v1.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.CommandRun;
@@ -16,14 +17,42 @@ import java.net.URI;
 import java.net.URLConnection;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests who is listed as a caller of an application. */
 class CallersTest {
     private static final String CALLERS = "/api/v1/applications/orders/callers";
+    private static final String HEADER = "Rollcall-Application";
+
+    private final List<InputStream> streams = new ArrayList<>();
+
+    private void watch(LocalNode node, String query, String application) throws IOException {
+        URLConnection watch =
+                URI.create(node.url() + "/api/v1/watch?" + query).toURL().openConnection();
+        watch.setRequestProperty(HEADER, application);
+        watch.setRequestProperty("Accept", "text/event-stream");
+        streams.add(watch.getInputStream());
+    }
+
+    @AfterEach
+    void closeStreams() throws IOException {
+        for (InputStream stream : streams) {
+            stream.close();
+        }
+    }
+
+    private static List<String> dependencies(LocalNode node, String application) {
+        return CommandRun.at(node, "callers", application)
+                .out()
+                .lines()
+                .filter(line -> line.startsWith(application))
+                .toList();
+    }
 
     private static List<String> column(JsonNode document, String field) {
         return document.path("callers").findValuesAsText(field);
@@ -46,10 +75,52 @@ class CallersTest {
 
             assertThat(CommandRun.at(node, "callers", "orders").out().lines())
                     .containsExactly(
-                            "ADDRESS    IDENTITY  PROTOCOL  NAMESPACE  READS     NODES",
-                            "127.0.0.1  -         Consul    public     20 s ago  a",
-                            "127.0.0.1  -         Eureka    public     0 s ago   a",
+                            "ADDRESS    IDENTITY  PROTOCOL  NAMESPACE  READS     NODES  APPLICATION",
+                            "127.0.0.1  -         Consul    public     20 s ago  a      -",
+                            "127.0.0.1  -         Eureka    public     0 s ago   a      -",
                             "Clients that read the whole list, and may call it too: 1 over Eureka.");
+        }
+    }
+
+    @Test
+    void each_watch_of_one_host_counts_as_an_instance_of_the_application_that_it_names(@TempDir Path folder)
+            throws IOException {
+        try (VirtualCluster cluster = new VirtualCluster(folder, 2).start()) {
+            LocalNode a = cluster.node("a");
+            a.register(LocalNode.instance("ORDERS", "o-1").withVips(new Vips("checkout", null)));
+            a.get("/eureka/apps/ORDERS", HEADER, "shop");
+            watch(a, "apps=orders,checkout,shop", "shop");
+            watch(a, "apps=orders", "shop");
+            watch(cluster.node("b"), "apps=orders", "Shop");
+            watch(cluster.node("b"), "apps=orders,stock", "orders");
+            watch(a, "", "gateway");
+
+            Eventually.asserted(() -> {
+                assertThat(dependencies(a, "GATEWAY"))
+                        .containsExactly(
+                                "GATEWAY reads the whole list, and may call any application, from 1 instance.");
+                assertThat(dependencies(a, "ORDERS"))
+                        .containsExactly(
+                                "ORDERS is called by SHOP, 3 instances.", "ORDERS calls STOCK, from 1 instance.");
+                assertThat(dependencies(a, "SHOP"))
+                        .containsExactly(
+                                "SHOP calls CHECKOUT, from 1 instance.", "SHOP calls ORDERS, from 3 instances.");
+            });
+        }
+    }
+
+    @Test
+    void any_name_is_kept_as_text_of_limited_length_and_fails_no_read() {
+        try (LocalNode node = new LocalNode()) {
+            node.register("ORDERS", "o-1");
+            String almostTooLong = "X".repeat(InstanceKey.MAX_LENGTH - 1);
+            for (String name : List.of("100%", "b%C3%BCro", "two%0Alines", "+", almostTooLong + "%F0%9F%98%80")) {
+                node.get("/eureka/apps/ORDERS", HEADER, name).expect(200);
+            }
+
+            assertThat(node.json(CALLERS).path("calledBy").findValuesAsText("name"))
+                    .containsExactly("100%", "BÜRO", "TWO\nLINES", almostTooLong);
+            assertThat(dependencies(node, "ORDERS")).contains("ORDERS is called by TWO?LINES, 1 instance.");
         }
     }
 
@@ -90,9 +161,11 @@ class CallersTest {
     void another_namespace_counts_while_it_borrows_the_application() {
         try (LocalNode node = new LocalNode("fallback=dev=public")) {
             node.register("ORDERS", "o-1");
-            node.get("/ns/dev/eureka/apps/ORDERS").expect(200);
+            node.get("/ns/dev/eureka/apps/ORDERS", HEADER, "shop").expect(200);
             node.get("/ns/test/eureka/apps/ORDERS").expect(404);
             assertThat(column(node.json(CALLERS), "namespace")).containsExactly("dev");
+            assertThat(dependencies(node, "ORDERS")).containsExactly("ORDERS is called by SHOP in dev, 1 instance.");
+            assertThat(dependencies(node, "SHOP")).isEmpty();
 
             node.register(new Namespace("dev").stored(LocalNode.instance("ORDERS", "own")));
             assertThat(column(node.json(CALLERS), "namespace")).isEmpty();
@@ -108,7 +181,7 @@ class CallersTest {
         var settings = new HashMap<>(list.settings());
         settings.put("fallback", "dev=public");
         try (LocalNode node = LocalNode.of(settings, true)) {
-            node.get("/ns/dev/eureka/apps/ORDERS", "Authorization", AccessList.basic("cart"));
+            node.get("/ns/dev/eureka/apps/ORDERS", "Authorization", AccessList.basic("cart"), HEADER, "shop");
 
             node.get(CALLERS, "Authorization", AccessList.basic("cart")).expect(403);
             JsonNode all =
@@ -116,7 +189,7 @@ class CallersTest {
             assertThat(column(all, "identity")).containsExactly("cart");
             assertThat(node.get(CALLERS, "Authorization", AccessList.basic("alice"))
                             .text())
-                    .doesNotContain("cart")
+                    .doesNotContain("cart", "SHOP")
                     .contains("Callers in namespaces that you may not read: 1.");
         }
     }
