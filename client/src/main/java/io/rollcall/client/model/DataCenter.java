@@ -1,7 +1,5 @@
 package io.rollcall.client.model;
 
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -33,11 +31,6 @@ public record DataCenter(Kind kind, String name, Map<String, String> metadata) {
             kind = Kind.AMAZON;
             name = "Amazon";
         }
-        metadata = kind == Kind.AMAZON ? copyInOrder(metadata) : Map.of();
-    }
-
-    /** Keeps the order of the entries, because answers show them in that order. */
-    static Map<String, String> copyInOrder(Map<String, String> given) {
-        return given.isEmpty() ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(given));
+        metadata = kind == Kind.AMAZON ? Pairs.copyOf(metadata) : Map.of();
     }
 }

@@ -43,7 +43,7 @@ public record Instance(
         if (lastDirtyTimestamp < 0) {
             throw new InvalidInstanceException("lastDirtyTimestamp " + lastDirtyTimestamp + " is negative");
         }
-        metadata = DataCenter.copyInOrder(metadata);
+        metadata = Pairs.copyOf(metadata);
     }
 
     /** Returns an instance that has Eureka's defaults for all other fields. */

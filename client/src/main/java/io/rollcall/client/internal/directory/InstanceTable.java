@@ -38,7 +38,9 @@ public record InstanceTable(NavigableMap<String, Map<String, RegisteredInstance>
                 if (next == null) {
                     after.remove(key.id());
                 } else {
-                    after.put(key.id(), next);
+                    RegisteredInstance sibling =
+                            after.isEmpty() ? next : after.values().iterator().next();
+                    after.put(key.id(), SharedValues.share(next, sibling.instance()));
                 }
             }
         }
