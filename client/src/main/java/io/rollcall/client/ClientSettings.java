@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,7 +66,20 @@ public record ClientSettings(
             boolean watch,
             Distrust distrust,
             @Nullable Path snapshot,
-            long maxBodyBytes) {
+            long maxBodyBytes,
+            LookUpScope scope) {
+        /** Creates the settings of a client that follows all applications. */
+        public LookUp(
+                boolean enabled,
+                Duration interval,
+                boolean onlyUp,
+                boolean watch,
+                Distrust distrust,
+                @Nullable Path snapshot,
+                long maxBodyBytes) {
+            this(enabled, interval, onlyUp, watch, distrust, snapshot, maxBodyBytes, LookUpScope.EVERYTHING);
+        }
+
         public LookUp {
             requirePositive("refreshInterval", interval);
             if (maxBodyBytes < 1_024) {
@@ -155,6 +169,9 @@ public record ClientSettings(
         private String namespace = "";
         private @Nullable Instance instance;
         private boolean lookUp = true;
+        private final List<String> applications = new ArrayList<>();
+        private @Nullable Duration firstLookUp;
+        private @Nullable String applicationName;
         private Duration refreshInterval = Duration.ofSeconds(30);
         private boolean onlyUp = true;
         private boolean watch = true;
@@ -217,6 +234,33 @@ public record ClientSettings(
          */
         public Builder instance(Instance own) {
             this.instance = own;
+            return this;
+        }
+
+        /** Follows only these applications, by name or virtual address in any letter case. Default: all applications. */
+        public Builder applications(String... names) {
+            applications.addAll(List.of(names));
+            return this;
+        }
+
+        /** Follows an application from its first look-up, which waits up to 2 s. {@link #applications} load at the start. */
+        public Builder onDemand() {
+            return onDemand(LookUpScope.USUAL_WAIT);
+        }
+
+        /** Same as {@link #onDemand()}, with another longest wait; zero for none. */
+        public Builder onDemand(Duration wait) {
+            this.firstLookUp = wait;
+            return this;
+        }
+
+        /** Sets the name under which the registry shows this client as a caller. Default: that of the {@link #instance}. */
+        public Builder applicationName(String name) {
+            if (name.length() > Interest.LONGEST_NAME) {
+                throw new IllegalArgumentException(
+                        "applicationName has more than " + Interest.LONGEST_NAME + " characters");
+            }
+            this.applicationName = name;
             return this;
         }
 
@@ -332,13 +376,22 @@ public record ClientSettings(
         public ClientSettings build() {
             String ofInstance = instance == null ? "" : Destination.zoneOf(instance);
             String own = zone == null ? ofInstance : zone;
+            String caller = Objects.requireNonNullElse(applicationName, instance == null ? "" : instance.app());
             return new ClientSettings(
                     servers.stream()
                             .map(server -> server.zone().equals(OWN_ZONE) ? server.inZone(own) : server)
                             .toList(),
                     own,
                     instance,
-                    new LookUp(lookUp, refreshInterval, onlyUp, watch, distrust, snapshot, maxBodyBytes),
+                    new LookUp(
+                            lookUp,
+                            refreshInterval,
+                            onlyUp,
+                            watch,
+                            distrust,
+                            snapshot,
+                            maxBodyBytes,
+                            new LookUpScope(applications, firstLookUp, caller)),
                     new Calls(connectTimeout, requestTimeout, fetchTimeout, closeTimeout, quarantine, retry, trusted),
                     namespace);
         }

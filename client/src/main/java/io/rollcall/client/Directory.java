@@ -4,11 +4,13 @@ import io.rollcall.client.internal.directory.Candidates;
 import io.rollcall.client.internal.directory.InstanceIndex;
 import io.rollcall.client.internal.directory.InstanceIndex.Selection;
 import io.rollcall.client.internal.directory.InstanceTable;
+import io.rollcall.client.internal.directory.Outline;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.StatusCounts;
@@ -17,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -40,17 +43,22 @@ public final class Directory {
     private final InstanceIndex vips;
     private final InstanceIndex secureVips;
 
+    /** Null unless a server has left applications out. */
+    private final @Nullable Outline outline;
+
     private Directory(
             InstanceTable instances,
             StatusCounts counts,
             InstanceIndex applications,
             InstanceIndex vips,
-            InstanceIndex secureVips) {
+            InstanceIndex secureVips,
+            @Nullable Outline outline) {
         this.instances = instances;
         this.counts = counts;
         this.applications = applications;
         this.vips = vips;
         this.secureVips = secureVips;
+        this.outline = outline;
     }
 
     static Directory empty(Selection selection) {
@@ -59,7 +67,8 @@ public final class Directory {
                 StatusCounts.ZERO,
                 InstanceIndex.empty(selection, instance -> Stream.of(instance.app())),
                 InstanceIndex.empty(selection, instance -> names(instance.vips().plain())),
-                InstanceIndex.empty(selection, instance -> names(instance.vips().secure())));
+                InstanceIndex.empty(selection, instance -> names(instance.vips().secure())),
+                null);
     }
 
     private static Stream<String> names(@Nullable String list) {
@@ -94,7 +103,8 @@ public final class Directory {
                 counts.replaced(count(changed.keySet().stream().map(instances::of)), count(changed.values().stream())),
                 applications.with(instances, changed),
                 vips.with(instances, changed),
-                secureVips.with(instances, changed));
+                secureVips.with(instances, changed),
+                outline);
     }
 
     private static StatusCounts count(Stream<Map<String, RegisteredInstance>> applications) {
@@ -105,10 +115,11 @@ public final class Directory {
 
     /** Adds all instances that are in {@code before} and not in this directory. */
     Directory keeping(Directory before) {
-        return with(before.changesSince(this).stream()
-                .filter(change -> change.action() == ActionType.ADDED)
-                .map(change -> new InstanceUpdate.Shown(change.instance()))
-                .toList());
+        return partOf(outline == null ? null : outline.keeping(before.registryNames()))
+                .with(before.changesSince(this).stream()
+                        .filter(change -> change.action() == ActionType.ADDED)
+                        .map(change -> new InstanceUpdate.Shown(change.instance()))
+                        .toList());
     }
 
     /** The changes that lead from an earlier directory of the same client to this one, removals last. */
@@ -141,7 +152,7 @@ public final class Directory {
         return secureVips.get(vip).all();
     }
 
-    /** Sorted names of all applications, including those whose instances look-ups do not return. */
+    /** Sorted names of all followed applications, including those whose instances look-ups do not return. */
     public NavigableSet<String> applicationNames() {
         return Collections.unmodifiableNavigableSet(instances.byApplication().navigableKeySet());
     }
@@ -159,6 +170,39 @@ public final class Directory {
     /** The number of instances by status in Eureka's format, such as {@code UP_3_}; empty if there are none. */
     public String appsHashCode() {
         return counts.appsHashCode();
+    }
+
+    Directory partOf(@Nullable Outline whole) {
+        return Objects.equals(whole, outline)
+                ? this
+                : new Directory(instances, counts, applications, vips, secureVips, whole);
+    }
+
+    boolean isPart() {
+        return outline != null;
+    }
+
+    /** The number of instances in the registry, also of applications that the client does not follow. */
+    int registrySize() {
+        return outline == null ? size() : outline.size();
+    }
+
+    /** The registry's applications with an instance that is UP. */
+    NavigableSet<String> registryNames() {
+        if (outline != null) {
+            return outline.names();
+        }
+        NavigableSet<String> names = new TreeSet<>(applicationNames());
+        names.removeIf(
+                name -> application(name).stream().noneMatch(instance -> instance.status() == InstanceStatus.UP));
+        return Collections.unmodifiableNavigableSet(names);
+    }
+
+    /** Whether a look-up by application or virtual address finds an instance. */
+    boolean serves(String name) {
+        return !application(name).isEmpty()
+                || !vip(name).isEmpty()
+                || !secureVip(name).isEmpty();
     }
 
     Candidates ofApplication(String name) {

@@ -7,9 +7,13 @@ import io.rollcall.client.internal.directory.InstanceIndex;
 import io.rollcall.client.internal.directory.Listeners;
 import io.rollcall.client.internal.servers.Failover;
 import io.rollcall.client.internal.servers.ServerList;
+import io.rollcall.client.model.Instance;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.NavigableSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * server, or by polling while no watch is live. Thread-safe: changes run on the loop.
  */
 final class LocalRegistry {
-    final Listeners listeners;
     final Changes changes;
+    private final Listeners listeners;
+    private final Demand demand;
     private final RegistryWatcher watcher;
     private final Supervisor loop;
     private final Failover failover;
@@ -49,8 +54,9 @@ final class LocalRegistry {
                     listeners.changed(before, after);
                     changes.changed(before, after);
                 });
-        poller = new Poller(cache, failover, loop, settings, environment, events);
-        watcher = new RegistryWatcher(cache, servers, poller, loop, settings.calls(), environment, events);
+        demand = new Demand(lookUp, loop, this::interestChanged);
+        poller = new Poller(cache, demand, failover, loop, settings, environment, events);
+        watcher = new RegistryWatcher(cache, demand, servers, poller, loop, settings.calls(), environment, events);
         watches = lookUp.watch();
         Path file = lookUp.snapshot();
         snapshots = file == null
@@ -61,7 +67,7 @@ final class LocalRegistry {
     /** Loads the snapshot file, if there is one, and schedules its writes. Blocks, and must run before any task. */
     void restore() {
         if (snapshots != null) {
-            snapshots.restore();
+            snapshots.restore(demand::mayNeed);
             snapshots.start();
         }
     }
@@ -76,12 +82,42 @@ final class LocalRegistry {
     void restart() {
         poller.restart();
         watcher.restart();
+        demand.endWaits();
         listeners.restart();
         changes.restart();
     }
 
     RegistryCache.Known known() {
         return cache.known();
+    }
+
+    /** The directory for a look-up of a name. The first look-up on demand waits for it. */
+    Directory having(String name) {
+        demand.await(follow(name), name);
+        return known().directory();
+    }
+
+    /** Completes when a look-up of the name would not wait. */
+    CompletableFuture<Void> follow(String name) {
+        return demand.lookUp(name, known().directory());
+    }
+
+    Subscription listen(String application, Consumer<List<Instance>> listener) {
+        return listeners.add(application, listener, follow(application));
+    }
+
+    NavigableSet<String> names() {
+        demand.await(demand.allNames(), "*");
+        return known().directory().registryNames();
+    }
+
+    CompletableFuture<NavigableSet<String>> namesLater() {
+        return demand.allNames().thenApply(loaded -> known().directory().registryNames());
+    }
+
+    private void interestChanged() {
+        watcher.interestChanged();
+        poller.interestChanged();
     }
 
     boolean isWatching() {
@@ -111,6 +147,7 @@ final class LocalRegistry {
 
     /** Completes when the snapshot is written, or writing has failed. */
     CompletableFuture<Void> stop() {
+        demand.stop();
         return loop.call(() -> {
             poller.stop();
             changes.close();

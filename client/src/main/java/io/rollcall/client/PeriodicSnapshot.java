@@ -4,10 +4,12 @@ import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.internal.directory.DiskSnapshot;
 import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.Instance;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Loads the {@link DiskSnapshot} at the start, and writes it periodically and at the end. Confined to the loop. */
@@ -33,9 +35,9 @@ final class PeriodicSnapshot {
         this.events = events;
     }
 
-    /** Loads the file into the cache. Blocks, and must run before {@link #start}. */
-    void restore() {
-        disk.read().ifPresent(saved -> {
+    /** Loads the wanted instances of the file into the cache. Blocks, and must run before {@link #start}. */
+    void restore(Predicate<Instance> wanted) {
+        disk.read(wanted).ifPresent(saved -> {
             Duration age = Duration.ofMillis(Math.max(0, environment.clock().millis() - saved.savedAtMillis()));
             Directory directory = cache.directoryOf(saved.applications().instances());
             if (directory.size() > 0) {

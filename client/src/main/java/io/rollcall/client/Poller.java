@@ -2,12 +2,14 @@ package io.rollcall.client;
 
 import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.internal.Supervisor;
+import io.rollcall.client.internal.directory.Outline;
 import io.rollcall.client.internal.servers.Delays;
 import io.rollcall.client.internal.servers.Failover;
 import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.loop.Loop;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -17,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Polls the registry to keep the {@link RegistryCache} fresh: one round per interval, and sooner after a failure. A round
  * normally reads a delta. It reads the full list if nothing is known yet, if the last answer is older than the history
  * that servers keep, if the wall clock has jumped, or if the delta does not lead to the server's state.
- * Confined to the loop.
+ * A client that follows some
+ * applications reads no deltas, because it cannot check their hash. Confined to the loop.
  */
 final class Poller {
     private static final SafeLog log = SafeLog.of(Poller.class);
@@ -35,6 +38,7 @@ final class Poller {
     private static final Duration CLOCK_JUMP = Duration.ofSeconds(10);
 
     private final RegistryCache cache;
+    private final Demand demand;
     private final Failover failover;
     private final RegistryTransport transport;
     private final Loop loop;
@@ -59,12 +63,14 @@ final class Poller {
 
     Poller(
             RegistryCache cache,
+            Demand demand,
             Failover failover,
             Loop loop,
             ClientSettings settings,
             ClientEnvironment environment,
             EventCounter events) {
         this.cache = cache;
+        this.demand = demand;
         this.failover = failover;
         this.transport = environment.transport();
         this.loop = loop;
@@ -98,6 +104,12 @@ final class Poller {
     /** The new servers may be another cluster, whose deltas do not fit. */
     void serversChanged() {
         needsFullList = true;
+    }
+
+    void interestChanged() {
+        if (!paused) {
+            startRound();
+        }
     }
 
     /** Goes on after a task threw, which counts as a failed round. */
@@ -134,6 +146,7 @@ final class Poller {
         clockOffsetMillis = offset;
         if (!needsFullList
                 && !transport.needsFullList()
+                && !known.directory().isPart()
                 && known.source() == Freshness.Source.SERVER
                 && known.directory().size() > 0
                 && known.age(loop.nanos()).compareTo(DELTA_REACH) < 0) {
@@ -173,19 +186,48 @@ final class Poller {
         // After a failure, a refused delta would count as a recovery of the server.
         needsFullList = true;
         // A server that has just started lists few instances; another one may know more.
-        Predicate<RegistryReply> doubtful = reply -> reply instanceof RegistryReply.Listed listed
-                && cache.isDoubtful(listed.applications().instances().count());
-        failover.send(new RegistryRequest.FetchAll(), doubtful, reply -> {
+        Predicate<RegistryReply> doubtful = reply -> registrySize(reply) >= 0 && cache.isDoubtful(registrySize(reply));
+        Interest interest = demand.interest();
+        RegistryRequest request =
+                interest == null ? new RegistryRequest.FetchAll() : new RegistryRequest.FetchSome(interest);
+        failover.send(request, doubtful, reply -> {
             if (round != current) {
                 return;
             }
-            if (reply instanceof RegistryReply.Listed listed && cache.full(listed.applications(), loop.nanos())) {
-                needsFullList = false;
-                succeeded(current);
-            } else {
+            Directory listed = directoryOf(reply);
+            if (listed == null) {
                 failed(current, reply);
+            } else if (!Objects.equals(interest, demand.interest())) {
+                fetchAll(current);
+            } else {
+                needsFullList = !cache.full(listed, loop.nanos());
+                demand.loaded(interest);
+                if (needsFullList) {
+                    failed(current, reply);
+                } else {
+                    succeeded(current);
+                }
             }
         });
+    }
+
+    /** Negative unless the reply is a list. */
+    private static long registrySize(RegistryReply reply) {
+        if (reply instanceof RegistryReply.Selected part) {
+            return part.overview().size();
+        }
+        return reply instanceof RegistryReply.Listed listed
+                ? listed.applications().instances().count()
+                : -1;
+    }
+
+    private @Nullable Directory directoryOf(RegistryReply reply) {
+        if (reply instanceof RegistryReply.Selected part) {
+            return cache.directoryOf(part.instances().stream()).partOf(Outline.EMPTY.after(part.overview()));
+        }
+        return reply instanceof RegistryReply.Listed listed
+                ? cache.directoryOf(listed.applications().instances())
+                : null;
     }
 
     private void succeeded(CompletableFuture<Void> current) {
@@ -196,7 +238,7 @@ final class Poller {
     }
 
     private void failed(CompletableFuture<Void> current, RegistryReply reply) {
-        if (reply instanceof RegistryReply.Listed) {
+        if (registrySize(reply) >= 0) {
             retryLater(current, "the list is too short to be accepted yet");
         } else {
             cache.notRefreshed(loop.nanos());

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The current {@link Directory}. If an answer removes too many instances at once, they are kept until {@link
- * ClientSettings.Distrust} allows their removal. Written on the loop, readable from any thread.
+ * ClientSettings.Distrust} allows their removal. The rule counts the whole registry, also if the client follows
+ * only some applications. Written on the loop, readable from any thread.
  */
 final class RegistryCache {
     private static final SafeLog log = SafeLog.of(RegistryCache.class);
@@ -87,9 +88,11 @@ final class RegistryCache {
     boolean isDoubtful(long listed) {
         if (known.source == Freshness.Source.DISK) {
             // A snapshot file may be days old, so only an empty list is doubtful compared with it.
-            return listed == 0 && known.directory.size() > 0;
+            return listed == 0 && known.directory.registrySize() > 0;
         }
-        return listed * 2 < (doubtSinceNanos == null ? known.directory.size() : sizeBeforeDoubt);
+        int before = doubtSinceNanos == null ? known.directory.registrySize() : sizeBeforeDoubt;
+        // A client that follows some applications also gets ordinary changes as lists.
+        return listed * 2 < before && (!known.directory.isPart() || before - listed > distrust.few());
     }
 
     private boolean isDoubtfulChange(int left, long nowNanos) {
@@ -98,10 +101,9 @@ final class RegistryCache {
     }
 
     /** Applies a full list. Returns false if it is not accepted yet. */
-    boolean full(Applications answer, long nowNanos) {
-        Directory directory = directoryOf(answer.instances());
-        if (isDoubtful(answer.instances().count())
-                && !acceptsDoubtful(directory.size(), known.directory.size(), nowNanos)) {
+    boolean full(Directory directory, long nowNanos) {
+        if (isDoubtful(directory.registrySize())
+                && !acceptsDoubtful(directory.registrySize(), known.directory.registrySize(), nowNanos)) {
             merge(directory);
             return false;
         }
@@ -118,7 +120,7 @@ final class RegistryCache {
             events.hashMismatches.increment();
             return false;
         }
-        if (doubtSinceNanos != null || isDoubtfulChange(next.size(), nowNanos)) {
+        if (doubtSinceNanos != null || isDoubtfulChange(next.registrySize(), nowNanos)) {
             return false;
         }
         events.deltas.increment();
@@ -135,10 +137,10 @@ final class RegistryCache {
         boolean isMerged = state == watched && doubtSinceNanos != null;
         watched = state;
         boolean doubtful = (list || doubtSinceNanos != null)
-                ? isDoubtful(state.size())
-                : state != known.directory && isDoubtfulChange(state.size(), nowNanos);
-        int before = Math.max(known.directory.size(), peak.at(nowNanos));
-        if (!doubtful || acceptsDoubtful(state.size(), before, nowNanos)) {
+                ? isDoubtful(state.registrySize())
+                : state != known.directory && isDoubtfulChange(state.registrySize(), nowNanos);
+        int before = Math.max(known.directory.registrySize(), peak.at(nowNanos));
+        if (!doubtful || acceptsDoubtful(state.registrySize(), before, nowNanos)) {
             accept(state, nowNanos);
         } else if (!isMerged) {
             merge(state);
@@ -184,7 +186,7 @@ final class RegistryCache {
 
     private void accept(Directory directory, long nowNanos) {
         doubtSinceNanos = null;
-        peak.note(directory.size(), nowNanos);
+        peak.note(directory.registrySize(), nowNanos);
         swap(new Known(directory, Freshness.Source.SERVER, false, nowNanos, Duration.ZERO));
         loaded.complete(null);
     }

@@ -12,6 +12,7 @@ import io.rollcall.client.model.InstanceStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,7 +35,8 @@ import java.util.function.UnaryOperator;
  * }
  * }</pre>
  *
- * <p>All methods are thread-safe. Look-ups only read memory: they never block, lock or copy. Each blocking method has
+ * <p>All methods are thread-safe. Look-ups only read memory: they never block, lock or copy. The exception is the
+ * first look-up of a name {@linkplain ClientSettings.Builder#onDemand on demand}. Each blocking method has
  * an asynchronous variant whose name ends in {@code Async}. Actions attached to its stage run on the client's callback
  * thread, together with listeners, and can delay only each other. Once the client is closed, they run on the thread that
  * closes it or attaches them.
@@ -111,9 +113,27 @@ public final class RegistryClient implements AutoCloseable {
 
     // Look-ups
 
-    /** The whole registry as one immutable object, for several look-ups that must be consistent. */
+    /** All followed applications as one immutable object, for several look-ups that must be consistent. */
     public Directory directory() {
         return registry.known().directory();
+    }
+
+    /** Loads a name on demand, for callers that must not block. Completes when its look-up would not wait, and never fails. */
+    public CompletionStage<Void> followAsync(String name) {
+        return stages.unlessDone(registry.follow(name));
+    }
+
+    /**
+     * The sorted names of all applications with an instance that is UP, also of those that this client does not follow. In that case the
+     * first call waits, like a first look-up on demand.
+     */
+    public NavigableSet<String> applicationNames() {
+        return registry.names();
+    }
+
+    /** Same as {@link #applicationNames}, without blocking. */
+    public CompletionStage<NavigableSet<String>> applicationNamesAsync() {
+        return stages.unlessDone(registry.namesLater());
     }
 
     /** The source and age of the directory. */
@@ -128,17 +148,17 @@ public final class RegistryClient implements AutoCloseable {
 
     /** Same as {@link Directory#application(String)} of the current directory. */
     public List<Instance> application(String name) {
-        return directory().application(name);
+        return registry.having(name).application(name);
     }
 
     /** Same as {@link Directory#vip(String)} of the current directory. */
     public List<Instance> vip(String vip) {
-        return directory().vip(vip);
+        return registry.having(vip).vip(vip);
     }
 
     /** Same as {@link Directory#secureVip(String)} of the current directory. */
     public List<Instance> secureVip(String vip) {
-        return directory().secureVip(vip);
+        return registry.having(vip).secureVip(vip);
     }
 
     /**
@@ -149,19 +169,23 @@ public final class RegistryClient implements AutoCloseable {
      * @return empty if the application has no instance to show
      */
     public Optional<Instance> choose(String application) {
-        return directory()
+        return registry.having(application)
                 .ofApplication(application)
                 .choose(environment.randomOfCaller().get());
     }
 
     /** Same as {@link #choose}, for the instances of a virtual address. */
     public Optional<Instance> chooseByVip(String vip) {
-        return directory().ofVip(vip).choose(environment.randomOfCaller().get());
+        return registry.having(vip)
+                .ofVip(vip)
+                .choose(environment.randomOfCaller().get());
     }
 
     /** Same as {@link #choose}, for the instances of a secure virtual address. */
     public Optional<Instance> chooseBySecureVip(String vip) {
-        return directory().ofSecureVip(vip).choose(environment.randomOfCaller().get());
+        return registry.having(vip)
+                .ofSecureVip(vip)
+                .choose(environment.randomOfCaller().get());
     }
 
     /**
@@ -172,7 +196,7 @@ public final class RegistryClient implements AutoCloseable {
      * @param listener receives an immutable list; its exceptions are logged
      */
     public Subscription listen(String application, Consumer<List<Instance>> listener) {
-        return registry.listeners.add(application, listener);
+        return registry.listen(application, listener);
     }
 
     /**

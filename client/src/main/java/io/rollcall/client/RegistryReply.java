@@ -1,6 +1,8 @@
 package io.rollcall.client;
 
 import io.rollcall.client.model.Applications;
+import io.rollcall.client.model.RegisteredInstance;
+import java.util.List;
 
 /** The outcome of a {@link RegistryRequest}. */
 public sealed interface RegistryReply {
@@ -16,6 +18,13 @@ public sealed interface RegistryReply {
     record Told(Drained drained) implements RegistryReply {}
 
     record Listed(Applications applications) implements RegistryReply {}
+
+    /** The answer to {@link RegistryRequest.FetchSome}. */
+    record Selected(List<RegisteredInstance> instances, WatchSignal.Overview overview) implements RegistryReply {
+        public Selected {
+            instances = List.copyOf(instances);
+        }
+    }
 
     /** Any other answer, with its HTTP status. */
     record Refused(int status) implements RegistryReply {}

@@ -38,6 +38,9 @@ public sealed interface RegistryRequest {
     /** Reads the full list. */
     record FetchAll() implements RegistryRequest {}
 
+    /** Reads a part of the list. Only a client that follows some applications sends it. */
+    record FetchSome(Interest interest) implements RegistryRequest {}
+
     /** Reads the recent changes. */
     record FetchDelta() implements RegistryRequest {}
 }

@@ -46,6 +46,13 @@ public interface RegistryTransport {
         return () -> {};
     }
 
+    /** Same as {@link #watch}, for a part of the registry. */
+    default Stream follow(
+            ServerAddress server, Interest interest, @Nullable String since, Consumer<WatchSignal> signals) {
+        signals.accept(new WatchSignal.Refused(404, null));
+        return () -> {};
+    }
+
     /** An open watch. */
     @FunctionalInterface
     interface Stream {

@@ -37,6 +37,10 @@ final class RegistryWatcher {
     private final EventCounter events;
     private final Poller poller;
     private final WatchedState state;
+    private final Demand demand;
+
+    /** The part of the registry that the state has; null for all of it. */
+    private @Nullable Interest interest;
 
     /** Open or being opened. */
     private @Nullable OpenWatch connection;
@@ -44,6 +48,9 @@ final class RegistryWatcher {
     private volatile boolean live;
 
     private boolean everLive;
+
+    /** The server that the log names as watched, until its stream fails. */
+    private @Nullable ServerAddress announced;
     /** False before {@link #start} and after {@link #stop}. */
     private boolean running;
 
@@ -53,6 +60,7 @@ final class RegistryWatcher {
 
     RegistryWatcher(
             RegistryCache cache,
+            Demand demand,
             ServerList servers,
             Poller poller,
             Supervisor loop,
@@ -65,6 +73,7 @@ final class RegistryWatcher {
         this.snapshotLimit = calls.fetchTimeout();
         this.events = events;
         this.poller = poller;
+        this.demand = demand;
         this.state = new WatchedState(cache);
     }
 
@@ -104,6 +113,14 @@ final class RegistryWatcher {
         startWithSnapshot();
     }
 
+    /** Replaces the stream. Its snapshot also has the changes of the earlier names since the end of the old one. */
+    void interestChanged() {
+        if (connection != null && !Objects.equals(demand.interest(), interest)) {
+            applyLastChanges();
+            startWithSnapshot();
+        }
+    }
+
     /** Goes on after a task threw, which counts as a failed watch. The task may have lost a change. */
     void restart() {
         if (!running) {
@@ -135,8 +152,13 @@ final class RegistryWatcher {
         long now = loop.nanos();
         ServerAddress server = servers.best(now);
         if (server != null) {
+            Interest wanted = demand.interest();
+            if (!Objects.equals(wanted, interest)) {
+                state.discard();
+                interest = wanted;
+            }
             connection = new OpenWatch(server, loop, snapshotLimit, this::handle);
-            connection.connect(environment.transport(), state.beginStream(now));
+            connection.connect(environment.transport(), interest, state.beginStream(now));
             return;
         }
         Duration wait = servers.untilNext(now);
@@ -158,7 +180,10 @@ final class RegistryWatcher {
             if (state.add(part, live, loop.nanos())) {
                 events.watchedSnapshots.increment();
                 goLive(from);
+                demand.loaded(interest);
             }
+        } else if (signal instanceof WatchSignal.Overview overview) {
+            state.add(overview);
         } else if (signal instanceof WatchSignal.Changes changes) {
             changes(from, changes);
         } else if (signal instanceof WatchSignal.Beat) {
@@ -202,7 +227,10 @@ final class RegistryWatcher {
             from.snapshotComplete();
             live = true;
             everLive = true;
-            log.info("watching server {}", from.server());
+            if (!from.server().equals(announced)) {
+                announced = from.server();
+                log.info("watching server {}", announced);
+            }
             poller.pause();
         }
     }
@@ -251,6 +279,7 @@ final class RegistryWatcher {
     }
 
     private void ended(OpenWatch from) {
+        announced = null;
         applyLastChanges();
         disconnect();
         if (from.isOpen()) {

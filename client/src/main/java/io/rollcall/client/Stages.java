@@ -29,6 +29,11 @@ final class Stages {
         return tracked(outcome).whenCompleteAsync((value, failure) -> {}, this::callBack);
     }
 
+    /** The same, but the actions of a complete outcome run on the caller's thread. */
+    <T> CompletionStage<T> unlessDone(CompletableFuture<T> outcome) {
+        return outcome.isDone() ? outcome.copy() : of(outcome);
+    }
+
     private void callBack(Runnable action) {
         FutureTask<?> once = new FutureTask<>(action, null);
         if (!callbacksEnded) {

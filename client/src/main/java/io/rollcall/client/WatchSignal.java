@@ -39,6 +39,21 @@ public sealed interface WatchSignal {
         }
     }
 
+    /**
+     * The whole registry in brief, for a client with an {@link Interest}. It precedes a snapshot or changes.
+     *
+     * @param size the number of all instances
+     * @param complete whether {@code appeared} replaces all earlier names
+     * @param appeared applications that have an instance that is UP
+     * @param vanished applications that have lost their last such instance
+     */
+    record Overview(int size, boolean complete, List<String> appeared, List<String> vanished) implements WatchSignal {
+        public Overview {
+            appeared = List.copyOf(appeared);
+            vanished = List.copyOf(vanished);
+        }
+    }
+
     /** The server is alive, and everything has been sent. */
     record Beat() implements WatchSignal {}
 

@@ -1,10 +1,12 @@
 package io.rollcall.client;
 
+import io.rollcall.client.internal.directory.Outline;
 import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.RegisteredInstance;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,9 @@ final class WatchedState {
     private final RegistryCache cache;
     private @Nullable Directory directory;
     private @Nullable String token;
+
+    /** Null if the watch has the whole registry. */
+    private @Nullable Outline outline;
     /** When {@link #directory} was last known to be current. */
     private long currentNanos;
     /** The parts of an incomplete snapshot; null if none is being received. */
@@ -47,6 +52,7 @@ final class WatchedState {
     void discard() {
         directory = null;
         token = null;
+        outline = null;
     }
 
     boolean isKnown() {
@@ -69,13 +75,18 @@ final class WatchedState {
         }
         parts.addAll(part.instances());
         if (part.complete()) {
-            directory = cache.directoryOf(parts.stream()).with(pending);
+            directory = cache.directoryOf(parts.stream()).with(pending).partOf(outline);
             endStream();
             token = part.token();
             currentNanos = nowNanos;
             cache.watched(directory, true, nowNanos);
         }
         return part.complete();
+    }
+
+    /** Takes effect with the next snapshot or changes. */
+    void add(WatchSignal.Overview overview) {
+        outline = Objects.requireNonNullElse(outline, Outline.EMPTY).after(overview);
     }
 
     /** Adds changes for {@link #applyPending}. Returns whether they lead to the server's current state. */
@@ -102,7 +113,7 @@ final class WatchedState {
      */
     void applyPending(boolean live, long nowNanos) {
         if (directory != null && parts == null) {
-            directory = directory.with(pending);
+            directory = directory.with(pending).partOf(outline);
             pending.clear();
             if (live) {
                 currentNanos = nowNanos;

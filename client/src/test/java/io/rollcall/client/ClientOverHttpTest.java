@@ -28,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import com.github.tomakehurst.wiremock.client.WireMock;
 import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
@@ -83,6 +84,19 @@ class ClientOverHttpTest {
 
     private static HttpRig ready() {
         return new HttpRig(settings().server(url("/eureka")));
+    }
+
+    @Test
+    void a_client_on_demand_names_itself_and_selects_from_the_list_of_a_eureka_server() {
+        server.stubFor(get("/eureka/apps").willReturn(listing(full(ONE, up("DB", "d-1")))));
+
+        try (HttpRig rig = new HttpRig(settings().server(url("/eureka")).onDemand(Eventually.PATIENCE))) {
+            assertThat(rig.client.vip("orders")).containsExactly(ONE);
+            assertThat(rig.client.applicationNames()).containsExactly("DB", "ORDERS");
+            assertThat(rig.client.directory().size()).isOne();
+        }
+        server.verify(WireMock.getRequestedFor(urlPathEqualTo("/api/v1/watch/applications"))
+                .withHeader("Rollcall-Application", WireMock.equalTo("SHOP")));
     }
 
     @Test

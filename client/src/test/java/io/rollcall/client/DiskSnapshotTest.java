@@ -62,13 +62,13 @@ class DiskSnapshotTest {
         // Some file systems flush a file that is overwritten, which takes milliseconds.
         Files.deleteIfExists(file());
         Files.write(file(), bytes);
-        assertThat(snapshot().read()).as(as).isEmpty();
+        assertThat(snapshot().read(any -> true)).as(as).isEmpty();
     }
 
     @Test
     void a_written_snapshot_is_read_back_completely() throws IOException {
         written();
-        assertThat(snapshot().read()).contains(new DiskSnapshot.Saved(REGISTRY, 1_700_000_000_000L));
+        assertThat(snapshot().read(any -> true)).contains(new DiskSnapshot.Saved(REGISTRY, 1_700_000_000_000L));
         try (var files = Files.list(directory)) {
             assertThat(files).containsExactly(file());
         }
@@ -76,7 +76,7 @@ class DiskSnapshotTest {
 
     @Test
     void a_missing_file_is_no_snapshot() {
-        assertThat(snapshot().read()).isEmpty();
+        assertThat(snapshot().read(any -> true)).isEmpty();
     }
 
     @Test
@@ -112,9 +112,9 @@ class DiskSnapshotTest {
     @Test
     void a_file_above_the_limit_is_ignored_compressed_or_not() throws IOException {
         int packed = written().length;
-        assertThat(new DiskSnapshot(file(), packed - 1).read()).isEmpty();
-        assertThat(new DiskSnapshot(file(), packed).read()).isEmpty();
-        assertThat(new DiskSnapshot(file(), packed * 20L).read()).isPresent();
+        assertThat(new DiskSnapshot(file(), packed - 1).read(any -> true)).isEmpty();
+        assertThat(new DiskSnapshot(file(), packed).read(any -> true)).isEmpty();
+        assertThat(new DiskSnapshot(file(), packed * 20L).read(any -> true)).isPresent();
     }
 
     @Test
@@ -160,7 +160,7 @@ class DiskSnapshotTest {
         long answeredAt = rig.loop.millis();
         rig.advance(Duration.ofMinutes(30));
         rig.close();
-        assertThat(snapshot().read().orElseThrow().savedAtMillis()).isEqualTo(answeredAt);
+        assertThat(snapshot().read(any -> true).orElseThrow().savedAtMillis()).isEqualTo(answeredAt);
     }
 
     @Test
@@ -194,7 +194,7 @@ class DiskSnapshotTest {
         ClientRig rig = rig(new RegistryReply.Listed(full(TWO)));
         assertThat(file()).doesNotExist();
         rig.advance(PeriodicSnapshot.INTERVAL);
-        assertThat(snapshot().read()).isPresent();
+        assertThat(snapshot().read(any -> true)).isPresent();
 
         rig.servers.answer("a", new RegistryReply.Unreachable("refused"));
         rig.advance(PeriodicSnapshot.INTERVAL);

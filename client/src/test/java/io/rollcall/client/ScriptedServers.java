@@ -77,6 +77,9 @@ public final class ScriptedServers implements RegistryTransport {
         private final Consumer<WatchSignal> signals;
         boolean closed;
 
+        @Nullable
+        Interest interest;
+
         Watch(String host, @Nullable String since, Consumer<WatchSignal> signals) {
             this.host = host;
             this.since = since;
@@ -112,6 +115,14 @@ public final class ScriptedServers implements RegistryTransport {
         watches.add(watch);
         signals.accept(watchAnswers.getOrDefault(watch.host, new WatchSignal.Refused(404, null)));
         return () -> watch.closed = true;
+    }
+
+    @Override
+    public Stream follow(
+            ServerAddress server, Interest interest, @Nullable String since, Consumer<WatchSignal> signals) {
+        Stream stream = watch(server, since, signals);
+        newestWatch().interest = interest;
+        return stream;
     }
 
     /** Number of watches since the last call of {@link #takeWatches}. */

@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Reads and writes the JSON documents of the Eureka protocol. Every reader throws {@link MalformedDocumentException} for
@@ -52,7 +53,9 @@ public final class EurekaJson {
         return Json.readObject(
                 json,
                 parser -> Json.field(
-                        parser, "application", found -> InstanceReader.readApplication(found, EurekaJson::logLeftOut)));
+                        parser,
+                        "application",
+                        found -> InstanceReader.readApplication(found, any -> true, EurekaJson::logLeftOut)));
     }
 
     /** Same as {@link #readApplications(InputStream, Consumer)}, but logs the skipped instances. */
@@ -67,11 +70,20 @@ public final class EurekaJson {
      * @param leftOut receives each invalid instance, which the result omits
      */
     public static Applications readApplications(InputStream json, Consumer<UnusableInstance> leftOut) {
+        return read(json, any -> true, leftOut);
+    }
+
+    /** Reads a list, and drops each instance at once that is not wanted, so that it needs no heap. */
+    public static Applications readSome(InputStream json, Predicate<Instance> wanted) {
+        return read(json, wanted, EurekaJson::logLeftOut);
+    }
+
+    private static Applications read(InputStream json, Predicate<Instance> wanted, Consumer<UnusableInstance> leftOut) {
         try (JsonParser source = Json.FACTORY.createParser(json)) {
             return Json.readObject(
                     source,
-                    parser ->
-                            Json.field(parser, "applications", list -> InstanceReader.readApplications(list, leftOut)));
+                    parser -> Json.field(
+                            parser, "applications", list -> InstanceReader.readApplications(list, wanted, leftOut)));
         } catch (IOException broken) {
             throw Json.malformed(broken);
         }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Applications;
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class InstanceReader {
     private InstanceReader() {}
 
-    static Applications readApplications(JsonParser parser, Consumer<UnusableInstance> leftOut) throws IOException {
+    static Applications readApplications(
+            JsonParser parser, Predicate<Instance> wanted, Consumer<UnusableInstance> leftOut) throws IOException {
         String version = "";
         String hash = "";
         List<Application> applications = new ArrayList<>();
@@ -32,19 +35,26 @@ public final class InstanceReader {
             switch (field) {
                 case "versions__delta" -> version = Json.text(parser);
                 case "apps__hashcode" -> hash = Json.text(parser);
-                case "application" -> Json.eachObject(parser, () -> applications.add(readApplication(parser, leftOut)));
+                case "application" ->
+                    Json.eachObject(parser, () -> applications.add(readApplication(parser, wanted, leftOut)));
             }
         }
         return new Applications(version, hash, applications);
     }
 
-    static Application readApplication(JsonParser parser, Consumer<UnusableInstance> leftOut) throws IOException {
+    static Application readApplication(
+            JsonParser parser, Predicate<Instance> wanted, Consumer<UnusableInstance> leftOut) throws IOException {
         String name = "";
         List<RegisteredInstance> instances = new ArrayList<>();
         for (String field = Json.firstField(parser); field != null; field = Json.nextField(parser)) {
             switch (field) {
                 case "name" -> name = Json.text(parser);
-                case "instance" -> Json.eachObject(parser, () -> readInstance(parser, instances, leftOut));
+                case "instance" ->
+                    Json.eachObject(parser, () -> {
+                        int first = instances.size();
+                        readInstance(parser, instances, leftOut);
+                        instances.subList(first, instances.size()).removeIf(read -> !wanted.test(read.instance()));
+                    });
             }
         }
         return new Application(name, instances);

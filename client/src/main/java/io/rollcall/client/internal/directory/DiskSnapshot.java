@@ -2,6 +2,7 @@ package io.rollcall.client.internal.directory;
 
 import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.model.Applications;
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.LimitedInputStream;
 import io.rollcall.client.wire.MalformedDocumentException;
@@ -20,6 +21,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -74,12 +76,12 @@ public record DiskSnapshot(Path path, long maxBytes) {
     }
 
     /** Reads the file. Returns empty if there is no valid file, and logs the reason. */
-    public Optional<Saved> read() {
+    public Optional<Saved> read(Predicate<Instance> wanted) {
         try {
             if (Files.size(path) > maxBytes) {
                 return ignore("it has more than " + maxBytes + " bytes");
             }
-            return parse(Files.readAllBytes(path));
+            return parse(Files.readAllBytes(path), wanted);
         } catch (NoSuchFileException none) {
             log.info("no snapshot at {} yet", path);
             return Optional.empty();
@@ -88,7 +90,7 @@ public record DiskSnapshot(Path path, long maxBytes) {
         }
     }
 
-    private Optional<Saved> parse(byte[] file) throws IOException {
+    private Optional<Saved> parse(byte[] file, Predicate<Instance> wanted) throws IOException {
         String start = new String(file, 0, Math.min(file.length, MAX_HEADER), StandardCharsets.US_ASCII);
         String header = start.substring(0, start.indexOf('\n') + 1);
         String[] fields = header.trim().split(" ", -1);
@@ -102,7 +104,7 @@ public record DiskSnapshot(Path path, long maxBytes) {
             return ignore("it is damaged: its length or checksum does not match its header");
         }
         InputStream json = new GZIPInputStream(new ByteArrayInputStream(compressed), 8_192);
-        return Optional.of(new Saved(EurekaJson.readApplications(new LimitedInputStream(json, maxBytes)), savedAt));
+        return Optional.of(new Saved(EurekaJson.readSome(new LimitedInputStream(json, maxBytes), wanted), savedAt));
     }
 
     private Optional<Saved> ignore(String reason) {

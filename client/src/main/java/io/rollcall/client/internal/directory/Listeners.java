@@ -6,6 +6,7 @@ import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.model.Instance;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,10 +34,11 @@ public final class Listeners {
     /** Each listener has its own {@code waiting}, so two registrations of the same consumer are never equal. */
     private record Listener(String app, Consumer<List<Instance>> consumer, AtomicBoolean waiting) {}
 
-    public Subscription add(String app, Consumer<List<Instance>> consumer) {
-        Listener listener = new Listener(app, consumer, new AtomicBoolean());
+    /** @param loaded delays the first call, which would otherwise report a list that is only empty so far */
+    public Subscription add(String app, Consumer<List<Instance>> consumer, CompletableFuture<Void> loaded) {
+        Listener listener = new Listener(app, consumer, new AtomicBoolean(true));
         listeners.add(listener);
-        call(listener);
+        var unused = loaded.thenRun(() -> executor.execute(() -> run(listener)));
         return () -> listeners.remove(listener);
     }
 

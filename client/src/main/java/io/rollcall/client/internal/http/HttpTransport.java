@@ -1,6 +1,7 @@
 package io.rollcall.client.internal.http;
 
 import io.rollcall.client.ClientSettings;
+import io.rollcall.client.Interest;
 import io.rollcall.client.RegistryReply;
 import io.rollcall.client.RegistryRequest;
 import io.rollcall.client.RegistryTransport;
@@ -71,7 +72,7 @@ public final class HttpTransport implements RegistryTransport {
      * @param loop runs the timeouts
      * @param maxBodyBytes largest accepted list of instances, compressed or not
      * @param listQuery added to the URLs of the list and the delta; empty, or with its question mark
-     * @param headers added to each request
+     * @param headers added to each read and watch
      */
     public HttpTransport(
             Supplier<HttpClient> http,
@@ -97,17 +98,40 @@ public final class HttpTransport implements RegistryTransport {
 
     @Override
     public void exchange(ServerAddress server, RegistryRequest request, Consumer<Answer> whenAnswered) {
-        new TimedRequest(() -> paths.send(server, request, base -> sendNow(server, base, request)), whenAnswered)
-                .start(executor, loop, timeout(request));
+        new TimedRequest(() -> answer(server, request), whenAnswered).start(executor, loop, timeout(request));
+    }
+
+    private Answer answer(ServerAddress server, RegistryRequest request) {
+        Answer ofNode =
+                request instanceof RegistryRequest.FetchSome some ? selectAtNode(server, some.interest()) : null;
+        return ofNode != null ? ofNode : paths.send(server, request, base -> sendNow(server, base, request));
+    }
+
+    /** Returns null if the server cannot select, so that the client has to read its full list. */
+    private @Nullable Answer selectAtNode(ServerAddress server, Interest interest) {
+        try {
+            HttpResponse<byte[]> response =
+                    call(server, toRead(root(server) + FollowRequest.path(interest, null)), maxBodyBytes);
+            return response.statusCode() == 200 ? new Answer(RollcallJson.readSelected(response.body()), "") : null;
+        } catch (MalformedDocumentException otherDocument) {
+            return null;
+        } catch (IOException | InterruptedException failure) {
+            return TimedRequest.unreachable(reasonOf(failure));
+        }
+    }
+
+    private HttpResponse<byte[]> call(ServerAddress server, HttpRequest.Builder request, long limit)
+            throws IOException, InterruptedException {
+        return http.get()
+                .send(
+                        authorized(server, request, "application/json"),
+                        head -> new LimitedBody(head, head.statusCode() == 200 ? limit : MAX_SMALL_BODY));
     }
 
     private Answer sendNow(ServerAddress server, URI base, RegistryRequest request) {
         long limit = isFetch(request) ? maxBodyBytes : MAX_SMALL_BODY;
         try {
-            HttpResponse<byte[]> response = http.get()
-                    .send(
-                            authorized(server, httpRequest(server, base, request), "application/json"),
-                            head -> new LimitedBody(head, head.statusCode() == 200 ? limit : MAX_SMALL_BODY));
+            HttpResponse<byte[]> response = call(server, httpRequest(server, base, request), limit);
             return new Answer(reply(request, response), explanation(response));
         } catch (IOException | InterruptedException failure) {
             return TimedRequest.unreachable(reasonOf(failure));
@@ -123,16 +147,29 @@ public final class HttpTransport implements RegistryTransport {
 
     @Override
     public Stream watch(ServerAddress server, @Nullable String since, Consumer<WatchSignal> signals) {
+        return open(server, "api/v1/watch" + (since == null ? "" : "?since=" + encode(since)), signals);
+    }
+
+    @Override
+    public Stream follow(
+            ServerAddress server, Interest interest, @Nullable String since, Consumer<WatchSignal> signals) {
+        return open(server, FollowRequest.path(interest, since), signals);
+    }
+
+    private Stream open(ServerAddress server, String path, Consumer<WatchSignal> signals) {
         HttpWatch watch = new HttpWatch(loop, executor, maxBodyBytes, signals);
-        String url = root(server) + "api/v1/watch" + (since == null ? "" : "?since=" + encode(since));
+        String url = root(server) + path;
         // No request timeout: some JDK versions would apply it to the body, which never ends.
         watch.start(
-                () -> http.get().send(authorized(server, to(url), "text/event-stream"), watch), calls.requestTimeout());
+                () -> http.get().send(authorized(server, toRead(url), "text/event-stream"), watch),
+                calls.requestTimeout());
         return watch;
     }
 
     private static boolean isFetch(RegistryRequest request) {
-        return request instanceof RegistryRequest.FetchAll || request instanceof RegistryRequest.FetchDelta;
+        return request instanceof RegistryRequest.FetchAll
+                || request instanceof RegistryRequest.FetchSome
+                || request instanceof RegistryRequest.FetchDelta;
     }
 
     /** Returns why a request got no answer, as a clause. */
@@ -188,7 +225,7 @@ public final class HttpTransport implements RegistryTransport {
         if (request instanceof RegistryRequest.RemoveOverride remove) {
             return status(base, remove.key(), remove.own()).DELETE();
         }
-        return to(base + (request instanceof RegistryRequest.FetchDelta ? "apps/delta" : "apps") + listQuery)
+        return toRead(base + (request instanceof RegistryRequest.FetchDelta ? "apps/delta" : "apps") + listQuery)
                 .header("Accept-Encoding", "gzip");
     }
 
@@ -196,12 +233,17 @@ public final class HttpTransport implements RegistryTransport {
         return to(base + "apps/" + path(key) + "/status?value=" + value);
     }
 
+    private HttpRequest.Builder toRead(String url) {
+        HttpRequest.Builder request = to(url);
+        headers.forEach(request::header);
+        return request;
+    }
+
     private static HttpRequest.Builder to(String url) {
         return HttpRequest.newBuilder(URI.create(url));
     }
 
-    private HttpRequest authorized(ServerAddress server, HttpRequest.Builder request, String accept) {
-        headers.forEach(request::header);
+    private static HttpRequest authorized(ServerAddress server, HttpRequest.Builder request, String accept) {
         if (server.authorization() != null) {
             request.header("Authorization", server.authorization());
         }
@@ -213,7 +255,7 @@ public final class HttpTransport implements RegistryTransport {
     }
 
     /** Encodes a path segment. Colons are kept, because most instance ids and log lines contain them. */
-    private static String encode(String segment) {
+    static String encode(String segment) {
         return URLEncoder.encode(segment, StandardCharsets.UTF_8)
                 .replace("+", "%20")
                 .replace("%3A", ":");
@@ -237,6 +279,9 @@ public final class HttpTransport implements RegistryTransport {
             }
             if (request instanceof RegistryRequest.Drain) {
                 return new RegistryReply.Told(RollcallJson.readDrained(response.body()));
+            }
+            if (request instanceof RegistryRequest.FetchSome some) {
+                return FollowRequest.select(unpacked(response), some.interest());
             }
             if (isFetch(request)) {
                 return new RegistryReply.Listed(EurekaJson.readApplications(unpacked(response)));

@@ -215,6 +215,7 @@ public final class HttpWatch
                     emit(part);
                 }
                 case "changes" -> emit(RollcallJson.readChanges(data, id));
+                case "registry" -> emit(RollcallJson.readOverview(data));
                 case "bye" -> emit(new WatchSignal.Bye(RollcallJson.readWhy(data)));
                 default -> {
                     // Newer servers may send other types.

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.Version;
 import com.fasterxml.jackson.core.json.PackageVersion;
 import io.rollcall.client.ClientEnvironment;
 import io.rollcall.client.ClientSettings;
+import io.rollcall.client.internal.EventLoops;
 import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.client.tls.UnusableFileException;
@@ -35,7 +36,7 @@ public final class RealEnvironment {
     private static final Duration THREADS_END = Duration.ofMillis(500);
 
     private final Set<Thread> threads = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
-    private final ThreadLoop loop = new ThreadLoop(named("rollcall-client"));
+    private final ThreadLoop loop = new ThreadLoop(named(EventLoops.CLIENT_LOOP));
     private final ThreadLoop callbacks = new ThreadLoop(named("rollcall-client-callbacks"));
 
     /** A thread for each running request, so that no slow server or large list delays a renewal. */
@@ -85,6 +86,7 @@ public final class RealEnvironment {
                     file.watch(loop, io);
                 });
         OwnHttpClient http = OwnHttpClient.open(builder);
+        String caller = settings.lookUp().scope().caller();
         return new ClientEnvironment(
                 loop,
                 InstantSource.system(),
@@ -97,7 +99,7 @@ public final class RealEnvironment {
                         settings.calls(),
                         settings.lookUp().maxBodyBytes(),
                         "",
-                        Map.of()),
+                        caller.isEmpty() ? Map.of() : Map.of("Rollcall-Application", HttpTransport.encode(caller))),
                 io,
                 callbacks::execute,
                 () -> close(http));

@@ -3,6 +3,7 @@ package io.rollcall.client.internal.http;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.rollcall.client.Drained;
+import io.rollcall.client.RegistryReply;
 import io.rollcall.client.WatchSignal;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceUpdate;
@@ -42,6 +43,59 @@ final class RollcallJson {
             }
             return new WatchSignal.Snapshot(instances, required(complete, "complete"), token);
         });
+    }
+
+    /** Reads the data of a {@code registry} event. */
+    static WatchSignal.Overview readOverview(byte[] json) {
+        return Json.readObject(json, RollcallJson::overview);
+    }
+
+    /** Reads the first answer to a long poll for some applications. */
+    static RegistryReply.Selected readSelected(byte[] json) {
+        return Json.readObject(json, parser -> {
+            List<WatchSignal.Overview> overviews = new ArrayList<>();
+            List<RegisteredInstance> instances = null;
+            for (String field = Json.firstField(parser); field != null; field = Json.nextField(parser)) {
+                switch (field) {
+                    case "registry" -> Json.eachObject(parser, () -> overviews.add(overview(parser)));
+                    case "instances" -> {
+                        instances = new ArrayList<>();
+                        readInstances(parser, instances);
+                    }
+                }
+            }
+            return new RegistryReply.Selected(
+                    required(instances, "instances"),
+                    required(overviews.isEmpty() ? null : overviews.get(0), "registry"));
+        });
+    }
+
+    private static WatchSignal.Overview overview(JsonParser parser) throws IOException {
+        Integer size = null;
+        boolean complete = false;
+        List<String> appeared = List.of();
+        List<String> vanished = List.of();
+        for (String field = Json.firstField(parser); field != null; field = Json.nextField(parser)) {
+            complete |= field.equals("applications");
+            switch (field) {
+                case "size" -> size = (int) number(parser, field, Integer.MAX_VALUE);
+                case "applications", "appeared" -> appeared = texts(parser, field);
+                case "vanished" -> vanished = texts(parser, field);
+            }
+        }
+        return new WatchSignal.Overview(required(size, "size"), complete, appeared, vanished);
+    }
+
+    private static List<String> texts(JsonParser parser, String field) throws IOException {
+        List<String> texts = new ArrayList<>();
+        boolean isList = parser.isExpectedStartArrayToken();
+        while (isList && parser.nextToken() == JsonToken.VALUE_STRING) {
+            texts.add(parser.getText());
+        }
+        if (parser.currentToken() != JsonToken.END_ARRAY) {
+            throw new MalformedDocumentException(field + " is not a list of texts");
+        }
+        return texts;
     }
 
     /** Reads the data of a {@code changes} event. It is complete by default. */

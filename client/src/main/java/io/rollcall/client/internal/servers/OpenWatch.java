@@ -1,5 +1,6 @@
 package io.rollcall.client.internal.servers;
 
+import io.rollcall.client.Interest;
 import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.WatchSignal;
@@ -7,6 +8,7 @@ import io.rollcall.client.internal.Supervisor;
 import io.rollcall.client.loop.Loop;
 import java.time.Duration;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One watch at one server. A silent or incomplete stream is {@link WatchSignal.Broken}. Confined to the loop. */
@@ -53,8 +55,12 @@ public final class OpenWatch {
         return open && loop.nanos() - openedNanos >= STABLE_AFTER.toNanos();
     }
 
-    public void connect(RegistryTransport transport, @Nullable String token) {
-        stream = transport.watch(server, token, loop.callback(this::receive));
+    /** @param interest null for the whole registry */
+    public void connect(RegistryTransport transport, @Nullable Interest interest, @Nullable String token) {
+        Consumer<WatchSignal> receiver = loop.callback(this::receive);
+        stream = interest == null
+                ? transport.watch(server, token, receiver)
+                : transport.follow(server, interest, token, receiver);
     }
 
     private void receive(WatchSignal signal) {

@@ -33,6 +33,8 @@ public final class Replies {
 
     /** Whether every registry has the resource of this request, so that 404 means a wrong URL. */
     public static boolean isAlwaysFound(RegistryRequest request) {
-        return request instanceof RegistryRequest.Register || request instanceof RegistryRequest.FetchAll;
+        return request instanceof RegistryRequest.Register
+                || request instanceof RegistryRequest.FetchAll
+                || request instanceof RegistryRequest.FetchSome;
     }
 }

@@ -20,6 +20,7 @@ import io.rollcall.client.model.InstanceStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** When listeners are called, and that a failing listener does not affect the client. */
@@ -104,7 +105,7 @@ class ListenersTest {
         List<Runnable> waiting = new ArrayList<>();
         Directory[] known = {ClientFixtures.directory(full(ONE))};
         Listeners listeners = new Listeners(waiting::add, () -> known[0], new EventCounter());
-        Subscription unused = listeners.add("ORDERS", received::add);
+        Subscription unused = listeners.add("ORDERS", received::add, CompletableFuture.completedFuture(null));
         for (int i = 0; i < 1_000; i++) {
             Directory before = known[0];
             known[0] = ClientFixtures.directory(full(ONE, up("ORDERS", "n-" + i)));

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1;
 
+import io.rollcall.client.Interest;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
@@ -24,7 +25,9 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
@@ -39,18 +42,44 @@ public record WatchResource(WatchHub hub, Executor longPolls) implements DirectR
     /** The heap for each name in a filter, and for each character of the query, in all their copies. */
     private static final int NAME_BYTES = 128;
 
+    /** The heap for a name that no other watcher has in the index of the hub. */
+    private static final int INDEXED_NAME_BYTES = 320;
+
     private static final int CHARACTER_BYTES = 6;
 
     private static final int FULL_RETRY_SECONDS = 5;
-    private static final int LONGEST_NAME = 255;
+    private static final int LONGEST_NAME = Interest.LONGEST_NAME;
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(60);
     private static final Duration DEFAULT_WAIT = Duration.ofSeconds(30);
 
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, immediate = true, needsSync = true)
     public @Nullable Reply watch(Request request, byte[] body) {
+        Namespace namespace = ContextPath.namespace(request.getRequest());
+        return start(
+                request,
+                new WatchFilter(namespace, names(request, "apps"), names(request, "vips"), names(request, "prefix")));
+    }
+
+    /** A route of its own, because a node of an earlier release would ignore a parameter and send everything. */
+    @GET
+    @Path("applications")
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, immediate = true, needsSync = true)
+    public @Nullable Reply follow(Request request, byte[] body) {
+        for (String other : List.of("apps", "vips", "prefix")) {
+            if (request.getParameter(other) != null) {
+                throw ProblemException.badRequest(other + " is a parameter of /api/v1/watch; this route takes names");
+            }
+        }
+        Interest interest = new Interest(
+                names(request, "names"),
+                Parameters.flag("all-names", request.getParameter("all-names")).orElse(false));
+        return start(request, WatchFilter.following(ContextPath.namespace(request.getRequest()), interest));
+    }
+
+    private @Nullable Reply start(Request request, WatchFilter filter) {
         InetAddress address = HttpCallers.client(request.getRequest()).address();
-        WatchRequest asked = asked(request, address == null ? InetAddress.getLoopbackAddress() : address);
+        WatchRequest asked = asked(request, filter, address == null ? InetAddress.getLoopbackAddress() : address);
         NIOConnection connection = (NIOConnection) request.getRequest().getConnection();
         Optional<String> full = ConnectionMemory.of(connection)
                 .startWatch(filterBytes(request, asked.filter()) + CallerTable.Claim.bytes(asked.claim()))
@@ -75,13 +104,13 @@ public record WatchResource(WatchHub hub, Executor longPolls) implements DirectR
         int names =
                 filter.apps().size() + filter.vips().size() + filter.prefixes().size();
         int characters = request.getRequest().getQueryStringDC().getLength();
-        return NAME_BYTES * (names + request.getParameterNames().size()) + CHARACTER_BYTES * characters;
+        return INDEXED_NAME_BYTES * filter.names().map(Set::size).orElse(0)
+                + NAME_BYTES * (names + request.getParameterNames().size())
+                + CHARACTER_BYTES * characters;
     }
 
-    private static WatchRequest asked(Request request, InetAddress address) {
-        Namespace namespace = ContextPath.namespace(request.getRequest());
-        WatchFilter filter =
-                new WatchFilter(namespace, names(request, "apps"), names(request, "vips"), names(request, "prefix"));
+    private static WatchRequest asked(Request request, WatchFilter filter, InetAddress address) {
+        Namespace namespace = filter.namespace();
         String accept = request.getHeader("Accept");
         AcceptedTypes accepted = AcceptedTypes.read(accept == null ? "" : accept);
         boolean document = accepted.json() > accepted.of("text", "event-stream");

@@ -15,7 +15,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +54,16 @@ public final class CallerList {
 
     public int applicationCount() {
         return view.applications().size();
+    }
+
+    /** The number of instances. */
+    int size() {
+        return view.applications().counts().total();
+    }
+
+    public boolean hasUp(String application) {
+        ApplicationView found = application(application);
+        return found != null && found.hasUp();
     }
 
     public boolean has(String application) {
@@ -130,6 +142,30 @@ public final class CallerList {
     /** A hash of the applications whose stored names are accepted. Nodes that show the same have the same hash. */
     public long digest(Predicate<String> wanted) {
         return view.digest(wanted);
+    }
+
+    /** The same for the applications with these names. */
+    long digestOf(Set<String> applications) {
+        return existing(applications).mapToLong(ApplicationView::digest).sum();
+    }
+
+    List<Block> blocksOf(Set<String> applications) {
+        return existing(applications).flatMap(found -> found.blocks().stream()).toList();
+    }
+
+    private Stream<ApplicationView> existing(Set<String> applications) {
+        return applications.stream()
+                .flatMap(name -> Stream.ofNullable(application(name)))
+                .distinct();
+    }
+
+    /** Passes each application with each of its lists of virtual addresses that is not just its name. */
+    void forEachOtherVips(BiConsumer<String, String> action) {
+        for (ApplicationView application : view.applications().all()) {
+            for (String vips : application.otherVips()) {
+                action.accept(Namespace.shown(application.name()), vips);
+            }
+        }
     }
 
     /** The blocks of the applications whose stored names are accepted. */

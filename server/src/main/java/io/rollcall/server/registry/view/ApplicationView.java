@@ -174,7 +174,7 @@ public final class ApplicationView implements ListVersion {
     }
 
     /** A hash of what watchers see, which is the same on every node. */
-    long digest() {
+    public long digest() {
         long sum = digest;
         if (sum == 0) {
             for (LiveInstance shown : instances()) {

@@ -53,7 +53,10 @@ final class CatchUp {
             return;
         }
         if (at.filter() == watcher.group.fingerprint && Math.abs(minute - at.minute()) <= MAX_TOKEN_AGE_MINUTES) {
-            missed.put(at.position(), MissedChanges.EVERYTHING);
+            // Each follower has another position, so thousands of them would search after the end of a node.
+            if (watcher.group.filter.interest() == null || !watcher.isNew()) {
+                missed.put(at.position(), MissedChanges.EVERYTHING);
+            }
         } else {
             watcher.moveTo(null);
         }
@@ -65,7 +68,10 @@ final class CatchUp {
     }
 
     /** Whether the token contains writes that this node has not received yet. */
-    boolean isAhead(WatchToken since, Round now) {
+    boolean isAhead(WatchToken since, WatcherGroup group, Round now) {
+        if (group.filter.interest() != null) {
+            return !since.hasSameContent(group.token(now)) && since.isAheadOf(group.token(now));
+        }
         MissedChanges lacks = missed.get(since.position());
         return lacks instanceof MissedChanges.NotYet
                 || (lacks instanceof MissedChanges.These && since.raftMost() > now.raft());
@@ -73,13 +79,16 @@ final class CatchUp {
 
     /** The changes between a token and a round; empty if the watcher needs a full snapshot. */
     Optional<Frames<WatchFilter.Change>> since(WatchToken since, WatcherGroup group, Round now) {
+        if (since.hasSameContent(group.token(now))) {
+            return Optional.of(group.missed(Set.of(), since, now, json));
+        }
         if (now.list(group.filter.namespace()).isDerived()) {
             WatchToken current = group.token(now);
             return since.filter() == current.filter() && since.hasSamePosition(current)
                     ? Optional.of(group.missed(Set.of(), since, now, json))
                     : Optional.empty();
         }
-        if (isAhead(since, now) || !(missed.get(since.position()) instanceof MissedChanges.These these)) {
+        if (isAhead(since, group, now) || !(missed.get(since.position()) instanceof MissedChanges.These these)) {
             return Optional.empty();
         }
         return frames.computeIfAbsent(new Resumed(since, group), unused -> entries.changedSince(since.raftAll())

@@ -7,6 +7,7 @@ import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message in frames of bounded size, at least one, shared by several watchers. A frame is rendered when a watcher
@@ -25,6 +26,7 @@ final class Frames<T> {
     private final List<T> pieces;
     private final BiConsumer<T, JsonBytes> rendering;
     private final Framing framing;
+    private final int overviewBytes;
     private final List<SoftReference<byte[]>> frames = new ArrayList<>();
     /** Index of the first piece of each rendered frame, and of the frame after them. */
     private final List<Integer> starts = new ArrayList<>(List.of(0));
@@ -40,9 +42,26 @@ final class Frames<T> {
      * @param rendering appends a piece, always with the same output except for a few digits
      */
     Frames(List<T> pieces, BiConsumer<T, JsonBytes> rendering, Framing framing) {
+        this(pieces, rendering, framing, 0);
+    }
+
+    private Frames(List<T> pieces, BiConsumer<T, JsonBytes> rendering, Framing framing, int overviewBytes) {
+        this.overviewBytes = overviewBytes;
         this.pieces = pieces;
         this.rendering = rendering;
         this.framing = framing;
+    }
+
+    /** The same message, which begins with an overview unless that is null. */
+    Frames<T> after(byte @Nullable [] overview, WatchFormat format) {
+        if (overview == null) {
+            return this;
+        }
+        Framing extended = (rendered, first, last) -> {
+            byte[] frame = framing.frame(rendered, first, last);
+            return first ? format.withOverview(overview, frame) : frame;
+        };
+        return new Frames<>(pieces, rendering, extended, overview.length);
     }
 
     boolean areEmpty() {
@@ -56,7 +75,7 @@ final class Frames<T> {
 
     /** The heap that the message keeps without its frames. */
     long heapBytes() {
-        return (long) PIECE_BYTES * pieces.size();
+        return (long) PIECE_BYTES * pieces.size() + overviewBytes;
     }
 
     /** Makes the budget count the replaced instances of this message, which it may revoke. */

@@ -47,7 +47,7 @@ final class KeepAlive {
                 WatchToken token = watcher.group.token(now);
                 if (hasAged(watcher.position(), token)) {
                     watcher.moveTo(token);
-                    frame = tokenFrames.computeIfAbsent(watcher.group, group -> group.format.noChanges(token.text()));
+                    frame = tokenFrames.computeIfAbsent(watcher.group, group -> group.noChanges(token, now));
                 }
             }
             watcher.connection.write(frame);

@@ -4,6 +4,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.ReaderPosition;
 import io.rollcall.server.registry.read.CallerList;
+import io.rollcall.server.registry.read.FollowedList;
 import io.rollcall.server.registry.read.ViewPins;
 import java.util.Map;
 import java.util.Objects;
@@ -23,11 +24,16 @@ record Round(
         long number,
         Map<Namespace, Set<InstanceKey>> keys,
         Map<Namespace, CallerList> lists,
+        Map<Namespace, FollowedList> followed,
         ViewPins pins,
         ReaderPosition position,
         long raft,
         long minute,
         long changedAt) {
+
+    FollowedList followed(Namespace namespace) {
+        return Objects.requireNonNull(followed.get(namespace));
+    }
 
     CallerList list(Namespace namespace) {
         return Objects.requireNonNull(lists.get(namespace));

@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.watch;
 
+import io.rollcall.client.Interest;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.Namespace;
@@ -10,29 +11,63 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the instances of one namespace that a watcher wants. An instance must match all three conditions; an empty set matches every
+ * Selects the instances of one namespace that a watcher wants. An instance must match all conditions; an empty set matches every
  * instance.
  *
  * @param vips virtual addresses, plain or secure
  * @param prefixes of application names
+ * @param interest the names of a <i>follower</i>, which also gets an overview of the namespace; null for other watchers
  */
 public record WatchFilter(
-        Namespace namespace, SortedSet<String> apps, SortedSet<String> vips, SortedSet<String> prefixes) {
+        Namespace namespace,
+        SortedSet<String> apps,
+        SortedSet<String> vips,
+        SortedSet<String> prefixes,
+        @Nullable Interest interest) {
     public static final WatchFilter ALL =
             new WatchFilter(Namespace.PUBLIC, new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
 
     /** Most names in each set. */
-    public static final int MOST = 200;
+    public static final int MOST = Interest.MOST_NAMES;
 
     public WatchFilter {
         apps = upperCase(apps);
         vips = Collections.unmodifiableSortedSet(new TreeSet<>(vips));
         prefixes = upperCase(prefixes);
+    }
+
+    public WatchFilter(
+            Namespace namespace, SortedSet<String> apps, SortedSet<String> vips, SortedSet<String> prefixes) {
+        this(namespace, apps, vips, prefixes, null);
+    }
+
+    public static WatchFilter following(Namespace namespace, Interest interest) {
+        return new WatchFilter(namespace, ALL.apps, ALL.vips, ALL.prefixes, interest);
+    }
+
+    /** Each wanted instance has one of these {@link #namesOf names}. Empty if the filter has no such set. */
+    public Optional<SortedSet<String>> names() {
+        return interest != null
+                ? Optional.of(interest.names())
+                : Optional.of(apps.isEmpty() ? upperCase(vips) : apps).filter(names -> !names.isEmpty());
+    }
+
+    /** The application and the virtual addresses of an instance, in upper case. */
+    static Stream<String> namesOf(LiveInstance shown) {
+        return Interest.namesOf(
+                Namespace.shown(shown.key().app()),
+                new Vips(shown.encoded().vips(), shown.encoded().secureVips()));
+    }
+
+    boolean wantsAllNames() {
+        return interest != null && interest.allNames();
     }
 
     private static SortedSet<String> upperCase(Collection<String> names) {
@@ -49,6 +84,10 @@ public record WatchFilter(
     }
 
     boolean wants(LiveInstance shown) {
+        if (interest != null) {
+            return interest.names().contains(Namespace.shown(shown.key().app()))
+                    || namesOf(shown).anyMatch(interest.names()::contains);
+        }
         return wantsApplication(shown.key().app())
                 && (vips.isEmpty()
                         || vips.stream()
@@ -92,6 +131,8 @@ public record WatchFilter(
 
     /** The same on every node, and unambiguous, because no name has a comma or begins with a space. */
     String text() {
-        return apps + "," + vips + "," + prefixes + (namespace.isPublic() ? "" : "," + namespace);
+        String names =
+                interest == null ? apps + "," + vips + "," + prefixes : interest.allNames() + "," + interest.names();
+        return names + (namespace.isPublic() ? "" : "," + namespace);
     }
 }

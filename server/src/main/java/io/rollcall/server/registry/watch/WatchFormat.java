@@ -2,17 +2,24 @@ package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.server.registry.format.Pieces;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The wire format of a watch. Pure functions. */
 enum WatchFormat {
     EVENTS {
         @Override
-        Frames.Framing changes(String partialToken, String token) {
+        byte[] withOverview(byte[] overview, byte[] frame) {
+            return Pieces.join(List.of(joined("event: registry\ndata: ", overview, "\n\n"), frame));
+        }
+
+        @Override
+        Frames.Framing changes(Supplier<String> partialToken, String token) {
             return (changes, first, last) -> joined(
                     "event: changes\ndata: {" + (last ? "" : "\"complete\":false,") + "\"changes\":[",
                     changes,
-                    "]}\nid: " + (last ? token : partialToken) + "\n\n");
+                    "]}\nid: " + (last ? token : partialToken.get()) + "\n\n");
         }
 
         @Override
@@ -26,7 +33,13 @@ enum WatchFormat {
 
     DOCUMENT {
         @Override
-        Frames.Framing changes(String partialToken, String token) {
+        byte[] withOverview(byte[] overview, byte[] frame) {
+            return Pieces.join(
+                    List.of(joined("{\"registry\":", overview, ","), Arrays.copyOfRange(frame, 1, frame.length)));
+        }
+
+        @Override
+        Frames.Framing changes(Supplier<String> partialToken, String token) {
             return document("{\"token\":\"" + token + "\",\"snapshot\":false,\"changes\":[");
         }
 
@@ -52,12 +65,15 @@ enum WatchFormat {
     static final byte[] BYE = EurekaJson.utf8("event: bye\ndata: {\"why\":\"this node is stopping\"}\n\n");
 
     /** Frames a list of changes. A watcher that received only some of the frames has {@code partialToken}. */
-    abstract Frames.Framing changes(String partialToken, String token);
+    abstract Frames.Framing changes(Supplier<String> partialToken, String token);
 
     abstract Frames.Framing snapshot(String token);
 
+    /** Adds the overview for followers to the first frame of a message. */
+    abstract byte[] withOverview(byte[] overview, byte[] frame);
+
     byte[] noChanges(String token) {
-        return changes(token, token).frame(new byte[0], true, true);
+        return changes(() -> token, token).frame(new byte[0], true, true);
     }
 
     private static byte[] joined(String head, byte[] body, String tail) {

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends changes of the visible instances to all watchers, in {@link Round}s. It renders each change once for all
@@ -44,11 +42,6 @@ public final class WatchHub implements Audience {
     private static final Duration REPLICATION_RETRY = Duration.ofMillis(40);
     private static final int MAX_JOINING = 100;
 
-    /** How many rendered instances, of which size, the groups share within a round. */
-    private static final int MAX_KEPT_INSTANCES = 1_000;
-
-    private static final int MAX_KEPT_BYTES = 8_192;
-
     private final WatchSource source;
     private final Function<LiveInstance, byte[]> json;
     private final Loop loop;
@@ -65,9 +58,6 @@ public final class WatchHub implements Audience {
     private final ArrayDeque<Watcher> joinQueue = new ArrayDeque<>();
     private final AtomicBoolean roundRequested = new AtomicBoolean();
     private final LastRound lastRound = new LastRound();
-
-    /** Shared by all groups while a round is sent. Afterwards it is null, so that slow watchers do not keep it. */
-    private @Nullable IdentityHashMap<LiveInstance, byte[]> renderedInRound;
 
     private long lastRoundAt;
     private boolean ticking;
@@ -164,7 +154,8 @@ public final class WatchHub implements Audience {
         Duration patience = watcher.request.patience();
         if (patience != null) {
             watcher.timer = loop.after(patience, () -> timeOut(watcher));
-            pollers.polled(watcher.request.address(), patience);
+            // A poll without a token gets its answer at once.
+            pollers.polled(watcher.request.address(), watcher.position() == null ? Duration.ZERO : patience);
             watcher.request.interests().forEach(interest -> callers.read(interest, patience));
         } else if (watcher.connection.canWrite()) {
             watcher.connection.write(WatchFormat.BEAT);
@@ -243,10 +234,10 @@ public final class WatchHub implements Audience {
         }
         watchers.runOrDisconnect(joining, () -> {
             Round before = lastRound.get();
-            Round now = source.capture(watchers.namespaces(), catchUp, minute);
+            Round now = source.capture(watchers.byNamespace(), catchUp, minute);
             lastRound.set(now);
             if (before != null && !now.keys().isEmpty()) {
-                sendChanges(before, now);
+                new RoundSender(before, now, watchers, writer, json).send();
             }
             for (Watcher watcher : joining) {
                 if (!watcher.isGone()) {
@@ -254,36 +245,6 @@ public final class WatchHub implements Audience {
                 }
             }
         });
-    }
-
-    private void sendChanges(Round before, Round now) {
-        renderedInRound = new IdentityHashMap<>();
-        WatchJson once = new WatchJson(this::renderOnce);
-        for (WatcherGroup group : watchers.groups()) {
-            watchers.runOrDisconnect(group.watchers, () -> {
-                Frames<?> frames = group.changes(before, now, once).orElse(null);
-                if (frames == null) {
-                    return;
-                }
-                WatchToken token = group.token(now);
-                for (Watcher watcher : List.copyOf(group.watchers)) {
-                    watcher.owe(now.changedAt());
-                    if (watcher.isCurrent()) {
-                        writer.send(watcher, frames, token);
-                    } else {
-                        watcher.missRound();
-                    }
-                }
-            });
-        }
-        renderedInRound = null;
-    }
-
-    private byte[] renderOnce(LiveInstance shown) {
-        boolean isKept = renderedInRound != null
-                && (renderedInRound.size() < MAX_KEPT_INSTANCES || renderedInRound.containsKey(shown))
-                && shown.encoded().members().length <= MAX_KEPT_BYTES;
-        return isKept ? Objects.requireNonNull(renderedInRound).computeIfAbsent(shown, json) : json.apply(shown);
     }
 
     private void join(Watcher watcher) {
@@ -294,7 +255,7 @@ public final class WatchHub implements Audience {
 
     private void resume(Watcher watcher, CatchUp catchUp, Round now) {
         WatchToken since = watcher.position();
-        if (since != null && catchUp.isAhead(since, now) && loop.nanos() < watcher.replicationDeadline) {
+        if (since != null && catchUp.isAhead(since, watcher.group, now) && loop.nanos() < watcher.replicationDeadline) {
             loop.after(REPLICATION_RETRY, () -> join(watcher));
             return;
         }
@@ -338,14 +299,14 @@ public final class WatchHub implements Audience {
         if (watcher.isGone() || watcher.isWriting()) {
             return;
         }
-        Round last = lastRound.get();
-        WatchToken token = watcher.isCurrent() && last != null ? watcher.group.token(last) : watcher.position();
+        Round current = watcher.isCurrent() ? lastRound.get() : null;
+        WatchToken token = current == null ? watcher.position() : watcher.group.token(current);
         if (token == null) {
             watchers.disconnect(watcher);
             return;
         }
         watcher.joined();
-        writer.send(watcher, Frames.of(watcher.group.format.noChanges(token.text())), token);
+        writer.send(watcher, Frames.of(watcher.group.noChanges(token, current)), token);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.rollcall.server.platform.access.Identity;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,17 +35,11 @@ public record WatchRequest(
 
     /** The most specific names of the filter. */
     Stream<CallerTable.Interest> interests() {
-        Stream<String> names = Stream.of(
-                filter.apps(),
-                filter.vips(),
-                filter.prefixes().stream()
-                        .map(prefix -> prefix + CallerTable.ALL)
-                        .toList())
-                .filter(some -> !some.isEmpty())
-                .findFirst()
-                .orElse(List.of(CallerTable.ALL))
-                .stream();
-        return names.map(name -> CallerTable.Interest.of(filter.namespace(), name, address, identity, "native API")
-                .by(claim));
+        List<String> prefixes = filter.prefixes().isEmpty() ? List.of("") : List.copyOf(filter.prefixes());
+        return filter.names()
+                .map(Set::stream)
+                .orElseGet(() -> prefixes.stream().map(prefix -> prefix + CallerTable.ALL))
+                .map(name -> CallerTable.Interest.of(filter.namespace(), name, address, identity, "native API")
+                        .by(claim));
     }
 }

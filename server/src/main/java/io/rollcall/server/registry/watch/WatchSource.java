@@ -7,6 +7,7 @@ import io.rollcall.replication.replica.ReaderPosition;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.read.CallerList;
+import io.rollcall.server.registry.read.FollowedList;
 import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.view.ViewPublisher;
 import java.util.HashMap;
@@ -16,7 +17,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 
 /**
  * The view that watchers follow, with its position in every write stream. Collects the keys of changed instances until
@@ -88,7 +88,7 @@ public final class WatchSource {
      * Takes the collected keys, the view, and its position at one moment, at which {@code catchUp} also searches for
      * missed changes. Confined to the hub's loop.
      */
-    Round capture(Set<Namespace> watched, CatchUp catchUp, long minute) {
+    Round capture(Map<Namespace, GroupIndex> watched, CatchUp catchUp, long minute) {
         Round[] captured = new Round[1];
         long number = ++rounds;
         replica.readLocked(snapshot -> {
@@ -96,10 +96,23 @@ public final class WatchSource {
             ReaderPosition position = snapshot.position();
             // Last, so that a failure above does not lose the changed keys.
             publisher.locked(() -> {
-                Map<Namespace, CallerList> lists =
-                        watched.stream().collect(Collectors.toMap(name -> name, reader::list));
+                Map<Namespace, CallerList> lists = new HashMap<>();
+                Map<Namespace, FollowedList> followed = new HashMap<>();
+                watched.forEach((namespace, index) -> {
+                    CallerList list = reader.list(namespace);
+                    lists.put(namespace, list);
+                    followed.put(namespace, new FollowedList(list, index::has));
+                });
                 captured[0] = new Round(
-                        number, changedKeys, lists, reader.pins(), position, entries.seq(), minute, changedAt);
+                        number,
+                        changedKeys,
+                        lists,
+                        followed,
+                        reader.pins(),
+                        position,
+                        entries.seq(),
+                        minute,
+                        changedAt);
                 changedKeys = new HashMap<>();
             });
         });

@@ -20,12 +20,16 @@ import java.util.zip.CRC32;
  * @param minute creation time in minutes since the epoch, by the clock of the node that made it
  * @param raftAll the watcher has seen all changes of persistent entries up to this log position
  * @param raftMost the highest log position that it may have seen
+ * @param content a hash of the instances of a follower; 0 for other watchers, and within a message
  */
-public record WatchToken(int filter, long minute, ReaderPosition position, long raftAll, long raftMost) {
+public record WatchToken(int filter, long minute, ReaderPosition position, long raftAll, long raftMost, long content) {
     /** Most characters. A token has to fit into a request head of 8 KB with the other headers. */
     static final int LONGEST = 6_000;
 
     private static final int VERSION = 1;
+    /** Also has the {@link #content}. */
+    private static final int FOLLOWER_VERSION = 2;
+
     /** A token without content, for clusters that are too large for one. Its holder gets a full snapshot. */
     private static final int EMPTY_VERSION = 0;
 
@@ -34,6 +38,14 @@ public record WatchToken(int filter, long minute, ReaderPosition position, long 
     private static final int MAX_WRITERS = 256;
 
     private static final int MAX_VARINT_SHIFT = 56;
+
+    public WatchToken(int filter, long minute, ReaderPosition position, long raftAll, long raftMost) {
+        this(filter, minute, position, raftAll, raftMost, 0);
+    }
+
+    WatchToken withContent(long digest) {
+        return new WatchToken(filter, minute, position, raftAll, raftMost, digest | 1);
+    }
 
     /**
      * The token of a namespace that borrows or belongs to a remote. No write stream describes such a view, so the token
@@ -52,11 +64,16 @@ public record WatchToken(int filter, long minute, ReaderPosition position, long 
         }
         ByteBuffer to = ByteBuffer.allocate(
                 100 + 28 * writers.size() + 8 * position.silent().size());
-        to.put((byte) VERSION).putLong(position.node()).putLong(position.retired());
+        to.put((byte) (content == 0 ? VERSION : FOLLOWER_VERSION))
+                .putLong(position.node())
+                .putLong(position.retired());
         putVarints(to, position.unnamed(), filter & 0xffff_ffffL, minute, raftAll, raftMost - raftAll, writers.size());
         writers.forEach((writer, reach) -> putVarints(to.putLong(writer), reach.all(), reach.most() - reach.all()));
         putVarints(to, position.silent().size());
         position.silent().forEach(to::putLong);
+        if (content != 0) {
+            to.putLong(content);
+        }
         String text = withChecksum(to);
         return text.length() > LONGEST ? emptyText() : text;
     }
@@ -111,12 +128,13 @@ public record WatchToken(int filter, long minute, ReaderPosition position, long 
         if (length < 1 || ByteBuffer.wrap(bytes).getInt(length) != checksum(bytes, length)) {
             throw new IllegalArgumentException("the token is damaged: its checksum is wrong");
         }
-        if (bytes[0] != VERSION) {
+        if (bytes[0] != VERSION && bytes[0] != FOLLOWER_VERSION) {
             return Optional.empty();
         }
         ByteBuffer content = ByteBuffer.wrap(bytes, 1, length - 1);
         try {
-            WatchToken token = read(content);
+            WatchToken token =
+                    bytes[0] == VERSION ? read(content) : read(content).withContent(content.getLong());
             if (!content.hasRemaining()) {
                 return Optional.of(token);
             }
@@ -169,7 +187,23 @@ public record WatchToken(int filter, long minute, ReaderPosition position, long 
     }
 
     boolean hasSamePosition(WatchToken other) {
-        return raftAll == other.raftAll && raftMost == other.raftMost && position.equals(other.position);
+        return content == other.content
+                && raftAll == other.raftAll
+                && raftMost == other.raftMost
+                && position.equals(other.position);
+    }
+
+    /** Whether both tokens are of followers that have the same instances. */
+    boolean hasSameContent(WatchToken other) {
+        return content != 0 && content == other.content && filter == other.filter;
+    }
+
+    /** Whether this token contains writes that the other one lacks. */
+    boolean isAheadOf(WatchToken other) {
+        return raftMost > other.raftMost
+                || position.writers().entrySet().stream()
+                        .anyMatch(writer -> writer.getValue().most()
+                                > other.position.of(writer.getKey()).most());
     }
 
     /** The token of a watcher that received only some of the changes between this token and {@code next}. */

@@ -65,6 +65,12 @@ public final class Watcher {
         position = token;
     }
 
+    /** Whether its position is still that of its request. */
+    @SuppressWarnings("ReferenceEquality") // a message replaces the token, also by an equal one
+    boolean isNew() {
+        return position == request.since();
+    }
+
     boolean isCurrent() {
         return frames == null && !missedRound && !joining && !gone;
     }

@@ -1,14 +1,17 @@
 package io.rollcall.server.registry.watch;
 
+import io.rollcall.client.Interest;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.memory.PinnedList;
+import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.view.Block;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +32,8 @@ final class WatcherGroup {
 
     final Set<Watcher> watchers = new LinkedHashSet<>();
     private @Nullable Snapshot snapshot;
+    private @Nullable WatchToken lastToken;
+    private long lastTokenRound;
 
     /** It has no reference to its round, whose views would keep replaced instances that no pin counts. */
     record Snapshot(long round, WatchToken token, long startedAt, Frames<Block> frames, PinnedList.Pin pin) {}
@@ -42,53 +47,94 @@ final class WatcherGroup {
     }
 
     WatchToken token(Round round) {
-        if (round.list(filter.namespace()).isDerived()) {
-            long digest = round.list(filter.namespace()).digest(filter::wantsApplication);
-            return WatchToken.ofContent(fingerprint, round.minute(), digest);
+        if (lastToken == null || lastTokenRound != round.number()) {
+            lastToken = newToken(round);
+            lastTokenRound = round.number();
         }
+        return lastToken;
+    }
+
+    private WatchToken newToken(Round round) {
+        CallerList list = round.list(filter.namespace());
+        Interest interest = filter.interest();
+        if (interest != null) {
+            return position(round)
+                    .withContent(round.followed(filter.namespace()).digest(interest));
+        }
+        return list.isDerived()
+                ? WatchToken.ofContent(fingerprint, round.minute(), list.digest(filter::wantsApplication))
+                : position(round);
+    }
+
+    private WatchToken position(Round round) {
         return new WatchToken(fingerprint, round.minute(), round.position(), round.raft(), round.raft());
     }
 
     /** What changed between two rounds; empty if nothing did for this filter. */
-    Optional<Frames<?>> changes(Round before, Round now, WatchJson json) {
+    Optional<Frames<?>> changes(GroupIndex.Share share, Round before, Round now, WatchJson json) {
         Namespace namespace = filter.namespace();
-        // Without an earlier view, all watchers of the namespace are still joining.
-        if (!before.lists().containsKey(namespace)) {
+        List<WatchFilter.Change> changes = filter.changes(share.keys(), before.list(namespace), now.list(namespace));
+        if (changes.isEmpty() && share.overview() == null) {
             return Optional.empty();
         }
-        Set<InstanceKey> keys = now.list(namespace).changedSince(before.list(namespace), now.keys());
-        List<WatchFilter.Change> changes = filter.changes(keys, before.list(namespace), now.list(namespace));
-        return changes.isEmpty() ? Optional.empty() : Optional.of(frames(changes, token(before), now, json));
+        byte[] overview =
+                share.overview() != null && format == WatchFormat.EVENTS ? share.overview() : overview(now, false);
+        return Optional.of(frames(changes, position(before), now, json).after(overview, format));
     }
 
     /** The current state of {@code keys}, for a watcher that resumes with a token. */
     Frames<WatchFilter.Change> missed(Set<InstanceKey> keys, WatchToken since, Round now, WatchJson json) {
-        return frames(filter.changes(keys, null, now.list(filter.namespace())), since, now, json);
+        return frames(filter.changes(keys, null, now.list(filter.namespace())), since, now, json)
+                .after(overview(now, true), format);
+    }
+
+    /** A message that only brings a token. The round is null if the watcher has not reached one. */
+    byte[] noChanges(WatchToken token, @Nullable Round now) {
+        return Frames.of(format.noChanges(token.text()))
+                .after(now == null ? null : overview(now, false), format)
+                .frame(0);
+    }
+
+    /**
+     * Null unless the watchers are followers. No token describes the names, so each answer to a poll has all of them.
+     *
+     * @param joins whether the watcher may have missed changes of the names
+     */
+    private byte @Nullable [] overview(Round now, boolean joins) {
+        return filter.interest() == null
+                ? null
+                : now.followed(filter.namespace())
+                        .overview(filter.wantsAllNames() && (joins || format == WatchFormat.DOCUMENT));
     }
 
     private Frames<WatchFilter.Change> frames(
             List<WatchFilter.Change> changes, WatchToken since, Round now, WatchJson json) {
         WatchToken token = token(now);
+        boolean isDerived = now.list(filter.namespace()).isDerived();
         // No hash describes the content between two frames, so this token matches none.
-        WatchToken partial = now.list(filter.namespace()).isDerived()
-                ? WatchToken.ofContent(fingerprint, now.minute(), -1)
-                : since.onTheWayTo(token);
+        Supplier<String> partial = () ->
+                (isDerived ? WatchToken.ofContent(fingerprint, token.minute(), -1) : since.onTheWayTo(token)).text();
         return new Frames<>(
-                now.pins().of(changes, WatchFilter.Change::now),
-                json::add,
-                format.changes(partial.text(), token.text()));
+                now.pins().of(changes, WatchFilter.Change::now), json::add, format.changes(partial, token.text()));
     }
 
     /** Returns the latest snapshot if it may still be shared, otherwise one of {@code now}. */
     Snapshot snapshot(Round now, long nanos, WatchJson json) {
         dropOldSnapshot(nanos);
+        Interest interest = filter.interest();
         Snapshot shared = snapshot;
-        if (shared == null) {
+        // A follower that adds a name has newer instances than an earlier snapshot.
+        if (shared == null || (interest != null && shared.round != now.number())) {
+            dropSnapshot();
             WatchToken token = token(now);
+            List<Block> blocks = interest == null
+                    ? now.list(filter.namespace()).blocks(filter::wantsApplication)
+                    : now.followed(filter.namespace()).blocks(interest);
             Frames<Block> frames = new Frames<>(
-                    now.pins().ofBlocks(now.list(filter.namespace()).blocks(filter::wantsApplication)),
-                    (block, to) -> json.add(filter, block.instances(), to),
-                    format.snapshot(token.text()));
+                            now.pins().ofBlocks(blocks),
+                            (block, to) -> json.add(filter, block.instances(), to),
+                            format.snapshot(token.text()))
+                    .after(overview(now, true), format);
             shared = new Snapshot(now.number(), token, nanos, frames, frames.pin());
             snapshot = shared;
         }

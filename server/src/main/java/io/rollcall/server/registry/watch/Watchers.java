@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +22,7 @@ final class Watchers {
 
     private final WatcherAdmission admission;
     private final Map<String, WatcherGroup> groups = new LinkedHashMap<>();
+    private final Map<Namespace, GroupIndex> indexes = new LinkedHashMap<>();
     private final List<Set<Watcher>> slots = new ArrayList<>();
     private final AtomicInteger polls = new AtomicInteger();
     private final Set<Watcher> streams = ConcurrentHashMap.newKeySet();
@@ -36,7 +37,11 @@ final class Watchers {
     }
 
     void add(Watcher watcher) {
-        watcher.group = groups.computeIfAbsent(watcher.group.name, unused -> watcher.group);
+        watcher.group = groups.computeIfAbsent(watcher.group.name, unused -> {
+            indexes.computeIfAbsent(watcher.group.filter.namespace(), first -> new GroupIndex())
+                    .add(watcher.group);
+            return watcher.group;
+        });
         watcher.group.watchers.add(watcher);
         slots.get(added++ % KeepAlive.SLOTS).add(watcher);
         if (!watcher.request.relayDelay().isZero()) {
@@ -60,14 +65,22 @@ final class Watchers {
         slots.forEach(slot -> slot.remove(watcher));
         if (watcher.group.watchers.remove(watcher)) {
             if (watcher.group.watchers.isEmpty()) {
-                groups.remove(watcher.group.name);
-                watcher.group.dropSnapshot();
+                remove(watcher.group);
             }
             if (watcher.request.isPoll()) {
                 polls.decrementAndGet();
             }
         }
         admission.release(watcher.request.address());
+    }
+
+    private void remove(WatcherGroup group) {
+        groups.remove(group.name);
+        group.dropSnapshot();
+        indexes.computeIfPresent(group.filter.namespace(), (namespace, index) -> {
+            index.remove(group);
+            return index.isEmpty() ? null : index;
+        });
     }
 
     void disconnect(Watcher watcher) {
@@ -80,17 +93,25 @@ final class Watchers {
      * They reconnect with their tokens.
      */
     void runOrDisconnect(Collection<Watcher> receivers, Runnable task) {
+        runOrDisconnect(() -> receivers, task);
+    }
+
+    private void runOrDisconnect(Supplier<Collection<Watcher>> receivers, Runnable task) {
         try {
             task.run();
         } catch (NoRoomException revoked) {
-            List.copyOf(receivers).forEach(this::disconnect);
+            List.copyOf(receivers.get()).forEach(this::disconnect);
         } catch (RuntimeException | Error failure) {
             log.error(
                     "disconnected {} watchers, which resume by themselves, on a fault of this server; please report it",
-                    receivers.size(),
+                    receivers.get().size(),
                     failure);
-            List.copyOf(receivers).forEach(this::disconnect);
+            List.copyOf(receivers.get()).forEach(this::disconnect);
         }
+    }
+
+    void runOrDisconnectAll(Runnable task) {
+        runOrDisconnect(this::all, task);
     }
 
     /** The requests of the watchers that are no long polls. Thread-safe. */
@@ -108,8 +129,8 @@ final class Watchers {
         return polls.get();
     }
 
-    Set<Namespace> namespaces() {
-        return groups.values().stream().map(group -> group.filter.namespace()).collect(Collectors.toSet());
+    Map<Namespace, GroupIndex> byNamespace() {
+        return new LinkedHashMap<>(indexes);
     }
 
     List<WatcherGroup> groups() {

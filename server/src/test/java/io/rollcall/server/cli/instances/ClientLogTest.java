@@ -15,6 +15,24 @@ import org.junit.jupiter.api.Test;
 /** Reads what the Java client logs, as {@code rollcall register} shows it. The client module has no logging backend. */
 class ClientLogTest {
     @Test
+    void a_look_up_of_an_application_that_the_client_does_not_follow_is_explained_once() {
+        ClientSettings settings = ClientSettings.builder()
+                .server("http://127.0.0.1:" + Ports.refusing())
+                .applications("orders")
+                .build();
+        try (CapturedLog log = new CapturedLog("io.rollcall.client.Demand");
+                RegistryClient client = RegistryClient.start(settings)) {
+            List.of("orders", "db", "DB")
+                    .forEach(name -> assertThat(client.choose(name)).isEmpty());
+
+            assertThat(log.linesWith("is empty"))
+                    .singleElement()
+                    .asString()
+                    .contains("'DB'", "add it to its applications");
+        }
+    }
+
+    @Test
     void a_server_that_fails_is_logged_with_its_cause_and_a_time_in_words() {
         String url = "http://127.0.0.1:" + Ports.refusing() + "/eureka/";
         try (CapturedLog log = new CapturedLog(Failover.class.getName())) {

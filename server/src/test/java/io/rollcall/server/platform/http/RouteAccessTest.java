@@ -42,6 +42,7 @@ class RouteAccessTest {
             read     GET /api/v1/raft/entries
             read     GET /api/v1/version
             read     GET /api/v1/watch ?wait=1s
+            read     GET /api/v1/watch/applications ?wait=1s
             read     GET /metrics
             read     GET /openapi.json
             read     GET /page.json

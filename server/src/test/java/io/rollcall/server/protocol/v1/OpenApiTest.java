@@ -119,6 +119,8 @@ class OpenApiTest {
             new Call("GET", ONE + "/history", "/api/v1/instances/%20/p-1/history", "", 400),
             new Call("GET", "/api/v1/watch", "/api/v1/watch?wait=60s", "", 200),
             new Call("GET", "/api/v1/watch", "/api/v1/watch?since=none", "", 400),
+            new Call("GET", "/api/v1/watch/applications", "/api/v1/watch/applications?names=a&all-names=true", "", 200),
+            new Call("GET", "/api/v1/watch/applications", "/api/v1/watch/applications?apps=a", "", 400),
             new Call("DELETE", ONE, "/api/v1/instances/PAPER/p-1?ephemeral=true", "", 409),
             new Call("DELETE", ONE, "/api/v1/instances/PAPER/p-1", "", 200),
             new Call("DELETE", ONE, "/api/v1/instances/LEASED/p-1", "", 204),

@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rollcall's client library over real HTTP, with a Rollcall node and with a real Eureka server. */
 abstract class RollcallClientContract extends ClientContract {
@@ -63,6 +65,25 @@ abstract class RollcallClientContract extends ClientContract {
 
             await().until(() -> answered("POST", "apps/OWN-LOST", 204) > registrations);
             await().until(() -> wire.get("apps/OWN-LOST/own-lost-1").status() == 200);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_client_on_demand_keeps_only_what_it_looks_up_and_knows_all_names(boolean watches) {
+        String wanted = watches ? "OWN-PUSHED" : "OWN-POLLED";
+        InstanceShapes.register(wire, "OWN-OTHER", "own-other-1");
+        InstanceShapes.register(wire, wanted, "own-wanted-1");
+        await().until(() -> wire.json("apps").findValuesAsText("name").contains(wanted));
+        ClientSettings.Builder settings = settings().onDemand(Eventually.PATIENCE);
+        try (RegistryClient client = RegistryClient.start((watches ? settings : settings.withoutWatch()).build())) {
+            assertThat(client.applicationNames()).contains(wanted, "OWN-OTHER");
+            assertThat(client.choose(wanted)).isPresent();
+            assertThat(client.directory().applicationNames()).containsExactly(wanted);
+
+            wire.delete("apps/" + wanted + "/own-wanted-1").expect(200);
+            await().until(() -> client.choose(wanted).isEmpty()
+                    && !client.applicationNames().contains(wanted));
         }
     }
 

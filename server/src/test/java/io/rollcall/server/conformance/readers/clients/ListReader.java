@@ -25,6 +25,7 @@ public interface ListReader extends Dialect {
         readers.add(new NacosHttpReader(NodeChoice.inTurn(cluster), namespace));
         readers.add(new DnsReader(NodeChoice.inTurn(cluster), namespace));
         readers.add(new CatalogReader(NodeChoice.inTurn(cluster), namespace));
+        readers.add(new OnDemandReader(NodeChoice.preferring(cluster, 0), namespace));
         for (int node = 0; node < nodes; node++) {
             readers.add(new EurekaDeltaReader(NodeChoice.preferring(cluster, node), namespace));
             readers.add(new LongPollReader(NodeChoice.preferring(cluster, node), namespace));
