@@ -10,6 +10,7 @@ spec:
   ports:
     - name: https
       port: 8761
+      targetPort: 8761
 ---
 # For the nodes: gives each pod a name that stays when its address changes.
 apiVersion: v1

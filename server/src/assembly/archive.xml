@@ -21,6 +21,12 @@
       <source>../LICENSE</source>
       <fileMode>0644</fileMode>
     </file>
+    <!-- Helm reads only files inside the chart. The sources have a link at this place, and the archive has a copy. -->
+    <file>
+      <source>deploy/helm/rollcall/prometheus-rules.yml</source>
+      <outputDirectory>deploy</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
   </files>
   <fileSets>
     <!-- The manual, to which help texts and alerts refer, and the pages that it links to. -->
@@ -58,6 +64,9 @@
     </fileSet>
     <fileSet>
       <directory>deploy</directory>
+      <excludes>
+        <exclude>prometheus-rules.yml</exclude>
+      </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

@@ -3,10 +3,35 @@ image:
   repository: registry.example.org/rollcall
   # Empty for the version of the chart.
   tag: ""
-# As many as rollcall init has written directories for.
+  pullPolicy: ""
+# One node without TLS, logins or a lasting volume, which only the Kubernetes cluster reaches.
+trial: false
+# Also called replicaCount. A later change needs `rollcall raft add` or `raft remove`.
 replicas: 3
-# The Secret of pod rollcall-N is this prefix with N.
+
+# The certificate comes from cert-manager, from tls.existingSecret, or else from the Secrets of secretPrefix.
+certManager:
+  enabled: false
+  # Such as { kind: ClusterIssuer, name: company }. It must write ca.crt. Empty for a CA of this installation.
+  issuerRef: {}
+  # Names beside those of the Service and the pods.
+  dnsNames: []
+tls:
+  # A Secret with tls.key, tls.crt and ca.crt.
+  existingSecret: ""
+  # Another such Secret for the Raft port, which admits every certificate of its CA.
+  raftSecret: ""
+# With certManager or tls: the file that `rollcall access add` writes.
+access:
+  existingSecret: ""
+  key: access
+# With certManager or tls: at least 32 random characters.
+clusterSecret:
+  existingSecret: ""
+  key: cluster-secret
+# Without them: the Secret of pod N is this prefix with N, and holds a directory of `rollcall init`.
 secretPrefix: rollcall-
+
 # Such as 2g, and well below the memory limit. Empty for 60 % of that limit, unless env has ROLLCALL_JAVA_OPTS.
 heap: ""
 resources:
@@ -23,10 +48,17 @@ storage:
 # RollingUpdate, or OnDelete for the script deploy/kubernetes/rollout.
 updateStrategy: RollingUpdate
 minReadySeconds: 30
-# Settings of all nodes, as variables with text values.
+# Raise it by twice an increase of the setting shutdown.grace.
+terminationGracePeriodSeconds: 70
+
+# Settings of all nodes, as in rollcall.yaml. A change replaces the pods.
+settings: {}
+# Variables by name: a text, a number, a boolean, or a map with valueFrom.
 env:
   # A restarted node waits until the others find its new address. DNS answers may be cached for 30 s.
   ROLLCALL_SYNC_TIMEOUT: 40s
+envFrom: []
+
 nacos:
   enabled: false
   # gRPC listens 1000 above it.
@@ -42,9 +74,67 @@ serviceMonitor:
   # A Secret with the username and password of a caller with the role read.
   secret: rollcall-metrics
   labels: {}
+# The alerts of prometheus-rules.yml, for the Prometheus Operator.
+prometheusRule:
+  enabled: false
+  labels: {}
 networkPolicy:
   enabled: true
   # Who may call the APIs, including Prometheus. The default is every pod of the Kubernetes cluster.
   clients:
     - namespaceSelector: {}
-# imagePullSecrets, nodeSelector and tolerations are passed to the pods if you set them.
+service:
+  # Callers from outside also need an ipBlock in networkPolicy.clients.
+  type: ClusterIP
+  port: 8761
+  annotations: {}
+# The controller must call the nodes with HTTPS. The chart tells only ingress-nginx so.
+ingress:
+  enabled: false
+  className: ""
+  annotations: {}
+  # Each has a host, and optionally paths with path and pathType.
+  hosts: []
+  tls: []
+# For the Gateway API. Add a BackendTLSPolicy, so that the gateway calls the nodes with HTTPS.
+httpRoute:
+  enabled: false
+  annotations: {}
+  parentRefs: []
+  hostnames: []
+  rules: []
+
+# Either replaces "rollcall" in names and selectors. Never change it later: the pods would get new, empty volumes.
+nameOverride: ""
+fullnameOverride: ""
+# Labels of all objects and pods.
+commonLabels: {}
+serviceAccount:
+  create: false
+  name: ""
+  annotations: {}
+  # A node never calls the Kubernetes API.
+  automount: false
+
+# Leaves out the ids of the user and the groups, which OpenShift assigns.
+openshift: false
+# Each field replaces that of templates/_pod.tpl.
+podSecurityContext: {}
+securityContext: {}
+startupProbe: {}
+livenessProbe: {}
+readinessProbe: {}
+
+# The pods get these as they are.
+podAnnotations: {}
+podLabels: {}
+imagePullSecrets: []
+initContainers: []
+volumes: []
+volumeMounts: []
+priorityClassName: ""
+nodeSelector: {}
+tolerations: []
+affinity: {}
+# Empty to spread the pods over zones and machines where possible.
+topologySpreadConstraints: []

@@ -1,12 +1,12 @@
+{{- $name := include "rollcall.name" . -}}
 {{- if .Values.dns.enabled }}
 # The nodes' DNS for CoreDNS. docs/kubernetes.md has the settings.
 apiVersion: v1
 kind: Service
-metadata:
-  name: rollcall-dns
+{{ include "rollcall.metadata" (dict "root" . "suffix" "-dns") }}
 spec:
   selector:
-    app.kubernetes.io/name: rollcall
+    app.kubernetes.io/name: {{ $name }}
   ports:
     - { name: dns, port: {{ .Values.dns.port }}, protocol: UDP }
     - { name: dns-tcp, port: {{ .Values.dns.port }}, protocol: TCP }
@@ -14,12 +14,11 @@ spec:
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
-metadata:
-  name: rollcall-dns
+{{ include "rollcall.metadata" (dict "root" . "suffix" "-dns") }}
 spec:
   podSelector:
     matchLabels:
-      app.kubernetes.io/name: rollcall
+      app.kubernetes.io/name: {{ $name }}
   policyTypes:
     - Ingress
   ingress:

@@ -1,30 +1,30 @@
+{{- $name := include "rollcall.name" . -}}
+{{- $scheme := include "rollcall.scheme" . -}}
 # Pods are evicted one after the other, by kubectl drain and by the script rollout.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
-metadata:
-  name: rollcall
+{{ include "rollcall.metadata" (dict "root" .) }}
 spec:
   maxUnavailable: 1
   selector:
     matchLabels:
-      app.kubernetes.io/name: rollcall
+      app.kubernetes.io/name: {{ $name }}
 {{- if .Values.networkPolicy.enabled }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
-metadata:
-  name: rollcall
+{{ include "rollcall.metadata" (dict "root" .) }}
 spec:
   podSelector:
     matchLabels:
-      app.kubernetes.io/name: rollcall
+      app.kubernetes.io/name: {{ $name }}
   policyTypes:
     - Ingress
   ingress:
     - from:
         {{- toYaml .Values.networkPolicy.clients | nindent 8 }}
       ports:
-        - port: https
+        - port: {{ $scheme }}
 {{- if .Values.nacos.enabled }}
         - port: nacos
         - port: nacos-grpc
@@ -32,8 +32,8 @@ spec:
     - from:
         - podSelector:
             matchLabels:
-              app.kubernetes.io/name: rollcall
+              app.kubernetes.io/name: {{ $name }}
       ports:
-        - port: https
+        - port: {{ $scheme }}
         - port: raft
 {{- end }}

@@ -1,14 +1,19 @@
+{{- $name := include "rollcall.name" . -}}
+{{- $scheme := include "rollcall.scheme" . -}}
+{{- $mode := include "rollcall.mode" . -}}
+{{- $settings := include "rollcall.settings" . -}}
+{{- $replicas := include "rollcall.replicas" . | int -}}
+{{- $defaults := include "rollcall.podDefaults" . | fromYaml -}}
 apiVersion: apps/v1
 kind: StatefulSet
-metadata:
-  name: rollcall
+{{ include "rollcall.metadata" (dict "root" .) }}
 spec:
-  serviceName: rollcall-nodes
-  replicas: {{ .Values.replicas }}
+  serviceName: {{ $name }}-nodes
+  replicas: {{ $replicas }}
   # The first start of the Raft group needs all its members.
   podManagementPolicy: Parallel
   # Time for clients to return to a new pod, before the next one stops.
-  minReadySeconds: {{ .Values.minReadySeconds }}
+  minReadySeconds: {{ if .Values.trial }}1{{ else }}{{ .Values.minReadySeconds }}{{ end }}
   updateStrategy:
     type: {{ .Values.updateStrategy }}
 {{- if eq .Values.updateStrategy "OnDelete" }}
@@ -16,62 +21,87 @@ spec:
 {{- end }}
   selector:
     matchLabels:
-      app.kubernetes.io/name: rollcall
+      app.kubernetes.io/name: {{ $name }}
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: rollcall
+        app.kubernetes.io/name: {{ $name }}
+{{- with merge (dict) (.Values.podLabels | default dict) (include "rollcall.labels" . | fromYaml) }}
+        {{- toYaml . | nindent 8 }}
+{{- end }}
+{{- if or $settings .Values.podAnnotations }}
+      annotations:
+{{- with $settings }}
+        # A node reads its settings only at the start.
+        checksum/settings: {{ sha256sum . | quote }}
+{{- end }}
+{{- range $key, $value := .Values.podAnnotations }}
+        {{ quote $key }}: {{ include "rollcall.text" $value }}
+{{- end }}
+{{- end }}
     spec:
       # The pause of preStop, twice shutdown.grace, and 40 s for the log of persistent entries.
-      terminationGracePeriodSeconds: 70
-      automountServiceAccountToken: false
+      terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds | default 70 }}
+      automountServiceAccountToken: {{ (.Values.serviceAccount).automount | default false }}
+{{- with include "rollcall.serviceAccount" . }}
+      serviceAccountName: {{ . }}
+{{- end }}
       # Its variables for the Service rollcall look like settings.
       enableServiceLinks: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
+        {{- include "rollcall.overlay" (list $defaults.podSecurityContext .Values.podSecurityContext) | nindent 8 }}
+{{- if not .Values.topologySpreadConstraints }}
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
           whenUnsatisfiable: ScheduleAnyway
-          labelSelector: { matchLabels: { app.kubernetes.io/name: rollcall } }
+          labelSelector: { matchLabels: { app.kubernetes.io/name: {{ $name }} } }
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
           whenUnsatisfiable: ScheduleAnyway
-          labelSelector: { matchLabels: { app.kubernetes.io/name: rollcall } }
-{{- with pick .Values "imagePullSecrets" "nodeSelector" "tolerations" }}
-      {{- toYaml . | nindent 6 }}
+          labelSelector: { matchLabels: { app.kubernetes.io/name: {{ $name }} } }
+{{- end }}
+{{- range $key, $value := pick .Values "imagePullSecrets" "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" "priorityClassName" "initContainers" }}
+{{- if $value }}
+      {{- dict $key $value | toYaml | nindent 6 }}
+{{- end }}
 {{- end }}
       containers:
         - name: rollcall
           image: {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
+{{- with .Values.image.pullPolicy }}
+          imagePullPolicy: {{ . }}
+{{- end }}
+{{- if ne $mode "init" }}
+          workingDir: /etc/rollcall
+          command: [rollcall, serve, --config, rollcall.yaml]
+{{- else if $settings }}
+          # A node reads one file, so the settings of all nodes follow those of rollcall init.
+          command:
+            - bash
+            - -c
+            - >-
+              cd "$HOSTNAME" && file=${TMPDIR:-/tmp}/rollcall.yaml &&
+              awk 1 rollcall.yaml ../settings/rollcall.yaml >"$file" && exec rollcall serve --config "$file"
+{{- else }}
           # Each pod runs in the directory that rollcall init has written for it.
           command: [bash, -c, 'cd "$HOSTNAME" && exec rollcall serve --config rollcall.yaml']
-          # Settings of all nodes, in addition to the files of rollcall init.
+{{- end }}
           env:
-{{- $env := deepCopy .Values.env }}
-{{- with .Values.heap }}
-{{- $_ := set $env "ROLLCALL_JAVA_OPTS" (printf "-Xmx%s %s" . (get $env "ROLLCALL_JAVA_OPTS") | trim) }}
+{{- range $variable, $value := include "rollcall.env" . | fromYaml }}
+            - name: {{ $variable }}
+{{- if kindIs "map" $value }}
+              {{- toYaml $value | nindent 14 }}
+{{- else }}
+              value: {{ include "rollcall.text" $value }}
 {{- end }}
-{{- if .Values.nacos.enabled }}
-{{- $_ := set $env "ROLLCALL_NACOS_PORT" (toString .Values.nacos.port) }}
 {{- end }}
-{{- if .Values.dns.enabled }}
-{{- $_ := set $env "ROLLCALL_DNS_PORT" (toString .Values.dns.port) }}
-{{- $_ := set $env "ROLLCALL_DNS_BIND" "0.0.0.0" }}
-{{- $_ := set $env "ROLLCALL_DNS_ALLOW" (required "dns.allow must name the network of the pods, such as 10.244.0.0/16" .Values.dns.allow) }}
-{{- end }}
-{{- range $name, $value := $env }}
-            - name: {{ $name }}
-              value: {{ quote $value }}
+{{- with .Values.envFrom }}
+          envFrom:
+            {{- toYaml . | nindent 12 }}
 {{- end }}
           ports:
-            - name: https
+            - name: {{ $scheme }}
               containerPort: 8761
             - name: raft
               containerPort: 9761
@@ -79,19 +109,13 @@ spec:
             - { name: nacos, containerPort: {{ .Values.nacos.port }} }
             - { name: nacos-grpc, containerPort: {{ add .Values.nacos.port 1000 }} }
 {{- end }}
-          # The port answers these two paths without TLS, too.
-          startupProbe:
-            httpGet: { path: /health/live, port: https }
-            periodSeconds: 2
-            failureThreshold: 60
-          livenessProbe:
-            httpGet: { path: /health/live, port: https }
-            timeoutSeconds: 5
-            failureThreshold: 6
-          readinessProbe:
-            httpGet: { path: /health/ready, port: https }
-            periodSeconds: 5
-            timeoutSeconds: 5
+{{- range $probe := list "startupProbe" "livenessProbe" "readinessProbe" }}
+{{- $given := get $.Values $probe | default dict }}
+{{- $default := get $defaults $probe }}
+{{- if pick $given "exec" "tcpSocket" "grpc" }}{{ $default = omit $default "httpGet" }}{{ end }}
+          {{ $probe }}:
+            {{- include "rollcall.overlay" (list $default $given) | nindent 12 }}
+{{- end }}
           lifecycle:
             preStop:
               # Meanwhile, the Services stop sending clients here.
@@ -100,23 +124,12 @@ spec:
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
           securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
+            {{- include "rollcall.overlay" (list $defaults.securityContext .Values.securityContext) | nindent 12 }}
           volumeMounts:
-            - { name: data, mountPath: /var/lib/rollcall }
-            - { name: tmp, mountPath: /tmp }
-{{- range until (int .Values.replicas) }}
-            - { name: rollcall-{{ . }}, mountPath: /etc/rollcall/rollcall-{{ . }}, readOnly: true }
-{{- end }}
+            {{- include "rollcall.volumeMounts" . | nindent 12 }}
       volumes:
-        - name: tmp
-          emptyDir: {}
-{{- range until (int .Values.replicas) }}
-        - name: rollcall-{{ . }}
-          secret: { secretName: {{ $.Values.secretPrefix }}{{ . }}, defaultMode: 0440 }
-{{- end }}
+        {{- include "rollcall.volumes" . | nindent 8 }}
+{{- if not .Values.trial }}
   volumeClaimTemplates:
     - metadata:
         name: data
@@ -128,3 +141,4 @@ spec:
         resources:
           requests:
             storage: {{ .Values.storage.size }}
+{{- end }}

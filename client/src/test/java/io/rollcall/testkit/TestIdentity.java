@@ -108,7 +108,7 @@ public record TestIdentity(Path store, Path key, Path certificate) {
     }
 
     /** Reads the identity's own certificate. */
-    Certificate first() {
+    public Certificate first() {
         try (InputStream in = Files.newInputStream(certificate)) {
             return CertificateFactory.getInstance("X.509").generateCertificate(in);
         } catch (IOException failed) {

@@ -1,13 +1,16 @@
 package io.rollcall.server.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.server.process.Shell;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.LongRun;
+import io.rollcall.testkit.Needs;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +25,9 @@ class ChartRolloutTest {
               [{"type": "Ready", "status": "True", "lastTransitionTime": "'$(date -u +%FT%TZ)'"}]}}'
             """;
 
+    private static final String EARLIER_VALUES = "image.tag=old,minReadySeconds=1,secretPrefix=keys-,heap=512m,"
+            + "storage.className=fast,env.ROLLCALL_LOG_FORMAT=json,nodeSelector.pool=a,nacos.enabled=true,dns.enabled=true,dns.allow=10.244.0.0/16";
+
     @AutoClose
     private final Shell shell;
 
@@ -29,6 +35,11 @@ class ChartRolloutTest {
         shell = new Shell(folder);
         shell.environment.put("FOLDER", folder.toString());
         shell.environment.put("DEPLOY", Path.of("deploy").toAbsolutePath().toString());
+    }
+
+    @BeforeEach
+    void startControlPlane() {
+        ControlPlane.start(shell, String.valueOf(shell.environment.get("FOLDER")));
     }
 
     private void helm(String values) {
@@ -50,20 +61,7 @@ class ChartRolloutTest {
         }
     }
 
-    private void awaitRollout() {
-        shell.run("kubectl rollout status statefulset/rollcall");
-    }
-
-    @Test
-    void an_installation_is_upgraded_pod_by_pod_and_scaled() {
-        ControlPlane.start(shell, String.valueOf(shell.environment.get("FOLDER")));
-        helm(
-                "--set-string image.tag=old --set minReadySeconds=1,nacos.enabled=true,dns.enabled=true,dns.allow=10.244.0.0/16");
-        awaitTags("old", "old", "old");
-        markReady(0, 1, 2);
-        awaitRollout();
-
-        helm("--set-string image.tag=new");
+    private void replacePods() {
         awaitTags("old", "old", "new");
         markReady(2);
         awaitTags("old", "new", "new");
@@ -71,6 +69,65 @@ class ChartRolloutTest {
         awaitTags("new", "new", "new");
         markReady(0);
         awaitRollout();
+    }
+
+    private void awaitRollout() {
+        shell.run("kubectl rollout status statefulset/rollcall");
+    }
+
+    @Test
+    void an_installation_of_the_first_chart_keeps_its_pods_secrets_and_volumes() {
+        Path first = Needs.file(
+                Path.of(System.getProperty("releases", "../target/releases"), "chart-a1d8fab2"), ".ci/build-releases");
+        shell.run("helm install rollcall " + first.toAbsolutePath() + " --create-namespace --set " + EARLIER_VALUES);
+        awaitTags("old", "old", "old");
+        markReady(0, 1, 2);
+        awaitRollout();
+        String spec = "kubectl get statefulset,service,networkpolicy,pdb -o 'jsonpath={.items[*].spec}'";
+        String kept =
+                "kubectl get pvc -o 'jsonpath={..uid}'; kubectl get pods -o 'jsonpath={..claimName} {..secretName}'";
+        String specBefore = shell.run(spec);
+        String keptBefore = shell.run(kept);
+
+        for (String values : List.of("--reuse-values", "--reset-then-reuse-values", "--set " + EARLIER_VALUES)) {
+            shell.run("helm upgrade rollcall $DEPLOY/helm/rollcall " + values);
+            assertThat(shell.run(spec)).as(values).isEqualTo(specBefore);
+            shell.run("helm rollback rollcall 1");
+        }
+        assertThatThrownBy(() -> helm("--set trial=true")).hasMessageContaining("cannot become a trial");
+
+        helm("--set image.tag=new,commonLabels.team=a,podAnnotations.team=a,settings.log.requests=true");
+        replacePods();
+        assertThat(shell.run(kept)).contains("data-rollcall-2", "keys-2").isEqualTo(keptBefore);
+    }
+
+    @Test
+    void the_api_server_accepts_a_trial_and_the_usual_values_as_restricted_pods() {
+        shell.run(
+                "kubectl create namespace registry; kubectl label namespace registry pod-security.kubernetes.io/enforce=restricted");
+        helm("--set trial=true,image.tag=trial");
+        awaitTags("trial");
+
+        shell.environment.put("VALUES", ChartValuesTest.USUAL);
+        shell.run(
+                """
+                kubectl create priorityclass high --value=1000
+                helm install finder $DEPLOY/helm/rollcall -f - --set replicaCount=2,image.tag=usual,initContainers=null \\
+                  --set tls.existingSecret=tls,access.existingSecret=keys,clusterSecret.existingSecret=keys <<<"$VALUES"
+                """);
+        awaitTags("usual", "usual", "trial");
+    }
+
+    @Test
+    void an_installation_is_upgraded_pod_by_pod_and_scaled() {
+        helm(
+                "--set-string image.tag=old --set minReadySeconds=1,nacos.enabled=true,dns.enabled=true,dns.allow=10.244.0.0/16");
+        awaitTags("old", "old", "old");
+        markReady(0, 1, 2);
+        awaitRollout();
+
+        helm("--set-string image.tag=new");
+        replacePods();
 
         helm("--set replicas=4,updateStrategy=OnDelete");
         awaitTags("new", "new", "new", "new");

@@ -1,16 +1,12 @@
 package io.rollcall.server.deploy;
 
+import static io.rollcall.server.deploy.Chart.helm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.rollcall.testkit.Eventually;
-import io.rollcall.testkit.Needs;
-import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,33 +16,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Renders the Helm chart, and compares it with the plain manifests, which {@link ManifestsTest} checks. */
 @Tag("system")
 class ChartTest {
-    private static final String CHART = "deploy/helm/rollcall";
     private static final String OPTIONS = "dns.enabled=true,dns.allow=10.244.0.0/16,serviceMonitor.enabled=true";
 
-    private static String helm(String... arguments) {
-        List<String> command = new ArrayList<>(List.of(arguments));
-        command.add(
-                0,
-                Needs.program("helm", "micromamba install -c conda-forge kubernetes-helm")
-                        .toString());
-        command.addAll(List.of("--namespace=registry", "--kubeconfig="));
-        return TestProcess.run(Eventually.PATIENCE, command);
-    }
-
-    private static List<JsonNode> objects(String yaml) throws IOException {
-        return new YAMLMapper()
-                .readerFor(JsonNode.class)
-                .<JsonNode>readValues(yaml)
-                .readAll();
-    }
-
     private static List<JsonNode> render(String file, String values) throws IOException {
-        return objects(helm("template", CHART, "--show-only=templates/" + file + ".yaml", "--set=" + values));
+        return Chart.parse(helm("template", Chart.FOLDER, "--show-only=templates/" + file + ".yaml", "--set=" + values))
+                .objects();
     }
 
     @Test
     void helm_lint_passes() {
-        assertThat(helm("lint", "--strict", CHART, "--set=nacos.enabled=true," + OPTIONS))
+        assertThat(helm("lint", "--strict", Chart.FOLDER, "--set=nacos.enabled=true," + OPTIONS))
                 .contains(" 0 chart(s) failed");
     }
 
@@ -60,7 +39,8 @@ class ChartTest {
                         "image: " + image.path("newName").asText() + ":"
                                 + image.path("newTag").asText());
 
-        assertThat(render(file, isOptional ? OPTIONS : "")).containsExactlyInAnyOrderElementsOf(objects(plain));
+        assertThat(render(file, isOptional ? OPTIONS : ""))
+                .containsExactlyInAnyOrderElementsOf(Chart.parse(plain).objects());
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.net.http.HttpClient;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the command of a pod as a process on a loopback address, which may be another one at each start. */
@@ -28,7 +29,7 @@ final class Pod implements AutoCloseable {
     /**
      * Creates a pod that is not started.
      *
-     * @param shell runs in the parent of the folders that {@code rollcall init} has written for the pods
+     * @param shell runs in the working directory of the container
      * @param credentials of an operator
      */
     Pod(String name, Shell shell, int port, HttpClient client, String credentials) {
@@ -40,20 +41,33 @@ final class Pod implements AutoCloseable {
     }
 
     void start() {
-        JsonNode container = new Manifests().container();
+        start(new Manifests().statefulSet());
+    }
+
+    /** Starts the container of this {@code spec} of a StatefulSet. */
+    void start(JsonNode spec) {
+        JsonNode container = spec.at("/template/spec/containers/0");
         Map<String, String> environment = shell.environment;
-        container
-                .path("env")
-                .forEach(one -> environment.putIfAbsent(
-                        one.path("name").asText(), one.path("value").asText()));
+        for (JsonNode variable : container.path("env")) {
+            boolean isName =
+                    variable.at("/valueFrom/fieldRef/fieldPath").asText().equals("metadata.name");
+            environment.put(
+                    variable.path("name").asText(),
+                    isName ? name : variable.path("value").asText());
+        }
         environment.put("HOSTNAME", name);
         environment.put("ROLLCALL_BIND", address);
-        environment.put("ROLLCALL_RAFT_BIND", address);
+        if (spec.path("replicas").asInt() > 1) {
+            environment.put("ROLLCALL_RAFT_BIND", address);
+        }
         // Several nodes on a busy machine miss heartbeats, and need long to find each other.
         environment.put("ROLLCALL_RAFT_ELECTION_TIMEOUT", "2s");
         environment.put("ROLLCALL_SYNC_TIMEOUT", "2m");
-        process = shell.start(
-                container.path("command").valueStream().map(JsonNode::asText).toList());
+        // Java would not look for the program on the PATH of the shell.
+        process = shell.start(Stream.concat(
+                        Stream.of("env"),
+                        container.path("command").valueStream().map(JsonNode::asText))
+                .toList());
     }
 
     /** The node as an operator calls it. */

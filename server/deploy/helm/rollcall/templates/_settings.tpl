@@ -1,0 +1,69 @@
+{{/* The settings that the chart owns. Relative paths begin at /etc/rollcall, the working directory of the image. */}}
+{{- define "rollcall.ownSettings" -}}
+{{- if .Values.trial -}}
+insecure: true
+{{- else if eq (include "rollcall.mode" .) "shared" -}}
+access.file: access
+cluster-secret-file: cluster-secret
+tls.key-file: key.pem
+tls.certificates-file: certificate.pem
+tls.trusted-file: trusted.pem
+# Running nodes read this file again, so they replicate with a new pod before they restart.
+peers: file:peers
+raft.members:
+{{- range include "rollcall.hosts" . | splitList " " }}
+  - {{ splitList "." . | first }}@{{ . }}:9761
+{{- end }}
+raft.bind: 0.0.0.0
+raft.tls-key-file: raft-key.pem
+raft.tls-certificates-file: raft-certificate.pem
+raft.tls-trusted-file: raft-trusted.pem
+{{- end }}
+{{- end }}
+
+{{/* The keys of nested settings in their dotted form, each followed by a blank. */}}
+{{- define "rollcall.keys" -}}
+{{- range $key, $value := . }}
+{{- print $key " " }}
+{{- if kindIs "map" $value }}
+{{- range include "rollcall.keys" $value | splitList " " | compact }}{{ print $key "." . " " }}{{ end }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* The file rollcall.yaml; empty if the Secrets of `rollcall init` have all settings. */}}
+{{- define "rollcall.settings" -}}
+{{- include "rollcall.ownSettings" . }}
+{{- $keys := include "rollcall.keys" .Values.settings | splitList " " }}
+{{- if and (eq (include "rollcall.mode" .) "shared") (not (has "access.strict-vips" $keys)) }}
+access.strict-vips: true
+{{- end }}
+{{- with .Values.settings }}
+{{ toYaml . }}
+{{- end }}
+{{- end }}
+
+{{/* The variables of the container, as a map. */}}
+{{- define "rollcall.env" -}}
+{{- $env := deepCopy (.Values.env | default dict) }}
+{{- $keys := include "rollcall.keys" .Values.settings | splitList " " }}
+{{- if and (has "sync.timeout" $keys) (eq (toString $env.ROLLCALL_SYNC_TIMEOUT) "40s") }}
+{{- /* The default of values.yaml would override the setting. */}}
+{{- $_ := unset $env "ROLLCALL_SYNC_TIMEOUT" }}
+{{- end }}
+{{- if ne (include "rollcall.mode" .) "init" }}
+{{- $_ := set $env "ROLLCALL_NAME" (dict "valueFrom" (dict "fieldRef" (dict "apiVersion" "v1" "fieldPath" "metadata.name"))) }}
+{{- end }}
+{{- with .Values.heap }}
+{{- $_ := set $env "ROLLCALL_JAVA_OPTS" (printf "-Xmx%s %s" . (get $env "ROLLCALL_JAVA_OPTS") | trim) }}
+{{- end }}
+{{- if .Values.nacos.enabled }}
+{{- $_ := set $env "ROLLCALL_NACOS_PORT" .Values.nacos.port }}
+{{- end }}
+{{- if .Values.dns.enabled }}
+{{- $_ := set $env "ROLLCALL_DNS_PORT" .Values.dns.port }}
+{{- $_ := set $env "ROLLCALL_DNS_BIND" "0.0.0.0" }}
+{{- $_ := set $env "ROLLCALL_DNS_ALLOW" (required "dns.allow must name the network of the pods, such as 10.244.0.0/16" .Values.dns.allow) }}
+{{- end }}
+{{- toYaml $env }}
+{{- end }}

@@ -1,0 +1,72 @@
+{{- /* Refuses values that do not fit together. Renders nothing. */}}
+{{- $mode := include "rollcall.mode" . }}
+{{- $env := include "rollcall.env" . | fromYaml }}
+{{- $secrets := or (.Values.access).existingSecret (.Values.clusterSecret).existingSecret (.Values.tls).raftSecret }}
+
+{{- if .Values.trial }}
+  {{- if or (.Values.ingress).enabled (.Values.httpRoute).enabled (ne ((.Values.service).type | default "ClusterIP") "ClusterIP") }}
+    {{- fail "a trial has no logins, so it stays inside the cluster: remove ingress, httpRoute and service.type" }}
+  {{- end }}
+  {{- if or $secrets (include "rollcall.tlsSecret" .) }}
+    {{- fail "a trial uses no Secrets: remove trial, or tls, certManager, access and clusterSecret" }}
+  {{- end }}
+  {{- if or (not (has (int .Values.replicas) (list 1 3))) (gt (int .Values.replicaCount) 1) }}
+    {{- fail "a trial has one node: remove replicas" }}
+  {{- end }}
+  {{- if (lookup "apps/v1" "StatefulSet" .Release.Namespace (include "rollcall.name" .) | dig "spec" "volumeClaimTemplates" list) }}
+    {{- fail "a secured installation cannot become a trial: install the trial in another namespace" }}
+  {{- end }}
+{{- else if eq $mode "shared" }}
+  {{- $_ := required "access.existingSecret must name a Secret with the access file" (.Values.access).existingSecret }}
+  {{- $_ := required "clusterSecret.existingSecret must name a Secret with the cluster secret" (.Values.clusterSecret).existingSecret }}
+  {{- if and (.Values.tls).existingSecret (.Values.certManager).enabled }}
+    {{- fail "set either tls.existingSecret or certManager.enabled" }}
+  {{- end }}
+  {{- if and (.Values.tls).existingSecret (not .Values.tls.raftSecret) (not .Values.networkPolicy.enabled) }}
+    {{- fail "without networkPolicy, each certificate of your CA opens the Raft port: set tls.raftSecret to a certificate whose CA signs only for Rollcall" }}
+  {{- end }}
+{{- else if $secrets }}
+  {{- fail "access, clusterSecret and tls.raftSecret need tls.existingSecret or certManager.enabled" }}
+{{- end }}
+{{- if and (or (.Values.certManager).issuerRef (.Values.certManager).dnsNames) (not (.Values.certManager).enabled) }}
+  {{- fail "certManager.issuerRef and certManager.dnsNames need certManager.enabled" }}
+{{- end }}
+
+{{- if (.Values.autoscaling).enabled }}
+  {{- fail "autoscaling is not possible, because members of the Raft group change only by command: set replicas" }}
+{{- end }}
+{{- if and .Values.replicaCount (not (has (int .Values.replicas) (list 3 (int .Values.replicaCount)))) }}
+  {{- fail "replicaCount is another name of replicas: set only one" }}
+{{- end }}
+{{- range $value, $labels := pick .Values "podLabels" "commonLabels" }}
+  {{- if hasKey $labels "app.kubernetes.io/name" }}
+    {{- fail (printf "%s cannot set app.kubernetes.io/name, because the selectors use it" $value) }}
+  {{- end }}
+{{- end }}
+{{- range $value, $probe := pick .Values "startupProbe" "livenessProbe" "readinessProbe" }}
+  {{- if and (not $.Values.trial) (eq (toString (($probe).httpGet).port) "http") }}
+    {{- fail (printf "%s names the port http, but it is called https" $value) }}
+  {{- end }}
+{{- end }}
+
+{{- $owned := concat (list "name" "bind" "port" "data-dir" "nacos.port" "dns.port") (include "rollcall.ownSettings" . | fromYaml | keys) }}
+{{- range include "rollcall.keys" .Values.settings | splitList " " | compact }}
+  {{- $variable := print "ROLLCALL_" (regexReplaceAll "[.-]" (upper .) "_") }}
+  {{- if has . $owned }}
+    {{- fail (printf "the chart sets %s from its own values: remove it from settings" .) }}
+  {{- else if hasKey $env $variable }}
+    {{- fail (printf "the variable %s would override settings.%s: remove one of them" $variable .) }}
+  {{- end }}
+{{- end }}
+
+{{- /* The last -Xmx counts. The JVM's units are binary; those of Kubernetes only with an i. */}}
+{{- $heap := regexFindAll "-Xmx[0-9]+[kKmMgGtT]?" (cat $env.JAVA_TOOL_OPTIONS $env.JDK_JAVA_OPTIONS $env.ROLLCALL_JAVA_OPTS) -1 | last }}
+{{- $limit := ((.Values.resources).limits).memory }}
+{{- if and $heap $limit }}
+  {{- $units := dict "" 1 "i" 1 "m" 0.001 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 }}
+  {{- $heapBytes := mulf (regexFind "[0-9]+" $heap) (get $units (print (regexFind "[KMGT]?$" (upper $heap)) "i")) }}
+  {{- $unit := regexFind "[A-Za-z]*$" (toString $limit) }}
+  {{- if and (hasKey $units $unit) (gt $heapBytes (mulf (trimSuffix $unit (toString $limit)) (get $units $unit))) }}
+    {{- fail (printf "the heap (%s) is above resources.limits.memory (%v), so the kernel would kill the node: use about 60 %% of the limit" $heap $limit) }}
+  {{- end }}
+{{- end }}

@@ -1,0 +1,69 @@
+package io.rollcall.server.deploy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.rollcall.server.guides.Guide;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Needs;
+import io.rollcall.testkit.TestProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The objects that Helm renders from the chart, for the namespace {@code registry}. */
+record Chart(List<JsonNode> objects) {
+    static final String FOLDER = "deploy/helm/rollcall";
+    static final Guide GUIDE = new Guide("docs/kubernetes.md");
+
+    static String helm(String... arguments) {
+        List<String> command = new ArrayList<>(List.of(arguments));
+        command.add(
+                0,
+                Needs.program("helm", "micromamba install -c conda-forge kubernetes-helm")
+                        .toString());
+        command.addAll(List.of("--namespace=registry", "--kubeconfig="));
+        return TestProcess.run(Eventually.PATIENCE, command);
+    }
+
+    static Chart parse(String yaml) throws IOException {
+        return new Chart(new YAMLMapper()
+                .readerFor(JsonNode.class)
+                .<JsonNode>readValues(yaml)
+                .readAll());
+    }
+
+    /** Renders a file of values, and further values in the form of {@code --set}. */
+    static Chart render(String yaml, String set) throws IOException {
+        Path file = Files.writeString(Files.createTempFile("values", ".yaml"), yaml);
+        try {
+            return parse(helm("template", FOLDER, "--values=" + file, "--set=" + set));
+        } finally {
+            Files.delete(file);
+        }
+    }
+
+    /** Renders the guide's values for production. */
+    static Chart production(String set) throws IOException {
+        return render(GUIDE.text("production"), set);
+    }
+
+    List<JsonNode> all(String kind) {
+        return objects.stream()
+                .filter(one -> one.path("kind").asText().equals(kind))
+                .toList();
+    }
+
+    JsonNode first(String kind) {
+        return all(kind).get(0);
+    }
+
+    JsonNode pod() {
+        return first("StatefulSet").at("/spec/template/spec");
+    }
+
+    JsonNode container() {
+        return pod().at("/containers/0");
+    }
+}

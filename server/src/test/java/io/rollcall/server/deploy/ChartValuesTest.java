@@ -1,0 +1,209 @@
+package io.rollcall.server.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.node.Features;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.TestProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests where the values of the chart arrive, and which combinations it refuses. */
+@Tag("system")
+class ChartValuesTest {
+    static final String USUAL =
+            """
+            replicaCount: 5
+            fullnameOverride: finder
+            image: {pullPolicy: Always}
+            autoscaling: {enabled: false}
+            serviceAccount: {create: true, annotations: {role: reader}}
+            commonLabels: {team: platform}
+            podLabels: {tier: base}
+            podAnnotations: {scrape: true}
+            openshift: true
+            securityContext: {readOnlyRootFilesystem: false}
+            livenessProbe: {tcpSocket: {port: https}}
+            priorityClassName: high
+            envFrom: [{secretRef: {name: more}}]
+            env: {A: 1000000, B: false, C: {valueFrom: {fieldRef: {fieldPath: status.podIP}}}}
+            initContainers: [{name: copy, image: agent}]
+            volumes: [{name: agent, emptyDir: {}}]
+            volumeMounts: [{name: agent, mountPath: /agent}]
+            affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: rack}]}}
+            service: {type: NodePort, port: 443}
+            ingress: {enabled: true, className: nginx, hosts: [{host: registry.example.org}]}
+            """;
+
+    @BeforeAll
+    static void needsHelm() {
+        Chart.helm("version");
+    }
+
+    private static JsonNode yaml(String text) throws IOException {
+        return Chart.parse(text).objects().get(0);
+    }
+
+    @Test
+    void the_usual_values_reach_their_objects() throws IOException {
+        Chart chart = Chart.render(USUAL, "httpRoute.enabled=true,httpRoute.parentRefs[0].name=edge");
+        JsonNode given = yaml(USUAL);
+
+        assertThat(chart.objects()).allSatisfy(one -> {
+            assertThat(one.at("/metadata/name").asText()).startsWith("finder");
+            assertThat(one.at("/metadata/labels/team").asText()).isEqualTo("platform");
+            assertThat(one.findValuesAsText("app.kubernetes.io/name")).isSubsetOf("finder");
+        });
+        assertThat(chart.first("StatefulSet").at("/spec/replicas").asInt()).isEqualTo(5);
+        assertThat(chart.first("StatefulSet").at("/spec/template/metadata"))
+                .isEqualTo(
+                        yaml(
+                                "{labels: {app.kubernetes.io/name: finder, team: platform, tier: base}, annotations: {scrape: 'true'}}"));
+        for (String field : List.of("affinity", "priorityClassName", "initContainers", "envFrom")) {
+            assertThat(chart.pod().findValue(field)).isEqualTo(given.get(field));
+        }
+        for (String field : List.of("volumes", "volumeMounts")) {
+            assertThat(chart.pod().findValue(field)).contains(given.get(field).get(0));
+        }
+        assertThat(chart.pod().path("serviceAccountName").asText()).isEqualTo("finder");
+        assertThat(chart.pod().path("securityContext").fieldNames())
+                .toIterable()
+                .containsExactlyInAnyOrder("runAsNonRoot", "seccompProfile", "fsGroupChangePolicy");
+        assertThat(chart.container().path("securityContext"))
+                .isEqualTo(
+                        yaml(
+                                "{readOnlyRootFilesystem: false, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}"));
+        assertThat(chart.container().path("livenessProbe"))
+                .isEqualTo(yaml("{tcpSocket: {port: https}, timeoutSeconds: 5, failureThreshold: 6}"));
+        assertThat(chart.container().path("env"))
+                .contains(yaml("{name: A, value: '1000000'}"), yaml("{name: B, value: 'false'}"));
+        assertThat(chart.first("Service").at("/spec/ports/0"))
+                .isEqualTo(yaml("{name: https, port: 443, targetPort: 8761}"));
+        assertThat(chart.first("Ingress").findValue("service")).isEqualTo(yaml("{name: finder, port: {name: https}}"));
+        assertThat(chart.first("HTTPRoute").findValue("port").asInt()).isEqualTo(443);
+    }
+
+    @Test
+    void a_node_reads_settings_with_numbers_and_booleans(@TempDir Path folder) throws IOException {
+        Chart chart = Chart.render(
+                "settings: {limits: {instances: 2000000}, delta.enabled: false, sync.timeout: 1m}", "trial=true");
+        Path file = Files.writeString(
+                folder.resolve("rollcall.yaml"),
+                chart.first("ConfigMap").at("/data/rollcall.yaml").asText());
+
+        Config config = Features.resolve(Optional.of(file), Map.of(), Map.of());
+
+        assertThat(config.get(Keys.LIMIT_INSTANCES)).isEqualTo(2_000_000);
+        assertThat(config.get(Keys.DELTA_ENABLED)).isFalse();
+        assertThat(chart.container().path("env").findValuesAsText("name")).containsExactly("ROLLCALL_NAME");
+    }
+
+    @Test
+    void the_output_depends_only_on_the_values_and_a_new_setting_replaces_the_pods() throws IOException {
+        Chart chart = Chart.production("");
+
+        assertThat(Chart.production("")).isEqualTo(chart);
+        assertThat(chart.all("Secret")).isEmpty();
+        assertThat(Chart.production("settings.workers=8").first("StatefulSet"))
+                .isNotEqualTo(chart.first("StatefulSet"));
+    }
+
+    @Test
+    void a_certificate_of_the_company_does_not_open_the_raft_port() throws IOException {
+        Chart chart = Chart.production("certManager.issuerRef.name=company");
+
+        assertThat(chart.all("Certificate"))
+                .map(one -> one.at("/spec/secretName").asText() + " by "
+                        + one.at("/spec/issuerRef/name").asText())
+                .contains("rollcall-tls by company", "rollcall-raft-tls by rollcall-ca");
+        assertThat(chart.pod().findValues("secret"))
+                .filteredOn(secret -> secret.findValuesAsText("path").contains("raft-trusted.pem"))
+                .map(secret -> secret.path("name").asText())
+                .containsExactly("rollcall-raft-tls");
+    }
+
+    @Test
+    void a_trial_is_one_marked_pod_without_secrets() throws IOException {
+        Chart chart = Chart.render("", "trial=true,serviceMonitor.enabled=true");
+
+        assertThat(chart.first("StatefulSet").at("/spec/replicas").asInt()).isEqualTo(1);
+        assertThat(chart.objects()).allSatisfy(one -> assertThat(one.toString())
+                .contains("insecure-trial")
+                .doesNotContain("secret", "https", "volumeClaimTemplates"));
+        assertThat(Chart.helm("install", "any", Chart.FOLDER, "--dry-run=client", "--set=trial=true"))
+                .contains(
+                        "TRIAL",
+                        "port-forward service/rollcall 8761:8761",
+                        "defaultZone=http://rollcall.registry.svc:8761/eureka/");
+    }
+
+    @Test
+    void a_parent_chart_gets_the_alerts_of_the_release(@TempDir Path parent) throws IOException {
+        Files.writeString(
+                parent.resolve("Chart.yaml"),
+                """
+                {apiVersion: v2, name: shop, version: 1.0.0,
+                 dependencies: [{name: rollcall, version: '*', condition: rollcall.enabled}]}
+                """);
+        Path charts = Files.createDirectory(parent.resolve("charts"));
+        TestProcess.run(Eventually.PATIENCE, List.of("cp", "-R", Chart.FOLDER, charts.toString()));
+
+        Chart chart = Chart.parse(Chart.helm(
+                "template",
+                parent.toString(),
+                "--set=global.team=shop,rollcall.enabled=true,rollcall.prometheusRule.enabled=true"));
+
+        assertThat(chart.first("PrometheusRule").path("spec"))
+                .isEqualTo(yaml(Files.readString(Path.of("deploy/prometheus-rules.yml"))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1536m,1.5Gi", "1g,1073741824", "8g,null"})
+    void a_heap_within_the_limit_is_accepted(String heap, String limit) throws IOException {
+        assertThat(Chart.render("resources: {limits: {memory: " + limit + "}}", "heap=" + heap)
+                        .container()
+                        .findValuesAsText("value"))
+                .contains("-Xmx" + heap);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            heap=1025m | above resources.limits.memory
+            heap=1g,resources.limits.memory=1G | above resources.limits.memory
+            heap=256m,env.ROLLCALL_JAVA_OPTS=-Xmx2G | above resources.limits.memory
+            trial=true,service.type=LoadBalancer | stays inside the cluster
+            trial=true,ingress.enabled=true,ingress.hosts[0].host=a | stays inside the cluster
+            trial=true,certManager.enabled=true | uses no Secrets
+            trial=true,replicas=5 | has one node
+            certManager.enabled=true | access.existingSecret must
+            certManager.issuerRef.name=a | need certManager.enabled
+            access.existingSecret=a | need tls.existingSecret
+            tls.existingSecret=a,access.existingSecret=a,clusterSecret.existingSecret=a,networkPolicy.enabled=false | tls.raftSecret
+            autoscaling.enabled=true | only by command
+            replicas=5,replicaCount=7 | set only one
+            podLabels.app\\.kubernetes\\.io/name=a | the selectors use it
+            livenessProbe.httpGet.port=http | is called https
+            settings.nacos.port=1 | the chart sets nacos.port
+            settings.log.level=warn,env.ROLLCALL_LOG_LEVEL=info | would override settings.log.level
+            """)
+    void values_that_do_not_fit_together_are_refused(String values, String message) {
+        assertThatThrownBy(() -> Chart.render("", values)).hasMessageContaining(message);
+    }
+}
