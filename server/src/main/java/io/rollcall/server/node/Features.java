@@ -14,10 +14,13 @@ import io.rollcall.server.protocol.peers.PeersFeature;
 import io.rollcall.server.protocol.remotes.RemotesFeature;
 import io.rollcall.server.protocol.v1.NativeApiFeature;
 import io.rollcall.server.protocol.v1.page.PageFeature;
+import java.io.IOException;
+import java.net.BindException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The protocols of Rollcall, and what they add to a configuration. */
 public final class Features {
@@ -72,5 +75,15 @@ public final class Features {
         if (!gaps.isEmpty() && !config.get(Keys.INSECURE)) {
             throw new InvalidConfigException(String.join("; ", gaps) + "; close this, or permit it with --insecure");
         }
+    }
+
+    /** Adds the ports and their keys to a feature's failure to listen. */
+    static IOException explained(Feature feature, Config config, BindException failed) {
+        String ports = feature.ports(config).stream()
+                .map(port -> port.host() + " port " + port.number() + " ("
+                        + port.key().name() + ")")
+                .collect(Collectors.joining(" or "));
+        return new IOException(
+                "cannot listen on " + ports + ": " + failed.getMessage() + "; choose another port or address", failed);
     }
 }

@@ -2,6 +2,7 @@ package io.rollcall.server.node;
 
 import io.rollcall.client.model.HostAndPort;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Keys;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -47,5 +48,17 @@ public final class HttpAddress {
         } catch (IOException refused) {
             return false;
         }
+    }
+
+    /** Adds what to do to a failure to listen. Throws {@link InvalidConfigException} if no later try can succeed. */
+    static IOException explained(Config config, IOException failed) {
+        Optional<String> wrongKey = wrongKey(config, failed);
+        if (wrongKey.isPresent()) {
+            throw new InvalidConfigException(wrongKey.get());
+        }
+        return new IOException(
+                "cannot listen on " + config.get(Keys.BIND) + " port " + config.get(Keys.PORT) + " ("
+                        + failed.getMessage() + "); is another registry running? --port 0 picks a free port",
+                failed);
     }
 }

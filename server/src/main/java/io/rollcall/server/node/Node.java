@@ -41,7 +41,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,7 +71,7 @@ public final class Node implements NodeContext, AutoCloseable {
     private final Peers peers;
     private final RestartGrace grace;
     private final ClusterHolds holds;
-    private final boolean hasFallbacks;
+
     private final Restart restart;
     private final Referral referral;
     private final Readiness readiness;
@@ -143,11 +142,7 @@ public final class Node implements NodeContext, AutoCloseable {
         }
 
         grace = new RestartGrace(config, environment::nanos);
-        holds = new ClusterHolds(core);
-        hasFallbacks = !config.get(Keys.FALLBACK).isEmpty();
-        if (hasFallbacks) {
-            holds.follow(held -> core.views().setHeld(held.all()));
-        }
+        holds = new ClusterHolds(core, config);
         parts = this.features.stream().map(feature -> feature.open(this)).toList();
         peers = parts.stream()
                 .flatMap(part -> part.peers().stream())
@@ -155,7 +150,7 @@ public final class Node implements NodeContext, AutoCloseable {
                 .orElseThrow();
         restart = new Restart(this, parts, this::hasCopiedAll);
         referral = new Referral(this, persistence, entryLoop);
-        readiness = new Readiness(parts, persistence, restart, referral, shortage, environment.wall());
+        readiness = new Readiness(parts, persistence, restart, referral, holds, shortage, environment.wall());
         List<Object> endpoints = new ArrayList<>(List.of(new ProblemMapper()));
         parts.forEach(part -> endpoints.addAll(part.routes()));
         server = http.mainServer(endpoints, core.watches()::end);
@@ -198,14 +193,7 @@ public final class Node implements NodeContext, AutoCloseable {
         try {
             server.start();
         } catch (IOException failed) {
-            Optional<String> wrongKey = HttpAddress.wrongKey(config, failed);
-            if (wrongKey.isPresent()) {
-                throw new InvalidConfigException(wrongKey.get());
-            }
-            throw new IOException(
-                    "cannot listen on " + config.get(Keys.BIND) + " port " + config.get(Keys.PORT) + " ("
-                            + failed.getMessage() + "); is another registry running? --port 0 picks a free port",
-                    failed);
+            throw HttpAddress.explained(config, failed);
         }
     }
 
@@ -213,13 +201,7 @@ public final class Node implements NodeContext, AutoCloseable {
         try {
             part.start();
         } catch (BindException failed) {
-            String ports = feature.ports(config).stream()
-                    .map(port -> port.host() + " port " + port.number() + " ("
-                            + port.key().name() + ")")
-                    .collect(Collectors.joining(" or "));
-            throw new IOException(
-                    "cannot listen on " + ports + ": " + failed.getMessage() + "; choose another port or address",
-                    failed);
+            throw Features.explained(feature, config, failed);
         }
     }
 
@@ -321,9 +303,7 @@ public final class Node implements NodeContext, AutoCloseable {
                 return false;
             }
         }
-        return !core.replica().shortfall().isSinceFirstSync()
-                && persistence.mayBeRead()
-                && (!hasFallbacks || holds.isKnown());
+        return !core.replica().shortfall().isSinceFirstSync() && persistence.mayBeRead() && holds.mayBeRead();
     }
 
     /** Returns the part of a feature that is on, for example to ask for its port. */

@@ -3,6 +3,7 @@ package io.rollcall.server.node;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.http.NotReadyReason.Cause;
+import io.rollcall.server.protocol.ClusterHolds;
 import io.rollcall.server.protocol.Feature;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +30,7 @@ final class Readiness {
 
     private final Restart restart;
     private final Referral referral;
+    private final ClusterHolds holds;
     private final HeapShortage shortage;
     private final InstantSource wall;
     /** When each current cause was noticed. Guarded by this. */
@@ -47,12 +49,14 @@ final class Readiness {
             Persistence persistence,
             Restart restart,
             Referral referral,
+            ClusterHolds holds,
             HeapShortage shortage,
             InstantSource wall) {
         this.parts = parts;
         this.persistence = persistence;
         this.restart = restart;
         this.referral = referral;
+        this.holds = holds;
         this.shortage = shortage;
         this.wall = wall;
     }
@@ -102,6 +106,9 @@ final class Readiness {
         add(reasons, Cause.HEAP, shortage.notReadyBecause(), "-Xmx of this node and of its peers");
         add(reasons, Cause.PERSISTENT_ENTRIES, lackOfEntries(), "GET /api/v1/raft: do most members run?");
         parts.forEach(part -> reasons.addAll(part.notReadyBecause()));
+        if (reasons.isEmpty() && !holds.mayBeRead()) {
+            add(reasons, Cause.STARTING, "this node asks its peers which instances are held", "its log, if that lasts");
+        }
         if (reasons.isEmpty() && !restart.isSettled()) {
             add(
                     reasons,

@@ -67,9 +67,7 @@ final class Restart {
         this.loop = node.environment().loop("last-list");
         this.parts = parts;
         this.hasAllElse = hasAllElse;
-        this.file = keepsList(config, grace)
-                ? new ListFile(config, node.environment().wall())
-                : null;
+        this.file = grace.keepsList() ? new ListFile(config, node.environment().wall()) : null;
         if (grace.hasMarker() || (file != null && Files.exists(file.path()))) {
             knowledge = Knowledge.RESTARTED;
         } else {
@@ -80,17 +78,6 @@ final class Restart {
             list.expect();
         }
         node.peers().answer(QUESTION, () -> knowledge().name());
-    }
-
-    /** A plain node on loopback starts empty, as tests expect. */
-    private static boolean keepsList(Config config, RestartGrace grace) {
-        return config.get(Keys.REMEMBER).orElseGet(() -> grace.hasReaders() || isInNetwork(config));
-    }
-
-    private static boolean isInNetwork(Config config) {
-        return !config.isLoopback()
-                || !config.get(Keys.PEERS).isEmpty()
-                || !config.get(Keys.EUREKA_PEERS).isEmpty();
     }
 
     private Knowledge knowledge() {
@@ -106,7 +93,7 @@ final class Restart {
         }
         if (!settled) {
             when(node.core().replica()::isSynced, this::askPeers);
-        } else if (isInNetwork(node.config())) {
+        } else if (grace.isInNetwork()) {
             // Without files, any start may be a restart. The time begins again once the node answers reads.
             assumeEarlierClients();
             when(hasAllElse, this::assumeEarlierClients);

@@ -1,5 +1,6 @@
 package io.rollcall.server.platform;
 
+import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.replication.eureka.EurekaTransport;
@@ -80,6 +81,11 @@ public interface Environment extends AutoCloseable {
 
     /** Returns the transport to Eureka servers, given the real one. */
     default EurekaTransport eurekaTransport(EurekaTransport http) {
+        return http;
+    }
+
+    /** Returns the transport to a remote, given the real one. */
+    default RegistryTransport remoteTransport(RegistryTransport http) {
         return http;
     }
 

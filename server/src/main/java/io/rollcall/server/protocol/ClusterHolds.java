@@ -8,6 +8,7 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.registry.RegistryCore;
 import java.time.Duration;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 
 /**
  * Tells its followers once a second which instances are held, at any node. Without a follower, it does nothing. Confined to
- * its loop after {@link #start}, except for {@link #isKnown}.
+ * its loop after {@link #start}, except for {@link #mayBeRead}.
  */
 public final class ClusterHolds {
     private static final Duration TICK = Duration.ofSeconds(1);
@@ -43,12 +44,17 @@ public final class ClusterHolds {
     public record Held(Map<String, Set<String>> byHomes, Map<String, Set<String>> all, boolean isComplete) {}
 
     private final RegistryCore core;
+    private final boolean hasFallbacks;
     private final List<Consumer<Held>> followers = new ArrayList<>();
     private volatile List<InstanceKey> heldByHomes = List.of();
     private volatile boolean isKnown;
 
-    public ClusterHolds(RegistryCore core) {
+    public ClusterHolds(RegistryCore core, Config config) {
         this.core = core;
+        hasFallbacks = !config.get(Keys.FALLBACK).isEmpty();
+        if (hasFallbacks) {
+            follow(held -> core.reader().setHeld(held.all()));
+        }
     }
 
     /** Must precede {@link #start}. */
@@ -94,24 +100,23 @@ public final class ClusterHolds {
         }
     }
 
-    /** Whether the followers have what the peers knew at the start of this node. */
-    public boolean isKnown() {
-        return isKnown;
+    /** False while a starting node would rank instances as living that its peers know to be held. */
+    public boolean mayBeRead() {
+        return isKnown || !hasFallbacks;
     }
 
     private void tick(HeldReports reports, Loop loop) {
         loop.after(TICK, () -> tick(reports, loop));
         Protection protection = core.registry().protection();
         Set<InstanceKey> here = Set.copyOf(protection.held());
-        Map<NodeId, HeldReport> byHome = reports.update(here, application -> upInstances(application)
-                .filter(key -> isAt(key, core.replica().self()))
-                .allMatch(here::contains));
+        Map<NodeId, HeldReport> byHome = reports.update(
+                here,
+                application -> upInstances(application)
+                        .filter(key -> isAt(key, core.replica().self()))
+                        .allMatch(here::contains),
+                (home, report) -> listed(home, report).findAny().isPresent());
         List<InstanceKey> held = new ArrayList<>();
-        // A report counts only while its node is the home, because the instance may have moved.
-        byHome.forEach((home, report) -> Stream.concat(
-                        report.keys().stream(), report.applications().stream().flatMap(this::upInstances))
-                .filter(key -> isAt(key, home))
-                .forEach(held::add));
+        byHome.forEach((home, report) -> listed(home, report).forEach(held::add));
         heldByHomes = held;
         Stream<InstanceKey> ofSilent = protection.silentHomes().stream().flatMap(home -> home.held().stream());
         Held now = new Held(
@@ -120,6 +125,13 @@ public final class ClusterHolds {
                 byHome.values().stream().noneMatch(HeldReport::isTooLong));
         followers.forEach(follower -> follower.accept(now));
         isKnown = true;
+    }
+
+    /** A report counts only while its node is the home, because an instance may have moved. */
+    private Stream<InstanceKey> listed(NodeId home, HeldReport report) {
+        return Stream.concat(
+                        report.keys().stream(), report.applications().stream().flatMap(this::upInstances))
+                .filter(key -> isAt(key, home));
     }
 
     private Stream<InstanceKey> upInstances(String application) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -57,18 +58,24 @@ final class HeldReports {
         this.loop = loop;
     }
 
-    /** Replaces this node's report, asks for newer ones, and returns all known ones by their home. */
-    Map<NodeId, HeldReport> update(Set<InstanceKey> heldHere, Predicate<String> isHeldWhole) {
+    /**
+     * Replaces this node's report, asks for newer ones, and returns all known ones by their home.
+     *
+     * @param isInUse whether this node still lists an instance of a report with that home
+     */
+    Map<NodeId, HeldReport> update(
+            Set<InstanceKey> heldHere, Predicate<String> isHeldWhole, BiPredicate<NodeId, HeldReport> isInUse) {
         ClusterView view = peers.view();
         HeldReport now = HeldReport.of(stampStart(view.self()) + ++reports + ">", heldHere, isHeldWhole);
         if (!now.hasContentOf(own)) {
             own = now;
         }
-        others.keySet()
-                .retainAll(view.nodes().stream()
-                        .filter(this::mayHold)
-                        .map(KnownNode::id)
-                        .toList());
+        others.entrySet().removeIf(known -> {
+            Optional<KnownNode> home = view.nodes().stream()
+                    .filter(node -> node.id().equals(known.getKey()) && isHeard(node))
+                    .findFirst();
+            return !home.map(KnownNode::preserved).orElseGet(() -> isInUse.test(known.getKey(), known.getValue()));
+        });
         if (!isAsking
                 && view.nodes().stream()
                         .anyMatch(node -> node.preserved()
@@ -80,10 +87,9 @@ final class HeldReports {
         return all;
     }
 
-    private boolean mayHold(KnownNode node) {
-        boolean isHeard = reports > FIRST_UPDATES
+    private boolean isHeard(KnownNode node) {
+        return reports > FIRST_UPDATES
                 && node.sinceVouched().filter(age -> age.compareTo(RECENT) < 0).isPresent();
-        return node.preserved() || (!isHeard && node.homes() > node.hidden());
     }
 
     private static String stampStart(NodeId node) {

@@ -34,7 +34,7 @@ public record RemoteReport(
         NEW,
         WATCHED,
         POLLED,
-        /** The remote cannot be read, and its last copy is listed. */
+        /** The remote cannot be read, or does not fit into the heap. Its last copy is listed, or a part of it. */
         STALE,
         /** The remote cannot be read, or does not fit into the heap, and nothing is listed. */
         MISSING

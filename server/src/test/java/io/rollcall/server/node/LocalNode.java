@@ -49,6 +49,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -152,8 +153,8 @@ public class LocalNode implements HttpTarget, AutoCloseable {
         }
 
         /** Sends the messages for peers into a simulated network, and takes all random numbers from the seed. */
-        Setup simulated(PeerTransport network, long seed) {
-            simulation = new TestEnvironment.Simulation(network, new Random(seed));
+        Setup simulated(PeerTransport network, long seed, @Nullable Supplier<VirtualNode.Link> remoteLink) {
+            simulation = new TestEnvironment.Simulation(network, new Random(seed), remoteLink);
             return this;
         }
 

@@ -1,5 +1,7 @@
 package io.rollcall.server.node;
 
+import io.rollcall.client.RegistryReply;
+import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.replication.eureka.EurekaItem;
@@ -45,8 +47,12 @@ final class TestEnvironment extends PatientEnvironment {
     private final List<VirtualTime.VirtualLoop> loops = new CopyOnWriteArrayList<>();
     private volatile boolean closed;
 
-    /** Replaces the way to the peers and the secure random numbers. The generator must be thread-safe. */
-    record Simulation(PeerTransport network, RandomGenerator random) {}
+    /**
+     * Replaces the way to the peers and the secure random numbers. The generator must be thread-safe.
+     *
+     * @param remoteLink null for watches of remotes, which the clock does not wait for
+     */
+    record Simulation(PeerTransport network, RandomGenerator random, @Nullable Supplier<VirtualNode.Link> remoteLink) {}
 
     TestEnvironment(
             VirtualTime time,
@@ -124,6 +130,21 @@ final class TestEnvironment extends PatientEnvironment {
             @Override
             public void read(PeerAddress from, Consumer<RegistryCopy> whenDone) {
                 http.read(from, holding(from.address() + "apps/", whenDone));
+            }
+        };
+    }
+
+    @Override
+    public RegistryTransport remoteTransport(RegistryTransport http) {
+        Supplier<VirtualNode.Link> link = simulation == null ? null : simulation.remoteLink;
+        if (link == null) {
+            return http;
+        }
+        return (server, request, whenAnswered) -> {
+            if (link.get() == VirtualNode.Link.OPEN) {
+                http.send(server, request, holding(server.toString(), whenAnswered));
+            } else if (link.get() == VirtualNode.Link.CUT) {
+                whenAnswered.accept(new RegistryReply.Unreachable("the link is cut"));
             }
         };
     }

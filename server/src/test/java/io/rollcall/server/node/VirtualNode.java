@@ -3,6 +3,7 @@ package io.rollcall.server.node;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.cli.setup.Setup;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.protocol.Feature;
 import io.rollcall.server.protocol.peers.PeerResource;
@@ -48,6 +49,16 @@ public final class VirtualNode {
     private volatile boolean isPaused;
     private boolean isDamaged;
     private int starts;
+    private long heapBytes = Runtime.getRuntime().maxMemory();
+    private volatile @Nullable Link remoteLink;
+
+    /** The way from a node to its remotes. */
+    public enum Link {
+        OPEN,
+        CUT,
+        /** A request neither succeeds nor fails. */
+        SLOW
+    }
 
     VirtualNode(VirtualCluster cluster, String name, Path folder, long seed) {
         this.cluster = cluster;
@@ -60,6 +71,21 @@ public final class VirtualNode {
     public VirtualNode set(String... settings) {
         ownSettings.putAll(LocalNode.settings(settings));
         return this;
+    }
+
+    /** A node that starts after the first call polls its remotes, and the clock waits for each answer. */
+    public void linkToRemotes(Link link) {
+        remoteLink = link;
+    }
+
+    /** Sets the heap from which the next starts take their budget. */
+    public void setHeap(long bytes) {
+        heapBytes = bytes;
+    }
+
+    /** Empties the data directory of a node that is down. */
+    public void replaceDisk() {
+        forEachFile(Files::delete);
     }
 
     /** Turns Nacos, DNS and the Consul catalog on for the next starts. */
@@ -105,7 +131,11 @@ public final class VirtualNode {
         LocalNode.Setup setup = LocalNode.with(settings)
                 .on(cluster.time)
                 .store(store)
-                .simulated(cluster.transportOf(this), seeds.nextLong());
+                .heap(heapBytes)
+                .simulated(
+                        cluster.transportOf(this),
+                        seeds.nextLong(),
+                        remoteLink == null ? null : () -> Objects.requireNonNull(remoteLink));
         // The network waits, so that no answer meets a node that counts as down.
         cluster.holdMessages();
         try {

@@ -232,7 +232,7 @@ public record CatalogResource(NodeContext node, Catalog catalog, BlockingQueries
 
     /** After a restart, a list lacks applications, and an unknown application may still return. */
     private boolean isWithheld(CatalogQuery query) {
-        return !grace.isOver()
+        return !(query.application() == null ? grace.isOver() : grace.mayDeny())
                 && !(query instanceof CatalogQuery.MissingKey)
                 && (query.application() == null || catalog.version(catalog.list(query), query) == null);
     }

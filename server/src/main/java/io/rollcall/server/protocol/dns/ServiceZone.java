@@ -156,7 +156,7 @@ final class ServiceZone {
         if (name.isBranch() || hasNamesBelow(list, name)) {
             return ResponseCode.OK;
         }
-        return isKnown || grace.isOver() ? ResponseCode.NO_SUCH_NAME : ResponseCode.RESTARTED;
+        return isKnown || grace.mayDeny() ? ResponseCode.NO_SUCH_NAME : ResponseCode.RESTARTED;
     }
 
     private ServiceRecords records(CallerList list, QueryName.Service name, Reading reading, ListVersion version) {

@@ -97,8 +97,8 @@ public final class NacosPart implements Feature.Part {
         Naming naming =
                 new Naming(node.registry(), node.reader(), environment.wall(), access == null ? null : access.audit());
         UnhealthyInstances unhealthy = new UnhealthyInstances(node.registry(), node.reader());
-        ServiceListings listings = new ServiceListings(
-                node.reader(), environment.wall(), node.budget(), node.grace()::isOver, unhealthy::of);
+        ServiceListings listings =
+                new ServiceListings(node.reader(), environment.wall(), node.budget(), node.grace(), unhealthy::of);
         Logins logins = new Logins(config, access);
         hub = new PushHub(config, listings, memory, node.core().watches(), node::mayBeRead, pushLoop);
         node.holds().follow(held -> unhealthy.update(held, hub::changed));

@@ -1,28 +1,36 @@
 package io.rollcall.server.protocol.remotes;
 
-import io.rollcall.client.RegistryChange;
 import io.rollcall.client.loop.Loop;
-import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.server.registry.compose.Need;
 import io.rollcall.server.registry.compose.Origin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which instances of one remote the view shows, and counts their heap. Confined to the remote's loop, except for
- * the counts.
+ * the counts and the age.
  */
 final class Copy {
     /** The time within which the clients of a restarted server register again. */
@@ -35,6 +43,8 @@ final class Copy {
     private static final int BYTES_PER_JSON_BYTE = 3;
 
     private final Loop loop;
+    private final LongSupplier room;
+    private final Supplier<Function<String, Need>> needs;
     private final Consumer<List<InstanceUpdate>> view;
 
     /** All that the client or the view has. */
@@ -47,9 +57,15 @@ final class Copy {
     private volatile int shown;
     private volatile int heldCount;
 
+    /** When the remote last confirmed the content, to any node; null while there is no copy. */
+    private volatile @Nullable Long confirmedNanos;
+
     private record Entry(long bytes, boolean isShown) {}
 
-    Copy(Loop loop, Consumer<List<InstanceUpdate>> view) {
+    /** @param room the bytes that the copy may take now */
+    Copy(Loop loop, LongSupplier room, Supplier<Function<String, Need>> needs, Consumer<List<InstanceUpdate>> view) {
+        this.room = room;
+        this.needs = needs;
         this.loop = loop;
         this.view = view;
     }
@@ -71,37 +87,94 @@ final class Copy {
         return heldCount;
     }
 
-    /** Applies changes. If they exceed the limit, returns false and removes everything. */
-    boolean apply(List<RegistryChange> changes, long maxBytes) {
-        List<InstanceUpdate> updates = new ArrayList<>();
+    @Nullable
+    Long confirmedNanos() {
+        return confirmedNanos;
+    }
+
+    Optional<Duration> age() {
+        return Optional.ofNullable(confirmedNanos).map(at -> Duration.ofNanos(loop.nanos() - at));
+    }
+
+    void confirm(long atNanos) {
+        confirmedNanos = atNanos;
+    }
+
+    /** Like {@link #apply}, and removes each other instance that {@code scope} accepts. */
+    boolean replace(List<RegisteredInstance> listed, Predicate<InstanceKey> scope) {
+        Set<InstanceKey> kept = listed.stream().map(RegisteredInstance::key).collect(Collectors.toSet());
+        return apply(
+                listed,
+                entries.keySet().stream()
+                        .filter(key -> scope.test(key) && !kept.contains(key))
+                        .sorted()
+                        .toList());
+    }
+
+    /** Returns false if the result exceeds the room. Only the applications with the greatest {@link Need} then stay. */
+    boolean apply(List<RegisteredInstance> listed, List<InstanceKey> removed) {
         List<InstanceKey> gone = new ArrayList<>();
-        for (RegistryChange change : changes) {
-            InstanceKey key = change.key();
-            if (change.action() == ActionType.DELETED) {
-                if (!held.contains(key) && forget(key)) {
-                    gone.add(key);
-                }
-                continue;
-            }
-            boolean wasShown = forget(key);
-            Entry entry = new Entry(bytesOf(change.instance()), isOriginal(change.instance()));
-            entries.put(key, entry);
-            count(entry, 1);
-            if (entry.isShown) {
-                updates.add(new InstanceUpdate.Shown(change.instance()));
-            } else if (wasShown) {
+        for (InstanceKey key : removed) {
+            if (!held.contains(key) && forget(key)) {
                 gone.add(key);
             }
         }
-        if (bytes > maxBytes) {
-            view.accept(removals(gone));
-            clear();
-            return false;
+        for (RegisteredInstance instance : listed) {
+            Entry entry = new Entry(bytesOf(instance), isOriginal(instance));
+            if (forget(instance.key()) && !entry.isShown) {
+                gone.add(instance.key());
+            }
+            entries.put(instance.key(), entry);
+            count(entry, 1);
+        }
+        boolean fits = bytes <= room.getAsLong();
+        for (InstanceKey key : fits ? List.<InstanceKey>of() : dispensable()) {
+            if (forget(key)) {
+                gone.add(key);
+            }
         }
         // Additions come first, so that an application whose instances are replaced is never empty.
+        List<InstanceUpdate> updates = new ArrayList<>();
+        listed.stream()
+                .filter(instance -> isOriginal(instance) && entries.containsKey(instance.key()))
+                .forEach(instance -> updates.add(new InstanceUpdate.Shown(instance)));
         updates.addAll(removals(gone));
         view.accept(updates);
-        return true;
+        return fits;
+    }
+
+    /**
+     * Failovers may fill the room. Other applications may fill half of it, the smallest first, because the next reading needs
+     * heap too. An application stays whole or goes, so that a few instances never get all its traffic.
+     */
+    private List<InstanceKey> dispensable() {
+        Function<String, Need> need = needs.get();
+        Map<String, Long> sizes = new TreeMap<>();
+        entries.forEach((key, entry) -> sizes.merge(key.app(), entry.isShown ? entry.bytes : 0, Long::sum));
+        List<Map.Entry<String, Long>> inOrder = new ArrayList<>(sizes.entrySet());
+        inOrder.sort(Map.Entry.<String, Long>comparingByKey(Comparator.comparing(need))
+                .thenComparing(Map.Entry.comparingByValue()));
+        Set<String> kept = new HashSet<>();
+        long most = room.getAsLong();
+        long used = 0;
+        for (Map.Entry<String, Long> application : inOrder) {
+            long limit =
+                    switch (need.apply(application.getKey())) {
+                        case FAILOVER -> most;
+                        case BORROWED, STANDBY -> most / 2;
+                        case NONE -> 0;
+                    };
+            if (used + application.getValue() <= limit) {
+                kept.add(application.getKey());
+                used += application.getValue();
+            }
+        }
+        return entries.entrySet().stream()
+                .filter(entry -> !entry.getValue().isShown
+                        || !kept.contains(entry.getKey().app()))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
     }
 
     /**
@@ -129,6 +202,7 @@ final class Copy {
     }
 
     void clear() {
+        confirmedNanos = null;
         release.cancel();
         remove(entries.keySet());
     }

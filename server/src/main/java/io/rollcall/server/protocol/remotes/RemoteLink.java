@@ -7,8 +7,10 @@ import io.rollcall.client.Freshness;
 import io.rollcall.client.RegistryChange;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.RegistryReply;
+import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.protocol.RemoteReport;
@@ -17,16 +19,21 @@ import io.rollcall.server.registry.compose.RemoteNamespace;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Flow;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the copy of one remote current with a Java client, which watches or polls, and chooses among the servers. To drop
- * the copy, the link replaces the client. Confined to a loop of its own, except for {@link #report} and {@link #close}.
+ * Keeps the copy of one remote current with a Java client, which watches or polls, and chooses among the servers. To free
+ * the heap of that client, the link replaces it. Confined to a loop of its own, except for {@link #report} and {@link #close}.
  */
 final class RemoteLink implements ObservedTransport.Observer {
     private static final Logger log = LoggerFactory.getLogger(RemoteLink.class);
@@ -41,6 +48,11 @@ final class RemoteLink implements ObservedTransport.Observer {
 
     /** A list takes several times its bytes once it is parsed, so a longer one could not be kept anyway. */
     private static final int HEAP_PER_LIST_BYTE = 3;
+
+    private static final String MORE_HEAP = "; raise -Xmx in ROLLCALL_JAVA_OPTS";
+
+    /** How each transport says that a list exceeds its limit. */
+    private static final Pattern TOO_LONG = Pattern.compile("more than \\d+ bytes");
 
     /** {@link Copy} has its own rule, which leaves out what the remote has borrowed. */
     private static final ClientSettings.Distrust NO_DISTRUST = new ClientSettings.Distrust(Duration.ZERO, TICK, 0);
@@ -68,7 +80,12 @@ final class RemoteLink implements ObservedTransport.Observer {
     private volatile String note = "";
     private volatile boolean closed;
 
+    private @Nullable Follower follower;
     private @Nullable Long lostNanos;
+
+    /** Whether the last failure was a list that the heap cannot take. */
+    private boolean isTooLong;
+
     private boolean isFailureLogged;
 
     /** The failed requests since the last reading, and the time of the first one. */
@@ -97,14 +114,10 @@ final class RemoteLink implements ObservedTransport.Observer {
         this.copy = copy;
     }
 
-    /** Returns at once. */
     void start() {
-        loop.execute(() -> {
-            transport = new ObservedTransport(
-                    access.transport(environment, loop, maxListBytes(), text -> note = text), loop, this);
-            connect();
-            tick();
-        });
+        RegistryTransport http = access.transport(environment, loop, maxListBytes(), text -> note = text);
+        transport = new ObservedTransport(environment.remoteTransport(http), loop, this);
+        connect();
     }
 
     private long maxListBytes() {
@@ -129,17 +142,23 @@ final class RemoteLink implements ObservedTransport.Observer {
                         loop::execute,
                         () -> {}));
         client = started;
-        started.changes().subscribe(new Follower(started));
+        follower = new Follower(started);
+        started.changes().subscribe(follower);
     }
 
     /** Passes on all changes between two directories at once, so that readers see no state that the remote never had. */
     private final class Follower implements Flow.Subscriber<RegistryChange> {
         private final RegistryClient source;
+        private final Directory empty;
         private Directory applied;
+
+        /** Whether the copy has other content than {@link #applied}. */
+        private boolean differs = true;
 
         Follower(RegistryClient source) {
             this.source = source;
-            this.applied = source.directory();
+            this.empty = source.directory();
+            this.applied = empty;
         }
 
         @Override
@@ -149,16 +168,41 @@ final class RemoteLink implements ObservedTransport.Observer {
 
         @Override
         public void onNext(RegistryChange any) {
+            if (source == client && source.directory() != applied) {
+                apply();
+            }
+        }
+
+        void apply() {
             Directory now = source.directory();
-            if (source == client && now != applied) {
-                List<RegistryChange> changes = now.changesSince(applied);
-                applied = now;
-                long room = limits.heapBytes.getAsLong();
-                if (copy.apply(changes, room)) {
-                    noRoom = null;
-                } else {
-                    giveWay(room);
-                }
+            Map<Boolean, List<RegisteredInstance>> byRemoval = now.changesSince(differs ? empty : applied).stream()
+                    .collect(Collectors.partitioningBy(
+                            change -> change.action() == ActionType.DELETED,
+                            Collectors.mapping(RegistryChange::instance, Collectors.toList())));
+            List<RegisteredInstance> listed = byRemoval.getOrDefault(false, List.of());
+            boolean fits = differs
+                    ? copy.replace(listed, any -> true)
+                    : copy.apply(
+                            listed,
+                            byRemoval.getOrDefault(true, List.of()).stream()
+                                    .map(RegisteredInstance::key)
+                                    .toList());
+            applied = now;
+            differs = false;
+            Optional.ofNullable(readNanos()).ifPresent(copy::confirm);
+            if (fits) {
+                noRoom = null;
+            } else {
+                giveWay();
+            }
+        }
+
+        /** The client reports no reading that has changed nothing. */
+        void confirm() {
+            if (differs || source.directory() != applied) {
+                apply();
+            } else {
+                Optional.ofNullable(readNanos()).ifPresent(copy::confirm);
             }
         }
 
@@ -179,7 +223,13 @@ final class RemoteLink implements ObservedTransport.Observer {
         }
         failedRequests++;
         lostNanos = loop.nanos();
-        failures.put(server.toString(), access.explain(server, reply));
+        String why = access.explain(server, reply);
+        isTooLong = TOO_LONG.matcher(why).find();
+        failures.put(server.toString(), isTooLong ? why + MORE_HEAP : why);
+        if (isTooLong) {
+            failedRequests = 0;
+            failingSinceNanos = loop.nanos();
+        }
     }
 
     @Override
@@ -187,34 +237,52 @@ final class RemoteLink implements ObservedTransport.Observer {
         if (hasFailedSinceRead()) {
             copy.holdIfRestarted(all);
         }
-        if (all.isEmpty()) {
-            noRoom = null;
+    }
+
+    /** Must run at least once a second. */
+    void tick() {
+        if (follower != null && isReading() && !isUnreadable(follower.source)) {
+            follower.confirm();
+        }
+        if (!copy.apply(List.of(), List.of()) && client != null) {
+            giveWay();
+        }
+        if (!hasFailedSinceRead()) {
+            failures.clear();
+            isTooLong = false;
+        }
+        logChange(report());
+    }
+
+    /** Lets the next reading replace the whole copy, which has got instances from elsewhere. */
+    void copyChanged() {
+        if (follower != null) {
+            follower.differs = true;
         }
     }
 
-    private void tick() {
-        if (closed) {
-            return;
-        }
-        loop.after(TICK, this::tick);
-        RegistryClient current = client;
-        long room = limits.heapBytes.getAsLong();
-        if (copy.bytes() > room) {
-            giveWay(room);
-        } else if (current != null
-                && isUnreadable(current)
-                && current.freshness().age().compareTo(limits.keep) > 0) {
-            log.warn(
-                    "remote {} has not been read for remotes-keep, so its {} instances are no longer listed",
-                    access.remote().name(),
-                    copy.shown());
-            drop();
+    /** Drops the copy, and all that the client has of it. */
+    void forget() {
+        copy.clear();
+        if (client != null) {
+            disconnect();
             connect();
-        } else if (!hasFailedSinceRead()) {
-            failures.clear();
         }
-        namespace.setStale(isLost());
-        logChange(report());
+    }
+
+    /** Whether the last request has succeeded. */
+    boolean isReading() {
+        return readNanos() != null && !hasFailedSinceRead();
+    }
+
+    /** Whether the first request has neither succeeded nor failed yet. */
+    boolean isNew() {
+        return readNanos() == null && lostNanos == null;
+    }
+
+    /** Whether the remote answers this node. One that has only outgrown the heap does, so its failovers go on. */
+    boolean isCurrent() {
+        return isTooLong || (readNanos() != null && !isLost());
     }
 
     /** One poll can fail at each server. */
@@ -233,21 +301,21 @@ final class RemoteLink implements ObservedTransport.Observer {
         return current.freshness().stale();
     }
 
-    private void giveWay(long room) {
-        noRoom = "its instances need more than the " + (room >> 20) + " MiB that the heap budget has left for them;"
-                + " raise -Xmx in ROLLCALL_JAVA_OPTS";
-        drop();
+    private void giveWay() {
+        noRoom = "its instances need more than the " + (limits.heapBytes.getAsLong() >> 20)
+                + " MiB that the heap budget has left for them" + MORE_HEAP;
+        disconnect();
         loop.after(ROOM_RETRY, this::connect);
     }
 
-    private void drop() {
+    private void disconnect() {
+        follower = null;
         readBeforeNanos = readNanos();
         RegistryClient old = client;
         client = null;
         if (old != null) {
             var unused = old.closeAsync();
         }
-        copy.clear();
     }
 
     private void logChange(RemoteReport report) {
@@ -259,8 +327,9 @@ final class RemoteLink implements ObservedTransport.Observer {
         isFailureLogged = report.failure() != null;
     }
 
-    /** When a server last confirmed the copy; null if none ever has. */
-    private @Nullable Long readNanos() {
+    /** When a server last answered this node with its list; null if none ever has. */
+    @Nullable
+    Long readNanos() {
         RegistryClient current = client;
         Freshness freshness = current == null ? null : current.freshness();
         if (freshness == null || freshness.source() == Freshness.Source.NONE) {
@@ -275,16 +344,19 @@ final class RemoteLink implements ObservedTransport.Observer {
         String failure = isHidden ? "a namespace with instances has its name; give the remote another one" : noRoom;
         State state;
         if (failure != null) {
-            state = State.MISSING;
+            state = isHidden || copy.shown() == 0 ? State.MISSING : State.STALE;
         } else if (current != null && !isUnreadable(current)) {
             state = current.isWatching() ? State.WATCHED : State.POLLED;
         } else if (current == null || failures.isEmpty()) {
             state = State.NEW;
         } else {
             failure = String.join("; ", failures.values());
-            state = current.freshness().source() == Freshness.Source.NONE ? State.MISSING : State.STALE;
+            state = copy.age().isEmpty() ? State.MISSING : State.STALE;
         }
-        Long read = readNanos();
+        Long read = Stream.of(readNanos(), copy.confirmedNanos())
+                .filter(Objects::nonNull)
+                .max(Long::compare)
+                .orElse(null);
         return new RemoteReport(
                 access.remote().name().name(),
                 access.remote().urls(),

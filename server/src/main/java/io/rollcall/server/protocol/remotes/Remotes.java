@@ -1,8 +1,6 @@
 package io.rollcall.server.protocol.remotes;
 
-import io.rollcall.client.loop.Loop;
-import io.rollcall.client.model.InstanceUpdate;
-import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.platform.memory.Share;
@@ -11,15 +9,12 @@ import io.rollcall.server.protocol.Feature;
 import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.protocol.RemoteReport;
 import io.rollcall.server.protocol.ServerReader;
-import io.rollcall.server.registry.compose.RemoteNamespace;
 import java.util.ArrayList;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Map;
 
 /** The remotes of one node. Each has an equal part of the heap for copies, so that a huge one displaces no other. */
-record Remotes(List<RemoteLink> links) implements Feature.Part {
-    private static final Logger log = LoggerFactory.getLogger(Remotes.class);
+record Remotes(List<Mirror> mirrors) implements Feature.Part {
 
     static Remotes of(NodeContext node, ServerReader.Factory nacos) {
         List<Remote> remotes = node.config().get(RemotesFeature.REMOTES);
@@ -27,39 +22,47 @@ record Remotes(List<RemoteLink> links) implements Feature.Part {
                 node.config().get(RemotesFeature.POLL),
                 node.config().get(RemotesFeature.KEEP),
                 () -> node.budget().capacity(Share.COPIES) / remotes.size());
-        List<RemoteLink> links = new ArrayList<>();
+        List<Mirror> mirrors = new ArrayList<>();
         for (Remote remote : remotes) {
+
             RemoteAccess access = RemoteAccess.open(remote, nacos)
                     .relaying(() ->
                             node.core().watches().pollers().answerLifetime().plus(limits.poll()));
-            RemoteNamespace namespace = node.core().views().remote(remote.name());
-            Loop loop = node.environment().loop("remote-" + remote.name());
-            Copy copy = new Copy(loop, updates -> updates.forEach(each -> show(namespace, each)));
-            node.budget().report(Share.COPIES, copy::bytes);
-            links.add(new RemoteLink(access, limits, node.environment(), loop, copy, namespace));
+            mirrors.add(new Mirror(node, access, limits));
         }
-        return new Remotes(List.copyOf(links));
-    }
-
-    private static void show(RemoteNamespace namespace, InstanceUpdate update) {
-        try {
-            if (update instanceof InstanceUpdate.Shown shown) {
-                namespace.put(shown.instance());
-            } else {
-                namespace.remove(update.key());
-            }
-        } catch (InvalidInstanceException unusable) {
-            log.warn("instance {} of a remote is left out: {}", update.key(), unusable.getMessage());
-        }
+        return new Remotes(List.copyOf(mirrors));
     }
 
     @Override
     public void start() {
-        links.forEach(RemoteLink::start);
+        mirrors.forEach(Mirror::start);
+    }
+
+    @Override
+    public boolean mayBeRead() {
+        for (int i = 0; i < mirrors.size(); i++) {
+            if (mirrors.get(i).isAwaited()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public List<NotReadyReason> notReadyBecause() {
+        return mirrors.stream()
+                .filter(Mirror::isAwaited)
+                .map(mirror -> new NotReadyReason(
+                        NotReadyReason.Cause.STARTING,
+                        "this node waits for its first copy of remote "
+                                + mirror.report().name(),
+                        "its peers, if that lasts more than " + Mirror.START_WAIT.toSeconds() + " s",
+                        Map.of()))
+                .toList();
     }
 
     private List<RemoteReport> reports() {
-        return links.stream().map(RemoteLink::report).toList();
+        return mirrors.stream().map(Mirror::report).toList();
     }
 
     @Override
@@ -77,7 +80,9 @@ record Remotes(List<RemoteLink> links) implements Feature.Part {
                 "registry_remote_heap_capacity_bytes", "Heap that the copy of a remote may take now", "remote");
         for (RemoteReport remote : reports()) {
             Long read = remote.readMillisAgo();
-            up.add(remote.failure() == null && read != null ? 1 : 0, remote.name());
+            up.add(
+                    remote.failure() == null && !remote.state().equals(RemoteReport.State.NEW.name()) ? 1 : 0,
+                    remote.name());
             instances.add(remote.instances(), remote.name());
             used.add(remote.usedBytes(), remote.name());
             capacity.add(remote.capacityBytes(), remote.name());
@@ -89,6 +94,6 @@ record Remotes(List<RemoteLink> links) implements Feature.Part {
 
     @Override
     public void close() {
-        links.forEach(RemoteLink::close);
+        mirrors.forEach(Mirror::close);
     }
 }

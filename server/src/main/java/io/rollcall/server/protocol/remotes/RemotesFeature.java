@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Other registries as read-only namespaces. Each node reads them by itself, and stores and replicates nothing of them.
+ * Other registries as read-only namespaces. Each node reads them by itself, and asks its peers only while it cannot.
  *
  * @param nacos creates the readers of Nacos servers
  */

@@ -108,7 +108,7 @@ record Borrowing(String name, @Nullable Source own, List<Source> fallbacks, Set<
                 + destination.port();
     }
 
-    /** Containers on different hosts often have the same private IP address. Only their host names tell them apart. */
+    /** Containers on different hosts often have the same private IP address. Only their host names differ. */
     private static boolean mayBeSameHost(Destination one, Destination other) {
         return one.hostName().equalsIgnoreCase(other.hostName())
                 || one.hostName().equals(one.ipAddr())

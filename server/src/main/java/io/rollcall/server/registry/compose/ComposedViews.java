@@ -11,12 +11,14 @@ import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.ViewPublisher;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -148,6 +150,20 @@ public final class ComposedViews {
             }
         });
         return failovers;
+    }
+
+    /** Returns the present need for each application of a remote, by its name without the namespace. */
+    public Function<String, Need> needs(Namespace remote) {
+        Map<String, Need> needs = new HashMap<>();
+        publisher.all().forEach((namespace, own) -> {
+            if (fallbacks.of(namespace).contains(remote)) {
+                own.applications().names().forEach(name -> needs.put(name, Need.STANDBY));
+            }
+        });
+        outages().keySet().stream()
+                .filter(stored -> fallbacks.of(Namespace.ofStored(stored)).contains(remote))
+                .forEach(stored -> needs.put(Namespace.shown(stored), Need.FAILOVER));
+        return name -> needs.getOrDefault(name, fallbacks.lends(remote) ? Need.BORROWED : Need.NONE);
     }
 
     private Map<String, Duration> outages() {

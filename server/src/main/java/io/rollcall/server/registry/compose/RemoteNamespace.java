@@ -1,24 +1,30 @@
 package io.rollcall.server.registry.compose;
 
 import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.SavedInstance;
 import io.rollcall.server.registry.view.Endpoint;
 import io.rollcall.server.registry.view.ViewPublisher;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A read-only namespace with the copies of another registry's instances. Copies exist only in the view, so they have no
- * leases, and reach no peer, backup or last list. The caller counts their heap.
+ * A read-only namespace with the copies of another registry's instances. Copies have neither leases nor
+ * records, so they reach no replica or backup. The caller counts their heap.
  *
  * <p>An instance of this cluster can still arrive in the namespace, from a peer or from the Raft log. While one is there,
  * the namespace is an ordinary one, and the copies stay hidden. Thread-safe: all changes run under {@link
@@ -28,7 +34,7 @@ public final class RemoteNamespace {
     private final Namespace namespace;
     private final ViewPublisher publisher;
     private final BorrowedViews borrowed;
-    private final Map<InstanceKey, LiveInstance> copies = new HashMap<>();
+    private final Map<InstanceKey, LiveInstance> copies = new ConcurrentHashMap<>();
     private final Set<InstanceKey> registered = new HashSet<>();
     private volatile boolean isOccupied;
 
@@ -36,6 +42,46 @@ public final class RemoteNamespace {
         this.borrowed = borrowed;
         this.namespace = namespace;
         this.publisher = publisher;
+    }
+
+    public Namespace name() {
+        return namespace;
+    }
+
+    /** A live view by stored key, which includes hidden copies. */
+    public Map<InstanceKey, LiveInstance> copies() {
+        return Collections.unmodifiableMap(copies);
+    }
+
+    /** Returns what {@link #put} needs to make the same copy again. */
+    public static RegisteredInstance original(SavedInstance copy) {
+        Instance instance = Namespace.shown(copy.encoded().instance());
+        Map<String, String> metadata = new LinkedHashMap<>(instance.metadata());
+        metadata.remove(Origin.KEY);
+        return new RegisteredInstance(
+                instance.withMetadata(metadata),
+                new Registration(
+                        Objects.requireNonNullElse(copy.override(), InstanceStatus.UNKNOWN),
+                        copy.registeredAtMillis(),
+                        0,
+                        0,
+                        copy.serviceUpAtMillis(),
+                        copy.registeredAtMillis(),
+                        ActionType.ADDED,
+                        false));
+    }
+
+    public static SavedInstance saved(LiveInstance copy) {
+        return new SavedInstance(
+                copy.key(),
+                copy.encoded(),
+                copy.overriddenStatus(),
+                0,
+                copy.lease().registeredAtMillis(),
+                copy.lease().serviceUpAtMillis(),
+                null,
+                List.of(),
+                List.of());
     }
 
     /** Sets whether the copies have the {@link Rank} of a remote that cannot be read. */

@@ -13,7 +13,9 @@ import io.rollcall.server.registry.view.BlockCache;
 import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.server.registry.view.changes.ChangeFeed;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
@@ -76,6 +78,11 @@ public final class RegistryReader {
     /** The namespaces that show the copies of a remote, sorted. */
     public List<Namespace> remotes() {
         return views.remotes();
+    }
+
+    /** See {@link ComposedViews#setHeld}. */
+    public void setHeld(Map<String, Set<String>> held) {
+        views.setHeld(held);
     }
 
     /** Empty if the namespace has no fallback. */

@@ -75,9 +75,14 @@ public final class ListFile {
     }
 
     public ListFile(Config config, InstantSource wall) {
-        this.path = NodeFiles.path(config, "list");
-        this.part = NodeFiles.path(config, "list.part");
-        this.incomplete = NodeFiles.path(config, "list.incomplete");
+        this(config, "list", wall);
+    }
+
+    /** @param kind the end of the file's name */
+    ListFile(Config config, String kind, InstantSource wall) {
+        this.path = NodeFiles.path(config, kind);
+        this.part = NodeFiles.path(config, kind + ".part");
+        this.incomplete = NodeFiles.path(config, kind + ".incomplete");
         this.wall = wall;
     }
 

@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +39,8 @@ public final class RestartGrace {
 
     /** The protocol for each marker that the last run has not left. */
     private final Map<Path, String> missingMarkers = new LinkedHashMap<>();
+
+    private final List<BooleanSupplier> doubts = new ArrayList<>();
 
     private boolean hasReaders;
     private boolean hasMarker;
@@ -71,8 +75,20 @@ public final class RestartGrace {
         }
     }
 
-    public boolean hasReaders() {
-        return hasReaders;
+    /** Valid once all features are open. A plain node on loopback starts empty, as tests expect. */
+    public boolean keepsList() {
+        return config.get(Keys.REMEMBER).orElseGet(() -> hasReaders || isInNetwork());
+    }
+
+    public boolean isInNetwork() {
+        return !config.isLoopback()
+                || !config.get(Keys.PEERS).isEmpty()
+                || !config.get(Keys.EUREKA_PEERS).isEmpty();
+    }
+
+    /** Declares that a feature may be about to add applications. Call it when the feature opens. */
+    public void doubtWhile(BooleanSupplier isCopying) {
+        doubts.add(isCopying);
     }
 
     /** Whether an earlier run had one of these readers. */
@@ -114,6 +130,16 @@ public final class RestartGrace {
     }
 
     /** Whether an application that this node does not know can be reported as missing. */
+    public boolean mayDeny() {
+        for (int i = 0; i < doubts.size(); i++) {
+            if (doubts.get(i).getAsBoolean()) {
+                return false;
+            }
+        }
+        return isOver();
+    }
+
+    /** Whether the own instances have had their time, so that the node can give lists of all applications. */
     public boolean isOver() {
         return nanos.getAsLong() - endNanos >= 0;
     }

@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -47,7 +46,7 @@ public final class ServiceListings {
     private final RegistryReader reader;
     private final InstantSource wall;
     private final HeapBudget budget;
-    private final BooleanSupplier isGraceOver;
+    private final RestartGrace grace;
     private final Function<String, Set<String>> unhealthy;
 
     /** By the stored name of the application. */
@@ -68,19 +67,19 @@ public final class ServiceListings {
             RegistryReader reader,
             InstantSource wall,
             HeapBudget budget,
-            BooleanSupplier isGraceOver,
+            RestartGrace grace,
             Function<String, Set<String>> unhealthy) {
         this.reader = reader;
         this.wall = wall;
         this.budget = budget;
-        this.isGraceOver = isGraceOver;
+        this.grace = grace;
         this.unhealthy = unhealthy;
         mapped = reader.newCache((application, hosts) -> 2L * application.length() + hosts.bytes());
     }
 
     /** Refuses a request for an unknown service while its instances may still register again after a restart. */
     public void requireKnown(Service service) {
-        if (!isGraceOver.getAsBoolean() && !hasInstances(service)) {
+        if (!grace.mayDeny() && !hasInstances(service)) {
             throw restarted();
         }
     }
@@ -262,7 +261,7 @@ public final class ServiceListings {
     }
 
     private void requireGraceOver() {
-        if (!isGraceOver.getAsBoolean()) {
+        if (!grace.isOver()) {
             throw restarted();
         }
     }

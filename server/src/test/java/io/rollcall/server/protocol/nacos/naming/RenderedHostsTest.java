@@ -34,7 +34,7 @@ class RenderedHostsTest {
 
     private static JsonNode list(String service, Set<String> held) {
         return JsonText.read(
-                new ServiceListings(NODE.node.reader(), NODE.time, NODE.budget, () -> true, application -> held)
+                new ServiceListings(NODE.node.reader(), NODE.time, NODE.budget, NODE.node.grace(), application -> held)
                         .of(new ServiceQuery(Service.parse("", "", service), "", false, false))
                         .document(1));
     }

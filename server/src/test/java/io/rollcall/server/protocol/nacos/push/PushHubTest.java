@@ -48,7 +48,7 @@ class PushHubTest {
                     NODE.node.reader(),
                     () -> Instant.ofEpochMilli(wallMillis.get()),
                     budget,
-                    () -> true,
+                    NODE.node.grace(),
                     application -> Set.of()),
             new ClientMemory(budget),
             NODE.watches,
