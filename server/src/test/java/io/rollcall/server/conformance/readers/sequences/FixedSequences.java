@@ -88,6 +88,13 @@ public final class FixedSequences {
                 register 3 status=DOWN; eureka-override 3 status=OUT_OF_SERVICE; nacos-update 3 enabled=true
                 register 4 by=LONG_LEASE; drain 4; restart-all; eureka-remove-override 4
                 """);
+        all.put(
+                "a crash, cut links and a restart in two regions",
+                """
+                2 regions
+                register 1; register 3; many-die; crash 1
+                cut short; cut at=b; cut; heal; restart at=a new-disk
+                """);
         return all;
     }
 

@@ -7,6 +7,7 @@ import java.util.SplittableRandom;
 final class RandomSteps {
     private static final int INSTANCES = 12;
     private static final int EVENTS = 2;
+    private static final int STEPS_IN_REGIONS = 14;
 
     private final Random random;
 
@@ -24,6 +25,31 @@ final class RandomSteps {
         for (int i = 0; i < EVENTS; i++) {
             event(run);
             rounds(run, 2);
+        }
+    }
+
+    Sequence emptyRegions() {
+        return Sequence.parse(any("1", "2", "3") + " regions");
+    }
+
+    void playInRegions(Run run) {
+        take(run, "register 1" + at());
+        take(run, "register 3");
+        take(run, any("many-die", "many-die", "many-die west", "register 4"));
+        while (run.taken().size() < STEPS_IN_REGIONS) {
+            String number = " " + any("1", "1", "2", "3", "3", "4");
+            take(
+                    run,
+                    switch (random.nextInt(12)) {
+                        case 0 -> "register" + number + at();
+                        case 1, 2, 3 -> "crash" + number;
+                        case 4, 5 -> any("drain", "drain", "remove-override", "cancel", "register") + number + at();
+                        case 6 -> any("many-die", "many-die", "evict-held") + maybe(3, "west");
+                        case 7, 8 -> "cut" + any("", "", " short", at()) + maybe(4, "west");
+                        case 9 -> "heal" + maybe(3, "west");
+                        case 10 -> "restart" + at() + maybe(2, "kill") + maybe(2, "new-disk");
+                        default -> "restart-all" + maybe(2, "kill") + maybe(2, "long") + maybe(2, "west");
+                    });
         }
     }
 
@@ -130,7 +156,7 @@ final class RandomSteps {
         return choices[random.nextInt(choices.length)];
     }
 
-    private static void take(SequenceRun run, String line) {
+    private static void take(Run run, String line) {
         run.take(Step.parse(line));
     }
 }

@@ -8,7 +8,8 @@ import java.util.stream.Collectors;
 /**
  * Steps for a new cluster. The text form is {@code 3 public; register 1; drain 1}.
  *
- * @param namespaces where the readers look. All instances are in {@code public}, and {@code dev} borrows them
+ * @param namespaces where the readers look. All instances are in {@code public}, and {@code dev} borrows them. The word
+ *     {@code regions} in their place chooses a {@link RegionRun}
  */
 record Sequence(int nodes, List<String> namespaces, List<Step> steps) {
     static Sequence parse(String text) {
@@ -18,6 +19,10 @@ record Sequence(int nodes, List<String> namespaces, List<Step> steps) {
                 Integer.parseInt(head.get(0)),
                 head.subList(1, head.size()),
                 lines.stream().skip(1).map(Step::parse).toList());
+    }
+
+    boolean hasRegions() {
+        return namespaces.contains("regions");
     }
 
     Sequence with(List<Step> others) {
@@ -48,7 +53,7 @@ record Sequence(int nodes, List<String> namespaces, List<Step> steps) {
     private List<Sequence> simpler() {
         List<Sequence> all = new ArrayList<>();
         all.add(new Sequence(1, namespaces, steps));
-        all.add(new Sequence(nodes, List.of("public"), steps));
+        all.add(new Sequence(nodes, hasRegions() ? namespaces : List.of("public"), steps));
         for (int length = Integer.highestOneBit(steps.size() / 2 + 1); length > 0; length /= 2) {
             for (int from = 0; from + length <= steps.size(); from += length) {
                 List<Step> rest = new ArrayList<>(steps);

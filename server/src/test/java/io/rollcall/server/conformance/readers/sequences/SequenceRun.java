@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * A cluster that takes steps. It skips a step whose result the docs leave open, so any part of a sequence is a sequence
  * too. Steps for different instances share a second and a comparison. All times are seconds.
  */
-final class SequenceRun implements AutoCloseable {
+final class SequenceRun implements Run {
     private static final int GRACE = 20;
     private static final int LAG = 3;
 
@@ -42,7 +42,7 @@ final class SequenceRun implements AutoCloseable {
     /** A new id can replace an instance that dies within this time. */
     private static final int COUNTS_AS_NEW = 43;
 
-    final List<Step> taken = new ArrayList<>();
+    private final List<Step> taken = new ArrayList<>();
 
     private final VirtualCluster cluster;
     private final CheckedPort port = new CheckedPort();
@@ -66,7 +66,8 @@ final class SequenceRun implements AutoCloseable {
     }
 
     /** Instance 0 stays UP with the weight 1, so that {@code dev} always borrows, and SRV weights have a unit. */
-    void start() {
+    @Override
+    public void start() {
         cluster.members().forEach(VirtualNode::start);
         passUntilReady();
         address(0).take(Step.parse("register by=NATIVE persistent"), cluster.member("a"));
@@ -77,8 +78,13 @@ final class SequenceRun implements AutoCloseable {
         return addresses.computeIfAbsent(number, absent -> new Address(number, cluster, port));
     }
 
-    /** Returns false if it skips the step. */
-    boolean take(Step step) {
+    @Override
+    public List<Step> taken() {
+        return taken;
+    }
+
+    @Override
+    public boolean take(Step step) {
         if (!allows(step)) {
             return false;
         }
@@ -112,6 +118,7 @@ final class SequenceRun implements AutoCloseable {
             case WAIT -> step.number("seconds", 1) > 0;
             case STOP -> stop == null && !isHolding && cluster.members().size() > 1;
             case START -> stop != null;
+            case CUT, HEAL, RESTART -> false;
             case RESTART_ALL -> !isHolding;
             case MANY_DIE -> stop == null && !isHolding;
             case EVICT_HELD -> isHolding;
@@ -268,7 +275,8 @@ final class SequenceRun implements AutoCloseable {
         return addresses.values().stream().map(address -> address.model);
     }
 
-    void compare() {
+    @Override
+    public void compare() {
         comparison.awaitAgreement(LAG + (cluster.second() < reconnectedBy ? RECONNECTION : 0), this::passSecond);
         uncompared.clear();
     }

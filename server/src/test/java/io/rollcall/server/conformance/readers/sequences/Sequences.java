@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -21,9 +22,14 @@ public final class Sequences {
         this.folder = folder;
     }
 
+    /** Every fourth seed has two regions, and with {@code -Dregions} each one. */
     public void checkSeed(long seed) {
         RandomSteps steps = new RandomSteps(seed);
-        run(steps.emptySequence(), steps::play).ifPresent(this::report);
+        if (seed % 4 == 3 || Boolean.getBoolean("regions")) {
+            run(steps.emptyRegions(), steps::playInRegions).ifPresent(this::report);
+        } else {
+            run(steps.emptySequence(), SequenceRun::new, steps::play).ifPresent(this::report);
+        }
     }
 
     /** Also fails if the run skips a step, because the sequence would then test less than it says. */
@@ -37,15 +43,20 @@ public final class Sequences {
                 .ifPresent(this::report);
     }
 
-    Optional<Failure> run(Sequence sequence, Consumer<SequenceRun> steps) {
-        try (SequenceRun run = new SequenceRun(sequence, Files.createDirectories(folder.resolve("run-" + runs++)))) {
+    Optional<Failure> run(Sequence sequence, Consumer<Run> steps) {
+        return run(sequence, sequence.hasRegions() ? RegionRun::new : SequenceRun::new, steps);
+    }
+
+    private <R extends Run> Optional<Failure> run(
+            Sequence sequence, BiFunction<Sequence, Path, R> kind, Consumer<R> steps) {
+        try (R run = kind.apply(sequence, Files.createDirectories(folder.resolve("run-" + runs++)))) {
             try {
                 run.start();
                 steps.accept(run);
                 run.compare();
                 return Optional.empty();
             } catch (Mismatch mismatch) {
-                return Optional.of(new Failure(sequence.with(run.taken), mismatch));
+                return Optional.of(new Failure(sequence.with(run.taken()), mismatch));
             }
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * @param instance the number of an address; 0 if the step concerns none
  */
 record Step(Verb verb, int instance, Map<String, String> arguments) {
-    /** Each request goes to the node {@code at}, or to the next one if that is down. */
+    /** Each request goes to the node {@code at}, or to the next one if that is down. {@code west} names the other region. */
     enum Verb {
         /** Starts a process unless one runs: {@code by}, {@code persistent}, {@code status}, {@code unhealthy}, {@code weight}, {@code version}, {@code check}. */
         REGISTER,
@@ -43,6 +43,11 @@ record Step(Verb verb, int instance, Map<String, String> arguments) {
         START,
         /** Stops all nodes for {@code seconds}, and starts them in {@code order}, with a {@code gap} after the first. */
         RESTART_ALL,
+        /** Only with regions: restarts one node, with {@code kill} or {@code new-disk}. */
+        RESTART,
+        /** Only with regions: no node, or not the one {@code at}, can read the other region. A {@code short} cut ends after 3 s. */
+        CUT,
+        HEAL,
         WAIT
     }
 
