@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -106,7 +106,7 @@ final class Demand {
         CompletableFuture<Void> wait = waits.getOrDefault(name, waitForRest);
         if (wait == null) {
             Interest before = Objects.requireNonNull(interest);
-            SortedSet<String> names = new TreeSet<>(before.names());
+            NavigableSet<String> names = new TreeSet<>(before.names());
             names.add(name);
             wait = widen(new Interest(names, before.allNames()));
             SortedMap<String, CompletableFuture<Void>> next = new TreeMap<>(waits);

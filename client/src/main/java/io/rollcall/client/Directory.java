@@ -187,6 +187,14 @@ public final class Directory {
         return outline == null ? size() : outline.size();
     }
 
+    /** The most instances by which one application has shrunk. */
+    int largestLossSince(Directory before) {
+        return before.applicationNames().stream()
+                .mapToInt(name ->
+                        before.instances.of(name).size() - instances.of(name).size())
+                .reduce(0, Math::max);
+    }
+
     /** The registry's applications with an instance that is UP. */
     NavigableSet<String> registryNames() {
         if (outline != null) {

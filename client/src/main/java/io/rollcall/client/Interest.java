@@ -4,7 +4,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Vips;
 import java.util.Collections;
 import java.util.Locale;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param names of applications or virtual addresses, in upper case
  * @param allNames whether the client also wants the names of all applications
  */
-public record Interest(SortedSet<String> names, boolean allNames) {
+public record Interest(NavigableSet<String> names, boolean allNames) {
     /** Most names that a server accepts. */
     public static final int MOST_NAMES = 200;
 
@@ -22,9 +22,9 @@ public record Interest(SortedSet<String> names, boolean allNames) {
     public static final int LONGEST_NAME = 255;
 
     public Interest {
-        SortedSet<String> upper = new TreeSet<>();
+        NavigableSet<String> upper = new TreeSet<>();
         names.forEach(name -> upper.add(name.toUpperCase(Locale.ROOT)));
-        names = Collections.unmodifiableSortedSet(upper);
+        names = Collections.unmodifiableNavigableSet(upper);
     }
 
     /** The names by which a client can follow an instance, in upper case. */

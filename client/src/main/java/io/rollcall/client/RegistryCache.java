@@ -90,9 +90,15 @@ final class RegistryCache {
             // A snapshot file may be days old, so only an empty list is doubtful compared with it.
             return listed == 0 && known.directory.registrySize() > 0;
         }
-        int before = doubtSinceNanos == null ? known.directory.registrySize() : sizeBeforeDoubt;
-        // A client that follows some applications also gets ordinary changes as lists.
-        return listed * 2 < before && (!known.directory.isPart() || before - listed > distrust.few());
+        return listed * 2 < (doubtSinceNanos == null ? known.directory.registrySize() : sizeBeforeDoubt);
+    }
+
+    /** Whether the registry has lost only a few instances beside those of one application, which the client follows. */
+    private boolean isLossOfOneApplication(Directory next) {
+        Directory before = known.directory;
+        return doubtSinceNanos == null
+                && before.isPart()
+                && before.registrySize() - next.registrySize() - next.largestLossSince(before) <= distrust.few();
     }
 
     private boolean isDoubtfulChange(int left, long nowNanos) {
@@ -103,7 +109,7 @@ final class RegistryCache {
     /** Applies a full list. Returns false if it is not accepted yet. */
     boolean full(Directory directory, long nowNanos) {
         if (isDoubtful(directory.registrySize())
-                && !acceptsDoubtful(directory.registrySize(), known.directory.registrySize(), nowNanos)) {
+                && !acceptsDoubtful(directory, known.directory.registrySize(), nowNanos)) {
             merge(directory);
             return false;
         }
@@ -140,7 +146,7 @@ final class RegistryCache {
                 ? isDoubtful(state.registrySize())
                 : state != known.directory && isDoubtfulChange(state.registrySize(), nowNanos);
         int before = Math.max(known.directory.registrySize(), peak.at(nowNanos));
-        if (!doubtful || acceptsDoubtful(state.registrySize(), before, nowNanos)) {
+        if (!doubtful || acceptsDoubtful(state, before, nowNanos)) {
             accept(state, nowNanos);
         } else if (!isMerged) {
             merge(state);
@@ -148,8 +154,9 @@ final class RegistryCache {
     }
 
     /** Returns whether a doubtful list is accepted now. The first one starts the time of distrust. */
-    private boolean acceptsDoubtful(int listed, int before, long nowNanos) {
-        if (distrust.time().isZero()) {
+    private boolean acceptsDoubtful(Directory list, int before, long nowNanos) {
+        int listed = list.registrySize();
+        if (distrust.time().isZero() || isLossOfOneApplication(list)) {
             peak.reset(listed);
             return true;
         }

@@ -165,20 +165,21 @@ class FollowTest {
         assertThat(next.interest).isEqualTo(interest("ORDERS"));
     }
 
-    @Test
-    void all_instances_of_the_followed_application_may_go_at_once() {
+    @ParameterizedTest
+    @CsvSource({"200, 130, 0", "71, 1, 0", "200, 20, 70"})
+    void all_instances_of_an_application_may_go_unless_most_others_go_too(int before, int after, int kept) {
         ClientRig rig = watching(onDemand());
-        Instance[] twenty = IntStream.range(0, 20)
+        Instance[] orders = IntStream.range(0, 70)
                 .mapToObj(id -> Instances.up("ORDERS", "o" + id))
                 .toArray(Instance[]::new);
-        snapshot(rig, 100, twenty);
-        List<InstanceUpdate> gone = Stream.of(twenty)
+        snapshot(rig, before, orders);
+        List<InstanceUpdate> gone = Stream.of(orders)
                 .<InstanceUpdate>map(each -> new InstanceUpdate.Gone(each.key()))
                 .toList();
 
-        rig.servers.newestWatch().sends(size(80), new WatchSignal.Changes(gone, true, "later"));
+        rig.servers.newestWatch().sends(size(after), new WatchSignal.Changes(gone, true, "later"));
 
-        assertThat(rig.client.application("orders")).isEmpty();
+        assertThat(rig.client.application("orders")).hasSize(kept);
     }
 
     @ParameterizedTest

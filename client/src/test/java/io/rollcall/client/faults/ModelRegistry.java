@@ -1,5 +1,6 @@
 package io.rollcall.client.faults;
 
+import io.rollcall.client.Interest;
 import static io.rollcall.client.ClientFixtures.added;
 import static io.rollcall.client.ClientFixtures.answer;
 import static io.rollcall.client.ClientFixtures.deleted;
@@ -93,6 +94,9 @@ final class ModelRegistry implements RegistryTransport {
         if (request instanceof RegistryRequest.FetchAll) {
             return new RegistryReply.Listed(full(other));
         }
+        if (request instanceof RegistryRequest.FetchSome) {
+            return new RegistryReply.Selected(List.of(added(other)), new WatchSignal.Overview(1, false, List.of(), List.of()));
+        }
         if (request instanceof RegistryRequest.FetchDelta) {
             return new RegistryReply.Listed(answer(hash(other), delta.toArray(RegisteredInstance[]::new)));
         }
@@ -123,6 +127,11 @@ final class ModelRegistry implements RegistryTransport {
             deliver(signals, new WatchSignal.Refused(404, null));
         }
         return () -> watches.remove(signals);
+    }
+
+    @Override
+    public Stream follow(ServerAddress server, Interest interest, @Nullable String since, Consumer<WatchSignal> signals) {
+        return watch(server, since, signals);
     }
 
     private void push(WatchSignal signal) {

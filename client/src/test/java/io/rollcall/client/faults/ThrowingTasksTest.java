@@ -1,5 +1,6 @@
 package io.rollcall.client.faults;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,18 +26,18 @@ class ThrowingTasksTest {
     private static final int SEEDS = Integer.getInteger("repeat", 1);
     private static final Duration LEASE = Duration.ofSeconds(30);
 
-    @ParameterizedTest(name = "pushed: {0}")
-    @ValueSource(booleans = {true, false})
-    void the_instance_stays_listed_and_its_view_current_wherever_a_task_throws(boolean pushed) {
+    @ParameterizedTest(name = "pushed: {0}, on demand: {1}")
+    @CsvSource({"true, false", "false, false", "true, true"})
+    void the_instance_stays_listed_and_its_view_current_wherever_a_task_throws(boolean pushed, boolean onDemand) {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             FaultyHost healthy = new FaultyHost(0);
-            live(healthy, pushed, seed);
+            live(healthy, pushed, onDemand, seed);
             assertThat(healthy.calls()).isGreaterThan(200);
 
             for (int call = 1; call <= healthy.calls(); call++) {
                 FaultyHost host = new FaultyHost(call);
                 try {
-                    live(host, pushed, seed);
+                    live(host, pushed, onDemand, seed);
                     assertThat(host.calls()).isGreaterThanOrEqualTo(call);
                 } catch (AssertionError | RuntimeException failure) {
                     failure.addSuppressed(host.fault());
@@ -46,10 +47,10 @@ class ThrowingTasksTest {
         }
     }
 
-    private static void live(FaultyHost host, boolean pushed, long seed) {
+    private static void live(FaultyHost host, boolean pushed, boolean onDemand, long seed) {
         Random random = new Random(seed);
         ModelRegistry registry = new ModelRegistry(host, pushed);
-        ClientSettings settings = ClientSettings.builder()
+        ClientSettings settings = (onDemand ? ClientSettings.builder().onDemand() : ClientSettings.builder())
                 .server("http://a/eureka,http://b/eureka")
                 .refreshInterval(Duration.ofSeconds(10))
                 .instance(up("SHOP", "shop-1").withLease(new LeaseTerms(10, (int) LEASE.toSeconds())))
@@ -65,6 +66,7 @@ class ThrowingTasksTest {
                 registry::forgetLease,
                 registry::failNextRequest,
                 registry::breakWatches,
+() -> stages.add(client.followAsync("DB")),
                 () -> client.changeServers(settings.servers()),
                 () -> stages.add(client.refreshAsync()),
                 () -> stages.add(client.changeMetadataAsync(Map.of("colour", "blue"))),

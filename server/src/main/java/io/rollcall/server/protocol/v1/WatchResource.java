@@ -28,7 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import org.glassfish.grizzly.http.server.Request;
@@ -125,7 +125,7 @@ public record WatchResource(WatchHub hub, Executor longPolls) implements DirectR
                 RelayHeader.parse(request.getHeader(RelayHeader.NAME)));
     }
 
-    private static SortedSet<String> names(Request request, String parameter) {
+    private static NavigableSet<String> names(Request request, String parameter) {
         TreeSet<String> names = new TreeSet<>();
         String[] lists = request.getParameterValues(parameter);
         for (String list : lists == null ? new String[0] : lists) {
