@@ -41,7 +41,8 @@ final class LocalRegistry {
         ClientSettings.LookUp lookUp = settings.lookUp();
         this.loop = loop;
         failover = new Failover(servers, environment.transport(), loop, events, this::serverAnswers);
-        Executor callbacks = task -> environment.callbacks().execute(() -> loop.run(task));
+        // The hand-over is supervised too, because a future would swallow its exception.
+        Executor callbacks = task -> loop.run(() -> environment.callbacks().execute(() -> loop.run(task)));
         // Lambdas, because the cache is created later. They run only after this constructor.
         listeners = new Listeners(callbacks, () -> known().directory(), events);
         changes = new Changes(loop, callbacks, () -> known().directory(), events);

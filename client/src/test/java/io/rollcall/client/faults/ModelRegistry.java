@@ -1,6 +1,5 @@
 package io.rollcall.client.faults;
 
-import io.rollcall.client.Interest;
 import static io.rollcall.client.ClientFixtures.added;
 import static io.rollcall.client.ClientFixtures.answer;
 import static io.rollcall.client.ClientFixtures.deleted;
@@ -8,6 +7,7 @@ import static io.rollcall.client.ClientFixtures.full;
 import static io.rollcall.client.ClientFixtures.hash;
 import static io.rollcall.testkit.Instances.up;
 
+import io.rollcall.client.Interest;
 import io.rollcall.client.RegistryReply;
 import io.rollcall.client.RegistryRequest;
 import io.rollcall.client.RegistryTransport;
@@ -95,7 +95,8 @@ final class ModelRegistry implements RegistryTransport {
             return new RegistryReply.Listed(full(other));
         }
         if (request instanceof RegistryRequest.FetchSome) {
-            return new RegistryReply.Selected(List.of(added(other)), new WatchSignal.Overview(1, false, List.of(), List.of()));
+            return new RegistryReply.Selected(
+                    List.of(added(other)), new WatchSignal.Overview(1, false, List.of(), List.of()));
         }
         if (request instanceof RegistryRequest.FetchDelta) {
             return new RegistryReply.Listed(answer(hash(other), delta.toArray(RegisteredInstance[]::new)));
@@ -130,7 +131,8 @@ final class ModelRegistry implements RegistryTransport {
     }
 
     @Override
-    public Stream follow(ServerAddress server, Interest interest, @Nullable String since, Consumer<WatchSignal> signals) {
+    public Stream follow(
+            ServerAddress server, Interest interest, @Nullable String since, Consumer<WatchSignal> signals) {
         return watch(server, since, signals);
     }
 

@@ -1,6 +1,5 @@
 package io.rollcall.client.faults;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,7 +17,7 @@ import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Repeats one seeded life of a client, and throws from another call of its tasks and callbacks each time. */
 class ThrowingTasksTest {
@@ -66,7 +65,7 @@ class ThrowingTasksTest {
                 registry::forgetLease,
                 registry::failNextRequest,
                 registry::breakWatches,
-() -> stages.add(client.followAsync("DB")),
+                () -> stages.add(client.followAsync("DB")),
                 () -> client.changeServers(settings.servers()),
                 () -> stages.add(client.refreshAsync()),
                 () -> stages.add(client.changeMetadataAsync(Map.of("colour", "blue"))),
