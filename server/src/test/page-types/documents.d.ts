@@ -45,9 +45,14 @@ type Traffic = { id: string; weight: number; share: number; byOperator: boolean 
 
 type Caller = {
   address: string; identity: string | null; protocol: string; namespace: string; readSecondsAgo: number | null;
-  nodes: string[];
+  nodes: string[]; application?: string | null;
 };
-type Callers = { callers: Caller[]; wholeList: Record<string, number>; gaps: string[] };
+type Dependency = { name: string; namespace: string; instances: number };
+/** An older node leaves out the optional fields. */
+type Callers = {
+  callers: Caller[]; wholeList: Record<string, number>; gaps: string[];
+  calledBy?: Dependency[]; calls?: Dependency[]; instancesWithWholeList?: number;
+};
 
 type Check = { standing: string; what: string | null; target: string | null; node: string | null; says: string };
 type Story = {

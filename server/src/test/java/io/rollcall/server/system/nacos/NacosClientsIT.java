@@ -3,6 +3,7 @@ package io.rollcall.server.system.nacos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.CommandRun;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.Eventually;
@@ -79,6 +80,17 @@ class NacosClientsIT {
             Eventually.until(
                     "a connection", () -> client.call("status", "").asText().equals("UP"));
             registersAndSubscribes(client, service);
+            if (node != null && isJava) {
+                assertThat(CommandRun.of(
+                                        "callers",
+                                        GROUP + "@@" + service,
+                                        "--at",
+                                        operatorUrl(node),
+                                        "--namespace",
+                                        NAMESPACE)
+                                .out())
+                        .contains("is called by TILL, 1 instance.");
+            }
             keepsPersistentInstances(client, "db-" + ports.get(0));
             if (isJava) {
                 Eventually.asserted(() -> assertThat(client.call("services", ""))

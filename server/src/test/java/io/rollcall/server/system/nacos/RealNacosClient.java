@@ -44,6 +44,7 @@ public final class RealNacosClient implements AutoCloseable {
             command.addAll(TestProcess.JAVA);
             command.addAll(NacosPrograms.javaOptions(home));
             command.addAll(List.of(
+                    "-Dproject.name=till",
                     "-cp",
                     NacosPrograms.classPath(version),
                     NacosPrograms.SOURCES.resolve("Driver.java").toString()));

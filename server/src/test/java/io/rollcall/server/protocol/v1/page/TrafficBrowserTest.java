@@ -35,6 +35,27 @@ class TrafficBrowserTest extends HeadlessBrowserTest {
     }
 
     @Test
+    void an_application_links_to_its_callers_and_to_what_it_calls() {
+        node.register("ORDERS", "o-1");
+        node.register("SHOP", "s-1");
+        node.get("/eureka/apps/ORDERS", "Rollcall-Application", "shop");
+        node.get("/eureka/apps/ORDERS", "Rollcall-Application", "<b>job</b>");
+        node.get("/eureka/apps/STOCK", "Rollcall-Application", "orders");
+        node.get("/eureka/apps", "Rollcall-Application", "orders");
+
+        visit("#app=ORDERS");
+
+        see("#called-by tbody th", "<B>JOB</B>", "SHOP");
+        see("#called-by a", "SHOP");
+        read("#calls", "STOCK", "1 instance reads the whole list");
+        ScreenshotsBrowserTest.take("callers");
+
+        press("SHOP");
+        see("#calls a", "ORDERS");
+        see("#calls td.number", "1 instance");
+    }
+
+    @Test
     void a_weight_is_set_for_the_matching_instances_and_removed_for_one() {
         register("ORDERS", "o-1", "host-1", Map.of("version", "1"));
         register("ORDERS", "o-2", "host-2", Map.of("version", "2"));

@@ -1,9 +1,10 @@
-// The clients that depend on an application.
+// The clients that depend on an application, and what it calls.
 
-import { h } from "../lib/preact.js";
+import { Fragment, h } from "../lib/preact.js";
+import { link, namespace as shownNamespace } from "../data/address.js";
 import { inNamespace, usePolled } from "../data/requests.js";
-import { duration, number, printable } from "../data/words.js";
-import { card, empty, foreign, NONE, pending, table, usePages } from "./basics.js";
+import { count, duration, number, printable } from "../data/words.js";
+import { card, empty, foreign, NONE, pending, quiet, table, usePages } from "./basics.js";
 
 /** Each request makes every node search its clients. */
 const PAUSE_MILLIS = 5000;
@@ -11,6 +12,7 @@ const PAUSE_MILLIS = 5000;
 /** @type {import("./basics.js").Column<Caller>[]} */
 const COLUMNS = [
   { title: "Address", name: "name", cell: ({ address }) => foreign(address) },
+  { title: "Application", name: "app", cell: ({ application }) => foreign(application ?? NONE) },
   { title: "Identity", name: "registeredBy", cell: ({ identity }) => foreign(identity ?? NONE) },
   { title: "Protocol", name: "protocol", cell: ({ protocol }) => foreign(protocol) },
   { title: "Namespace", name: "zone", cell: ({ namespace }) => foreign(namespace) },
@@ -26,18 +28,56 @@ function notes({ wholeList, gaps }) {
   return [...(counts.length > 0 ? [readers] : []), ...gaps].map(printable).join(" ");
 }
 
-/** @param {{app: string}} props */
-export function CallersOf({ app }) {
+/** @typedef {(app: string) => boolean} IsListed */
+
+/**
+ * A client can name anything, so only a listed application gets a link.
+ * @param {Dependency} other
+ * @param {IsListed} isListed
+ */
+function nameOf({ name, namespace }, isListed) {
+  if (namespace !== shownNamespace()) return h(Fragment, null, foreign(name), quiet(` in ${namespace}`));
+  return isListed(name) ? h("a", { href: link({ app: name }) }, foreign(name)) : foreign(name);
+}
+
+/** @param {{rows: Dependency[], app: string, isListed: IsListed}} props */
+function Dependencies({ rows, app, isListed }) {
+  const [shown, pages] = usePages(rows, app);
+  /** @type {import("./basics.js").Column<Dependency>[]} */
+  const columns = [
+    { title: "Application", name: "name", cell: (other) => nameOf(other, isListed) },
+    { title: "From", name: "number", cell: ({ instances }) => count(instances, "instance") },
+  ];
+  return h(Fragment, null, table(columns, shown, ({ name, namespace }) => `${namespace} ${name}`), pages);
+}
+
+/** @param {Callers} found @param {string} app @param {IsListed} isListed */
+function dependencies({ calledBy = [], calls = [], instancesWithWholeList: unknown = 0 }, app, isListed) {
+  if (calledBy.length + calls.length + unknown === 0) return null;
+  /** @param {Dependency[]} rows @param {string} none */
+  const list = (rows, none) => (rows.length === 0 ? empty(none) : h(Dependencies, { rows, app, isListed }));
+  return h("div", { class: "columns" },
+    card("called-by", "Called by", "as clients name themselves",
+      list(calledBy, "No other application is known to call it.")),
+    card("calls", "Calls", "what its clients follow or read", list(calls, "It asks for no other application by name."),
+      unknown > 0 && h("footer", { class: "pages quiet" },
+        `${count(unknown, "instance reads", "instances read")} the whole list, and may call any application.`)));
+}
+
+/** @param {{app: string, isListed: IsListed}} props */
+export function CallersOf({ app, isListed }) {
   const path = inNamespace(`api/v1/applications/${encodeURIComponent(app)}/callers`);
   /** @type {import("../data/requests.js").Polled<Callers>} */
   const { value, failure } = usePolled(path, PAUSE_MILLIS);
   const [shown, pages] = usePages(value?.callers ?? [], app);
   /** @param {Caller} caller */
-  const key = ({ namespace, address, identity, protocol }) => [namespace, address, identity, protocol].join(" ");
+  const key = ({ namespace, address, identity, protocol, application }) =>
+    [namespace, address, identity, protocol, application].join(" ");
   const nobody = value?.gaps.length ? "No known client" : "No client";
-  return card("callers", "Callers", "at all nodes, in the last 5 minutes",
+  const clients = card("callers", "Callers", "at all nodes, in the last 5 minutes",
     value === null ? pending(failure)
       : shown.length === 0 ? empty(`${nobody} asks for it by name.`) : table(COLUMNS, shown, key),
     pages,
     value && notes(value) && h("footer", { class: "pages quiet" }, notes(value)));
+  return h(Fragment, null, value && dependencies(value, app, isListed), clients);
 }

@@ -54,7 +54,7 @@ export function Application({ world }) {
       ? h("section", { class: "card" }, nothing)
       : h(Instances, { instances: filtered.found, world, isOneApplication: true }),
     filtered.found.length === 0 && h(Elsewhere, { world }),
-    mayOperate(world.identity) && h(CallersOf, { app }),
+    mayOperate(world.identity) && h(CallersOf, { app, isListed: (name) => registry.applications.has(name) }),
     h(Gone, { world }),
     card("changes", "Recent changes", h("a", { href: link({ view: "changes", app }) }, "Show all"),
       value === null ? pending(failure)

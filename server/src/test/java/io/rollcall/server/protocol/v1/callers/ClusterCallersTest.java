@@ -1,0 +1,56 @@
+package io.rollcall.server.protocol.v1.callers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.wire.PeerAnswer;
+import io.rollcall.server.protocol.v1.document.CallersDocument;
+import io.rollcall.server.registry.watch.CallerTable.Interest;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ClusterCallersTest {
+    private static NodeCallers calledBy(int applications) {
+        Interest read = Interest.of(Namespace.PUBLIC, "orders", InetAddress.getLoopbackAddress(), null, "Eureka");
+        InstanceCounts counts = new InstanceCounts();
+        for (int number = 0; number < applications; number++) {
+            counts.add("APP-" + number, read, null);
+        }
+        return new NodeCallers(
+                List.of(),
+                Map.of(),
+                false,
+                false,
+                false,
+                new NodeCallers.Dependencies(counts.atNode(), List.of(), counts.isCut()));
+    }
+
+    @Test
+    void the_clients_of_an_older_node_are_listed_without_their_applications() {
+        var older = new PeerAnswer.Insight(
+                """
+                {"callers": [{"address": "10.0.0.1", "identity": null, "protocol": "Nacos", "namespace": "public",
+                  "readSecondsAgo": null, "nodes": ["b"]}], "wholeList": {}, "forgets": false, "cut": false}
+                """);
+
+        CallersDocument all =
+                new ClusterCallers("a", calledBy(1), Map.of("b", Optional.of(older))).document("ORDERS", null);
+
+        assertThat(all.callers()).extracting(CallersDocument.Client::address).containsExactly("10.0.0.1");
+        assertThat(all.calledBy()).containsExactly(new CallersDocument.Dependency("APP-0", "public", 1));
+        assertThat(all.gaps())
+                .containsExactly("Node b runs a release that does not know the applications of its clients.");
+    }
+
+    @Test
+    void a_node_limits_the_names_in_its_answer_and_says_so() {
+        CallersDocument all =
+                new ClusterCallers("a", calledBy(NodeCallers.MOST + 1), Map.of()).document("ORDERS", null);
+
+        assertThat(all.calledBy()).hasSize(NodeCallers.MOST);
+        assertThat(all.gaps()).containsExactly("Node a has too many clients to count all by application.");
+    }
+}
