@@ -3,6 +3,7 @@ package io.rollcall.spring;
 import io.rollcall.client.RegistryChange;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.loop.ThreadLoop;
+import io.rollcall.spring.balancing.InstanceLists;
 import java.time.Duration;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -15,21 +16,23 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
- * Publishes a {@link HeartbeatEvent} when the registry has changed. Spring Cloud Gateway then computes all its routes
- * anew, so all changes within a second share one event.
+ * Publishes a {@link HeartbeatEvent} when a followed application or the list of services has changed. Spring Cloud
+ * Gateway then computes all its routes anew, so all changes within a second share one event.
  */
 final class ChangeEvents
         implements Flow.Subscriber<RegistryChange>, ApplicationListener<ApplicationContextEvent>, AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private final RegistryClient client;
+    private final InstanceLists lists;
     private final ApplicationContext context;
     private final AtomicLong count = new AtomicLong();
     private final AtomicBoolean pending = new AtomicBoolean();
     private final ThreadLoop loop = new ThreadLoop("rollcall-events");
 
-    ChangeEvents(RegistryClient client, ApplicationContext context) {
+    ChangeEvents(RegistryClient client, InstanceLists lists, ApplicationContext context) {
         this.client = client;
+        this.lists = lists;
         this.context = context;
     }
 
@@ -64,7 +67,8 @@ final class ChangeEvents
     }
 
     private void publish() {
-        if (pending.getAndSet(false)) {
+        boolean hasOtherNames = lists.takeChangeOfNames();
+        if (pending.getAndSet(false) || hasOtherNames) {
             context.publishEvent(new HeartbeatEvent(this, count.incrementAndGet()));
         }
     }

@@ -49,9 +49,9 @@ public class RollcallClientAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    RegistryClient rollcallClient(RollcallProperties properties) {
-        ClientSettings.Builder builder = Connection.settings(properties);
-        ClientSettings settings = (properties.lookUp() ? builder : builder.withoutLookUp()).build();
+    RegistryClient rollcallClient(RollcallProperties properties, ConfigurableEnvironment environment) {
+        ClientSettings settings = Connection.ofApplication(
+                properties, SettingsReader.of(environment).lookup());
         RegistryClient client = RegistryClient.start(settings);
         Duration limit = properties.startTimeout();
         try {
@@ -81,8 +81,8 @@ public class RollcallClientAutoConfiguration {
 
     @Bean
     @Lazy(false)
-    ChangeEvents rollcallChangeEvents(RegistryClient client, ApplicationContext context) {
-        return new ChangeEvents(client, context);
+    ChangeEvents rollcallChangeEvents(RegistryClient client, InstanceLists lists, ApplicationContext context) {
+        return new ChangeEvents(client, lists, context);
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -5,7 +5,7 @@ import java.util.List;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 
-/** Look-ups for Spring. They read memory, also while no server answers. */
+/** Look-ups for Spring. They read memory, also while no server answers. Only a first look-up on demand waits. */
 record RollcallDiscoveryClient(InstanceLists lists, int order) implements DiscoveryClient {
     static final String DESCRIPTION = "Rollcall";
 

@@ -28,6 +28,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param connectTimeout longest time to connect to a server
  * @param requestTimeout longest time to register, renew or cancel at one server
  * @param namespace namespace in which the application registers and looks up; public by default
+ * @param onDemand whether the application follows a service from its first look-up, instead of the whole registry
+ * @param applications services that it loads at its start; without on-demand, it finds only these and itself
  */
 @ConfigurationProperties(RollcallProperties.PREFIX)
 public record RollcallProperties(
@@ -46,11 +48,52 @@ public record RollcallProperties(
         @DefaultValue("true") boolean onlyUp,
         @DefaultValue("3s") Duration connectTimeout,
         @DefaultValue("8s") Duration requestTimeout,
-        @Nullable String namespace) {
+        @Nullable String namespace,
+        @DefaultValue("false") boolean onDemand,
+        @DefaultValue List<String> applications) {
     static final String PREFIX = "spring.cloud.rollcall";
 
     @ConstructorBinding
     public RollcallProperties {}
+
+    /** Creates the properties of an application that follows the whole registry. */
+    public RollcallProperties(
+            boolean enabled,
+            List<String> servers,
+            @Nullable Path trustedFile,
+            @Nullable String zone,
+            int order,
+            Duration refreshInterval,
+            Duration startTimeout,
+            Duration distrust,
+            Own instance,
+            Stop stop,
+            Map<String, List<String>> serversByZone,
+            boolean lookUp,
+            boolean onlyUp,
+            Duration connectTimeout,
+            Duration requestTimeout,
+            @Nullable String namespace) {
+        this(
+                enabled,
+                servers,
+                trustedFile,
+                zone,
+                order,
+                refreshInterval,
+                startTimeout,
+                distrust,
+                instance,
+                stop,
+                serversByZone,
+                lookUp,
+                onlyUp,
+                connectTimeout,
+                requestTimeout,
+                namespace,
+                false,
+                List.of());
+    }
 
     /** Creates properties with the defaults for all that follow {@code stop}. */
     public RollcallProperties(
@@ -217,7 +260,9 @@ public record RollcallProperties(
                 onlyUp,
                 connectTimeout,
                 requestTimeout,
-                namespace);
+                namespace,
+                onDemand,
+                applications);
     }
 
     private static List<String> withoutSecrets(List<String> urls) {

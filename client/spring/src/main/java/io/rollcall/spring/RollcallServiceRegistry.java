@@ -112,11 +112,12 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
                 changeOverride(number, InstanceStatus.UNKNOWN);
             }
         });
+        // A refresh may have given the instance another application than the one that the client has loaded.
+        CompletionStage<Void> loaded = client.followAsync(instance.app());
         if (client.freshness().source() == Freshness.Source.NONE) {
-            var unused = client.readyAsync().thenRun(next::release);
-        } else {
-            next.release();
+            loaded = loaded.thenCompose(followed -> client.readyAsync());
         }
+        var unused = loaded.thenRun(next::release);
     }
 
     private Optional<RegisteredInstance> known(InstanceKey key) {

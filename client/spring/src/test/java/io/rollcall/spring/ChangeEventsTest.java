@@ -7,6 +7,7 @@ import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryChange;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.ActionType;
+import io.rollcall.spring.balancing.InstanceLists;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.Ports;
@@ -26,7 +27,7 @@ class ChangeEventsTest {
                 .build();
         try (RegistryClient client = RegistryClient.start(settings);
                 GenericApplicationContext context = new GenericApplicationContext()) {
-            ChangeEvents events = new ChangeEvents(client, context);
+            ChangeEvents events = new ChangeEvents(client, new InstanceLists(client), context);
             context.addApplicationListener(events);
             context.addApplicationListener(event -> {
                 if (event instanceof HeartbeatEvent) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.rollcall.client.LookUpScope;
 import io.rollcall.spring.eureka.EurekaSettings;
 import io.rollcall.spring.settings.Connection;
 import io.rollcall.spring.settings.CurrentSettings;
@@ -47,6 +48,28 @@ class PropertiesTest {
         assertThat(environment.getProperty("spring.cloud.loadbalancer.cache.enabled"))
                 .isEqualTo("false");
         assertThat(environment.getProperty("spring.cloud.loadbalancer.zone")).isNull();
+    }
+
+    private LookUpScope scope() {
+        return Connection.ofApplication(
+                        properties(), SettingsReader.of(environment).lookup())
+                .lookUp()
+                .scope();
+    }
+
+    @Test
+    void an_application_that_follows_some_services_also_follows_itself_and_its_config_server() {
+        String healthQuery = "spring.cloud.discovery.client.health-indicator.use-services-query";
+        environment
+                .withProperty("spring.application.name", "shop")
+                .withProperty("spring.cloud.config.discovery.enabled", "true");
+        assertThat(scope()).isEqualTo(new LookUpScope(List.of(), null, "shop"));
+        assertThat(environment.getProperty(healthQuery)).isNull();
+
+        environment.setProperty("spring.cloud.rollcall.applications", "orders, stock");
+        assertThat(scope())
+                .isEqualTo(new LookUpScope(List.of("orders", "stock", "shop", "configserver"), null, "shop"));
+        assertThat(environment.getProperty(healthQuery)).isEqualTo("false");
     }
 
     @Test

@@ -2,17 +2,27 @@ package io.rollcall.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.RegistryClient;
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.Port;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.LongRun;
+import io.rollcall.testkit.Ports;
+import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -75,6 +85,30 @@ class SampleIT {
         try (Stream<Path> homes = Files.list(distribution)) {
             return homes.filter(home -> home.toString().contains("-" + version + "-"))
                     .findFirst();
+        }
+    }
+
+    @Test
+    void on_demand_the_locator_of_the_gateway_adds_a_route_for_a_new_application() throws IOException {
+        Path jdk = Path.of(System.getProperty("java.home"));
+        int port = Ports.free();
+        String locator = "--spring.cloud.gateway.server.webflux.discovery.locator.enabled=true";
+        try (SampleProcesses processes = SampleProcesses.plain(jdk, sample.built("3.5.16"), sample.server());
+                TestProcess shop = processes.application("shop", port, locator);
+                RegistryClient registry = processes.watcher()) {
+            shop.awaitLine(Pattern.compile("Started ShopApplication"), Duration.ofMinutes(5));
+            // The shop's own registration causes events too, so only the last name is sure to be the sole change.
+            for (String name : List.of("EARLY", "LATE")) {
+                String path = "/" + name + "/prices/tea";
+                HttpTarget.at(port).get(path).expect(404);
+                registry.register(
+                        Instance.of(name, "1", "localhost", "127.0.0.1", new Port(port, true)), Duration.ofMinutes(1));
+                Eventually.asserted(
+                        () -> assertThat(HttpTarget.at(port).get(path).text()).isEqualTo("3 EUR"));
+
+                registry.deregister(Duration.ofMinutes(1));
+                Eventually.asserted(() -> HttpTarget.at(port).get(path).expect(404));
+            }
         }
     }
 

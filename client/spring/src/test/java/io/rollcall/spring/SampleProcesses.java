@@ -67,7 +67,7 @@ final class SampleProcesses implements AutoCloseable {
     }
 
     /** Starts an application. The settings are those of the Netflix client, which the starter understands, too. */
-    TestProcess application(String name, int port) {
+    TestProcess application(String name, int port, String... more) {
         Stream<String> trust = Stream.ofNullable(trusted).map(file -> "--spring.cloud.rollcall.trusted-file=" + file);
         Stream<String> settings = Stream.of(
                 "-jar",
@@ -75,7 +75,10 @@ final class SampleProcesses implements AutoCloseable {
                 "--server.port=" + port,
                 "--eureka.client.service-url.defaultZone=" + url,
                 "--eureka.instance.hostname=localhost");
-        return java(jdk, Path.of("."), Stream.concat(settings, trust).toList());
+        return java(
+                jdk,
+                Path.of("."),
+                Stream.concat(Stream.concat(settings, trust), Stream.of(more)).toList());
     }
 
     /** Returns a client that watches the registry. */

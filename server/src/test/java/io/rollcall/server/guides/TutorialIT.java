@@ -103,9 +103,10 @@ class TutorialIT {
     private void assertShows(String name, String output) {
         String shown = withFreePorts(TUTORIAL.output(name));
         new ShownOutput(shown).assertIsIn(output);
-        // ShownOutput lets all numbers vary, but the next step needs the instances that the page counts.
-        shown.lines().filter(line -> line.endsWith(" up")).forEach(line -> assertThat(output)
-                .contains(line));
+        // ShownOutput lets all numbers vary, but the numbers of instances must be those of the page.
+        shown.lines()
+                .filter(line -> line.endsWith(" up") || line.endsWith(" instances."))
+                .forEach(line -> assertThat(output).contains(line));
     }
 
     private void assertCounts(String name, String output) {

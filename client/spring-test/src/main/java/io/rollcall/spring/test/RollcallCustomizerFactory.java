@@ -3,6 +3,8 @@ package io.rollcall.spring.test;
 import io.rollcall.client.RegistryClient;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ApplicationContextEvent;
@@ -50,12 +52,22 @@ final class RollcallCustomizerFactory implements ContextCustomizerFactory {
         }
     }
 
+    private static List<String> onlyFollowed(Binder properties) {
+        return properties.bind("spring.cloud.rollcall.on-demand", Boolean.class).orElse(false)
+                ? List.of()
+                : properties
+                        .bind("spring.cloud.rollcall.applications", Bindable.listOf(String.class))
+                        .orElse(List.of());
+    }
+
     private record ClientsOfContext(SharedNode node) implements ApplicationListener<ApplicationContextEvent> {
         @Override
         public void onApplicationEvent(ApplicationContextEvent event) {
             var clients = event.getApplicationContext().getBeanProvider(RegistryClient.class);
             if (event instanceof ContextRefreshedEvent) {
-                clients.forEach(node::add);
+                List<String> only =
+                        onlyFollowed(Binder.get(event.getApplicationContext().getEnvironment()));
+                clients.forEach(client -> node.add(client, only));
             } else if (event instanceof ContextClosedEvent) {
                 clients.forEach(node::remove);
             }

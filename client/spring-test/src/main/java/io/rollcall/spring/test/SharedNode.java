@@ -7,9 +7,11 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The node of this JVM, and the clients that know its registry. Thread-safe. */
@@ -18,8 +20,8 @@ final class SharedNode {
 
     private final String url;
     private final RegistryClient client;
-    /** The clients of the applications under test. */
-    private final Set<RegistryClient> applications = new CopyOnWriteArraySet<>();
+    /** The clients of the applications under test, with the only names that each follows. */
+    private final Map<RegistryClient, List<String>> applications = new ConcurrentHashMap<>();
 
     private SharedNode(int port) {
         url = "http://127.0.0.1:" + port + "/eureka/";
@@ -43,9 +45,13 @@ final class SharedNode {
         return url;
     }
 
-    /** Makes tests wait until this client knows what they wait for. */
-    void add(RegistryClient application) {
-        applications.add(application);
+    /**
+     * Makes tests wait until this client knows what they wait for.
+     *
+     * @param only the names to which the client is limited; empty if it can find every application
+     */
+    void add(RegistryClient application, List<String> only) {
+        applications.put(application, only);
     }
 
     void remove(RegistryClient application) {
@@ -59,8 +65,20 @@ final class SharedNode {
     /** @param instances those of every status, while other clients may return only those that are up */
     boolean isKnownToApplications(String name, List<Instance> instances) {
         Set<Instance> up = up(instances);
-        return applications.stream()
-                .allMatch(application -> up(application.application(name)).equals(up));
+        return applications.entrySet().stream().allMatch(each -> {
+            List<String> only = each.getValue();
+            if (only.isEmpty()) {
+                return up(each.getKey().application(name)).equals(up);
+            }
+            Set<Instance> known = up(each.getKey().directory().application(name));
+            return up.containsAll(known)
+                    && only.stream().flatMap(this::found).filter(up::contains).allMatch(known::contains);
+        });
+    }
+
+    private Stream<Instance> found(String name) {
+        return Stream.of(client.application(name), client.vip(name), client.secureVip(name))
+                .flatMap(List::stream);
     }
 
     private static Set<Instance> up(List<Instance> instances) {

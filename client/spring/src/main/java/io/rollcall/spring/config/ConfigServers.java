@@ -16,7 +16,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
- * Finds the config servers in the registry. During the start, each search reads the registry once. Afterwards Spring
+ * Finds the config servers in the registry. During the start, each search reads their service once. Afterwards Spring
  * searches after each change of the registry, so the application's own client answers. Thread-safe.
  */
 final class ConfigServers implements ConfigServerInstanceProvider.Function, ApplicationListener<ContextRefreshedEvent> {
@@ -55,8 +55,10 @@ final class ConfigServers implements ConfigServerInstanceProvider.Function, Appl
             return List.of();
         }
         BootVersion.requireSupported();
-        ClientSettings once =
-                Connection.settings(settings.read()).withoutWatch().build();
+        ClientSettings once = Connection.settings(settings.read())
+                .applications(service)
+                .withoutWatch()
+                .build();
         try (RegistryClient client = RegistryClient.start(once)) {
             client.refresh(LONGEST_SEARCH);
             return new InstanceLists(client).of(service);

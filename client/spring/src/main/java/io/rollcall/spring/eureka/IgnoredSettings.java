@@ -47,10 +47,8 @@ final class IgnoredSettings {
             new Reason(
                     "the starter asks the servers of its own zone first; set spring.cloud.rollcall.servers to ask any",
                     "client.prefer-same-zone-eureka=true"),
-            new Reason(
-                    "the starter reads one whole registry; remove it",
-                    "client.fetch-remote-regions-registry",
-                    "client.registry-refresh-single-vip-address"),
+            new Reason("the starter reads one registry; remove it", "client.fetch-remote-regions-registry"),
+            new Reason("use spring.cloud.rollcall.applications", "client.registry-refresh-single-vip-address"),
             new Reason(
                     "the starter has no second registry; add further servers to spring.cloud.rollcall.servers",
                     "client.backup-registry-impl"),

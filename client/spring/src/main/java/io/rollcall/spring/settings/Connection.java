@@ -2,7 +2,9 @@ package io.rollcall.spring.settings;
 
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.ServerAddress;
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.spring.RollcallProperties;
+import io.rollcall.spring.eureka.PropertyLookup;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -14,13 +16,47 @@ import java.util.Set;
 
 /** The settings of the registry's client. No exception contains a URL, because that may contain a secret. */
 public final class Connection {
+    private static final String CONFIG_DISCOVERY = "spring.cloud.config.discovery";
+
     private Connection() {}
 
-    /** Returns all settings but {@code look-up}, because the search for the config server needs look-ups anyway. */
+    /** Returns the settings of the application's own client. */
+    public static ClientSettings ofApplication(RollcallProperties properties, PropertyLookup lookup) {
+        ClientSettings.Builder settings = settings(properties);
+        if (properties.onDemand()) {
+            settings.onDemand();
+        }
+        if (followsSome(properties)) {
+            properties.applications().forEach(settings::applications);
+            // The registration reads its own entry: an operator's override, and the mark of an unfinished drain.
+            if (properties.instance().register()) {
+                settings.applications(ownName(properties));
+            }
+            // Spring searches for the config server again after each change.
+            if (lookup.flag(CONFIG_DISCOVERY + ".enabled", false)) {
+                String service = lookup.text(CONFIG_DISCOVERY + ".service-id");
+                settings.applications(service.isEmpty() ? "configserver" : service);
+            }
+        }
+        return (properties.lookUp() ? settings : settings.withoutLookUp()).build();
+    }
+
+    static boolean followsSome(RollcallProperties properties) {
+        return properties.onDemand() || !properties.applications().isEmpty();
+    }
+
+    /** An application that does not register may have a name of any length. */
+    private static String ownName(RollcallProperties properties) {
+        String name = Objects.requireNonNullElse(properties.instance().application(), "");
+        return name.substring(0, Math.min(name.length(), InstanceKey.MAX_LENGTH));
+    }
+
+    /** Returns all settings but those that say what to read, because the search for the config server has its own. */
     public static ClientSettings.Builder settings(RollcallProperties properties) {
         String ownZone = Zone.ofServers(properties);
         ClientSettings.Builder settings = ClientSettings.builder()
                 .zone(ownZone)
+                .applicationName(ownName(properties))
                 .namespace(namespace(properties))
                 .refreshInterval(properties.refreshInterval())
                 .distrust(properties.distrust())

@@ -23,6 +23,8 @@ public final class SettingsRefresh {
             Map.entry("zone", Zone::ofCalls),
             Map.entry("order", RollcallProperties::order),
             Map.entry("look-up", RollcallProperties::lookUp),
+            Map.entry("on-demand", RollcallProperties::onDemand),
+            Map.entry("applications", RollcallProperties::applications),
             Map.entry("only-up", RollcallProperties::onlyUp),
             Map.entry("refresh-interval", RollcallProperties::refreshInterval),
             Map.entry("connect-timeout", RollcallProperties::connectTimeout),

@@ -24,6 +24,9 @@ public final class SpringDefaults extends EnumerablePropertySource<SettingsReade
             settings -> Zone.ofCalls(settings.read()),
             "spring.cloud.loadbalancer.configurations",
             SpringDefaults::balancing,
+            // The health indicator would make the client follow the names of all applications.
+            "spring.cloud.discovery.client.health-indicator.use-services-query",
+            settings -> Connection.followsSome(settings.read()) ? "false" : "",
             "spring.lifecycle.timeout-per-shutdown-phase",
             SpringDefaults::shutdownTimeout);
 

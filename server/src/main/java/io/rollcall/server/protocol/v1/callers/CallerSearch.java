@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One search of this node's {@link CallerTable} for the callers of an application, and for what it calls. */
+/** One search of this node's {@link CallerTable} for the callers and the dependencies of an application. */
 final class CallerSearch {
     private final String node;
     private final String name;

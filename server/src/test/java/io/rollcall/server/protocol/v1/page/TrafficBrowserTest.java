@@ -35,7 +35,7 @@ class TrafficBrowserTest extends HeadlessBrowserTest {
     }
 
     @Test
-    void an_application_links_to_its_callers_and_to_what_it_calls() {
+    void an_application_links_to_its_callers_and_its_dependencies() {
         node.register("ORDERS", "o-1");
         node.register("SHOP", "s-1");
         node.get("/eureka/apps/ORDERS", "Rollcall-Application", "shop");
