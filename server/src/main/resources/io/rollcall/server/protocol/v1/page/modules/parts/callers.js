@@ -59,7 +59,8 @@ function dependencies({ calledBy = [], calls = [], instancesWithWholeList: unkno
   return h("div", { class: "columns" },
     card("called-by", "Called by", "as clients name themselves",
       list(calledBy, "No other application is known to call it.")),
-    card("calls", "Calls", "names that its instances follow or read", list(calls, "It asks for no other application by name."),
+    card("calls", "Calls", "names that its instances follow or read",
+      list(calls, "It asks for no other application by name."),
       unknown > 0 && h("footer", { class: "pages quiet" },
         `${count(unknown, "instance reads", "instances read")} the whole list, and may call any application.`)));
 }
