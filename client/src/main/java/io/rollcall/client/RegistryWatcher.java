@@ -113,11 +113,17 @@ final class RegistryWatcher {
         startWithSnapshot();
     }
 
-    /** Replaces the stream. Its snapshot also has the changes of the earlier names since the end of the old one. */
+    /** Replaces the stream at the same server. Its snapshot also has the changes since the end of the old one. */
     void interestChanged() {
         if (connection != null && !Objects.equals(demand.interest(), interest)) {
+            ServerAddress server = connection.server();
             applyLastChanges();
-            startWithSnapshot();
+            if (connection.isOpen()) {
+                resumePollingLater();
+            }
+            live = false;
+            disconnect();
+            open(server);
         }
     }
 
@@ -152,13 +158,7 @@ final class RegistryWatcher {
         long now = loop.nanos();
         ServerAddress server = servers.best(now);
         if (server != null) {
-            Interest wanted = demand.interest();
-            if (!Objects.equals(wanted, interest)) {
-                state.discard();
-                interest = wanted;
-            }
-            connection = new OpenWatch(server, loop, snapshotLimit, this::handle);
-            connection.connect(environment.transport(), interest, state.beginStream(now));
+            open(server);
             return;
         }
         Duration wait = servers.untilNext(now);
@@ -166,6 +166,16 @@ final class RegistryWatcher {
         if (!everLive || wait.compareTo(POLLING_DELAY) > 0) {
             poller.resume();
         }
+    }
+
+    private void open(ServerAddress server) {
+        Interest wanted = demand.interest();
+        if (!Objects.equals(wanted, interest)) {
+            state.discard();
+            interest = wanted;
+        }
+        connection = new OpenWatch(server, loop, snapshotLimit, this::handle);
+        connection.connect(environment.transport(), interest, state.beginStream(loop.nanos()));
     }
 
     private void handle(OpenWatch from, WatchSignal signal) {

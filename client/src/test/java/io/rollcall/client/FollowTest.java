@@ -152,7 +152,7 @@ class FollowTest {
     }
 
     @Test
-    void the_client_resumes_at_another_server_with_its_names() {
+    void the_client_resumes_at_another_server_and_stays_there_for_a_new_name() {
         ClientRig rig = watching(onDemand());
         ScriptedServers.Watch first = rig.servers.newestWatch();
 
@@ -163,6 +163,11 @@ class FollowTest {
         assertThat(next.host).isNotEqualTo(first.host);
         assertThat(next.since).isEqualTo("token");
         assertThat(next.interest).isEqualTo(interest("ORDERS"));
+
+        snapshot(rig, 100, ORDER);
+        next.beats(Duration.ofMinutes(1));
+        assertThat(rig.ended(rig.client.followAsync("db"))).isFalse();
+        assertThat(rig.servers.newestWatch().host).isEqualTo(next.host);
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import io.rollcall.client.Interest;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
+import io.rollcall.server.platform.http.connections.HangUps;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.ProblemException;
@@ -95,6 +96,10 @@ public record WatchResource(WatchHub hub, Executor longPolls) implements DirectR
         response.setHeader("X-Accel-Buffering", "no");
         if (!response.isSuspended()) {
             response.suspend();
+        }
+        if (filter.interest() != null && asked.patience() == null) {
+            // A follower replaces its stream for each new name. The old ones must not count as watchers and callers.
+            HangUps.detect(response, connection);
         }
         new WatchConnection(hub, longPolls, response, connection).watch(asked);
         return null;

@@ -3,6 +3,8 @@ package io.rollcall.server.protocol.v1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.client.ClientSettings;
+import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
@@ -17,6 +19,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Nested;
@@ -226,6 +229,26 @@ class WatchResourceTest {
         HttpAnswer refused = node.get("/api/v1/watch").expectProblem(503, "55 watchers of your address");
         assertThat(refused.header("Retry-After")).isNotEmpty();
         assertThat(node.watches.watchers()).isEqualTo(55);
+    }
+
+    @Test
+    void a_client_that_adds_names_stays_one_watcher() {
+        node.register(LocalNode.instance("DB", "db-1"));
+        ClientSettings settings = ClientSettings.builder()
+                .server(node.url())
+                .onDemand(Eventually.PATIENCE)
+                .build();
+
+        try (RegistryClient client = RegistryClient.start(settings)) {
+            assertThat(Stream.of("mail", "orders", "db").flatMap(name -> client.application(name).stream()))
+                    .extracting(Instance::id)
+                    .containsExactly("db-1");
+
+            // The node's clock stands still, so no beat reveals the closed streams.
+            Eventually.until(() -> node.watches.watchers() == 1);
+            node.register(LocalNode.instance("MAIL", "mail-1"));
+            Eventually.until(() -> client.choose("mail").isPresent());
+        }
     }
 
     @Test

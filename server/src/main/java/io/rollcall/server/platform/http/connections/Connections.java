@@ -44,6 +44,7 @@ public final class Connections {
                 chain.add(network + 1, new HandshakeQueue(handshakes, filter.failures));
             });
             chain.add(network + 1, new ConnectionBudget(budget, nanos));
+            chain.add(network + 1, new HangUps());
             chain.add(network + 1, limits);
         });
     }
