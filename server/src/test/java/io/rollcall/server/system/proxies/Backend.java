@@ -19,8 +19,12 @@ final class Backend implements AutoCloseable {
     private final HttpServer server;
 
     Backend(String id) throws IOException {
+        this(id, 0);
+    }
+
+    Backend(String id, int port) throws IOException {
         this.id = id;
-        server = HttpServer.create(Ports.loopback(0), 128);
+        server = HttpServer.create(Ports.loopback(port), 128);
         server.createContext("/", exchange -> {
             byte[] body = id.getBytes(StandardCharsets.UTF_8);
             // The JDK's server closes idle connections, which would race with a proxy that reuses them.

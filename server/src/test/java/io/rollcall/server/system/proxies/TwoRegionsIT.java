@@ -12,6 +12,7 @@ import io.rollcall.server.system.nacos.NacosPrograms;
 import io.rollcall.server.system.nacos.RealNacosClient;
 import io.rollcall.testkit.BackgroundTasks;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.LongRun;
 import io.rollcall.testkit.Ports;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,18 +76,25 @@ class TwoRegionsIT {
                 inEast.registerAt(east);
                 callers.await(inEast);
 
-                // An instance that is killed stops renewing.
-                east.putJson(
-                        "/api/v1/instances/ORDERS/in-east",
-                        InstanceBody.of(Backends.at("ORDERS", "in-east", "127.0.0.1", inEast.port())
-                                .withLease(new LeaseTerms(1, 3))));
+                crashWithShortLeases(east, inEast);
                 callers.await(inWest);
+                assertThat(east.read("/api/v1/protection").path("held")).isNotEmpty();
                 inEast.registerAt(east);
                 callers.await(inEast);
 
                 assertThat(tap.exchanges("GET", "apps/?")).hasSize(fullLists);
             }
         }
+    }
+
+    /** Lets ten instances at one port stop renewing, which is enough for self-preservation to hold them. */
+    private static void crashWithShortLeases(RollcallProcess node, Backend backend) {
+        Stream.concat(IntStream.range(1, 10).mapToObj(number -> "crashed-" + number), Stream.of(backend.id))
+                .map(id ->
+                        Backends.at("ORDERS", id, "127.0.0.1", backend.port()).withLease(new LeaseTerms(1, 3)))
+                .forEach(instance -> assertThat(
+                                node.putJson("/api/v1/instances/" + instance.key(), InstanceBody.of(instance)))
+                        .matches(HttpAnswer::isGood));
     }
 
     private record Callers(SpringClient spring, Supplier<String> starter, RealNacosClient nacos, RunningProxy haproxy) {
@@ -95,9 +104,9 @@ class TwoRegionsIT {
                 assertThat(Stream.generate(starter).limit(4)).containsOnly(only.id);
                 assertThat(spring.discovery().getInstances("orders"))
                         .map(instance -> instance.getPort())
-                        .containsExactly(only.port());
+                        .containsOnly(only.port());
                 assertThat(nacos.call("event", "orders").findValuesAsText("port"))
-                        .containsExactly("" + only.port());
+                        .containsOnly("" + only.port());
             });
         }
     }
