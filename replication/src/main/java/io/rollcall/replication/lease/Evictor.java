@@ -52,7 +52,12 @@ public final class Evictor {
             return List.of();
         }
         namespaces.values().forEach(each -> each.begin(now));
+        List<InstanceKey> evicted = new ArrayList<>();
         for (Lease due : book.takeDue(now)) {
+            if (due.isImported() && book.expire(due, now)) {
+                evicted.add(due.key());
+                continue;
+            }
             namespaces
                     .computeIfAbsent(Namespace.of(due.key()), first -> new NamespaceEvictor(book, selfPreservation))
                     .add(due);
@@ -61,7 +66,7 @@ public final class Evictor {
         boolean isAnyOverdue = namespaces.values().stream().anyMatch(NamespaceEvictor::hasOverdue);
         lastLook = isAnyOverdue ? now : lastLook;
         Map<Namespace, Integer> missing = isAnyOverdue ? book.missingRenewals(now, NamespaceEvictor.WINDOW) : Map.of();
-        List<InstanceKey> evicted = new ArrayList<>();
+
         namespaces.forEach((namespace, each) ->
                 evicted.addAll(each.decide(book.size(namespace), missing.getOrDefault(namespace, 0), now, wallMillis)));
         namespaces.values().removeIf(NamespaceEvictor::isIdle);

@@ -30,6 +30,9 @@ public final class Lease {
     /** Whether this node is the instance's home. Written only by the owner of the book. */
     private volatile boolean home;
 
+    /** Whether an import has started this lease, and nothing has renewed it. Self-preservation ignores such a lease. */
+    private volatile boolean imported;
+
     /** Whether a Eureka peer has ever forwarded a request of this instance to this node. */
     private volatile boolean forwardedBefore;
 
@@ -95,6 +98,14 @@ public final class Lease {
 
     void setHome(boolean isHome) {
         home = isHome;
+    }
+
+    public void markImported() {
+        imported = true;
+    }
+
+    boolean isImported() {
+        return imported;
     }
 
     public @Nullable Arrival arrival() {
@@ -208,6 +219,9 @@ public final class Lease {
         if (isPermanent()) {
             return true;
         }
+        if (imported) {
+            imported = false;
+        }
         while (true) {
             long seen = state;
             if (seen < 0) {
@@ -258,7 +272,7 @@ public final class Lease {
     }
 
     boolean isRenewalMissing(long now) {
-        return now - renewedAt() > renewalWithinNanos();
+        return !imported && now - renewedAt() > renewalWithinNanos();
     }
 
     /** Longest time between two renewals of a live instance: one and a half intervals, at most the lease duration. */

@@ -8,6 +8,7 @@ import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.WritableText;
+import io.rollcall.replication.lease.ImportMark;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.DirtyCheck;
 import io.rollcall.replication.record.Footprint;
@@ -73,6 +74,9 @@ public record ClientOperations(
                 write(key, encoded, dirty, origin);
             } else if (hadGone || !renewsUnchanged(before, encoded, origin)) {
                 write(key, encoded, dirty, origin);
+            }
+            if (ImportMark.isOn(incoming)) {
+                state.live().require(key).lease().markImported();
             }
             if (status.stated() != arriving.status()) {
                 state.count(ReplicationCounter.STATUS_IGNORED, key);

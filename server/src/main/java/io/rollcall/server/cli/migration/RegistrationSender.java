@@ -3,6 +3,7 @@ package io.rollcall.server.cli.migration;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.replication.lease.ImportMark;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.NodeClient;
@@ -76,7 +77,7 @@ final class RegistrationSender {
                         address,
                         base.resolve("apps/" + NodeClient.path(instance.key().app())))
                 .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(EurekaJson.registration(instance)))
+                .POST(HttpRequest.BodyPublishers.ofByteArray(EurekaJson.registration(ImportMark.addTo(instance))))
                 .build();
     }
 

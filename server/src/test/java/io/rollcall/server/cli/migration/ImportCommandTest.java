@@ -22,6 +22,7 @@ import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.testkit.Ports;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -30,6 +31,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which instances {@code rollcall import} copies, and what it prints. */
 class ImportCommandTest {
@@ -282,5 +285,23 @@ class ImportCommandTest {
 
         assertThat(node.find("MY APP+Ü", "host:8080:x y%2Fz")).isNotNull();
         assertThat(node.find("A?B#C", "ü")).isNotNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "2, 0", "8, 8"})
+    void self_preservation_counts_and_holds_only_the_imported_instances_that_have_renewed(int renewing, int held) {
+        old.lists(IntStream.range(0, 20)
+                .mapToObj(number -> shown(
+                        instance("SHOP", "shop-" + number).withLease(new LeaseTerms(1, number < renewing ? 3 : 10))))
+                .toArray(RegisteredInstance[]::new));
+        bring().expect(0);
+        IntStream.range(0, renewing)
+                .forEach(number -> node.put("/eureka/apps/SHOP/shop-" + number).expect(200));
+
+        node.pass(Duration.ofSeconds(5));
+        assertThat(node.json("/api/v1/protection").path("held")).hasSize(held);
+
+        node.pass(Duration.ofSeconds(10));
+        assertThat(node.json("/eureka/apps").findValues("instanceId")).hasSize(held);
     }
 }
