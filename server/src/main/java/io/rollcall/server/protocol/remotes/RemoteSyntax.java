@@ -22,7 +22,8 @@ final class RemoteSyntax {
     private static final int MAX_REMOTES = 32;
 
     private static final Pattern ENTRY = Pattern.compile("(?s)([\\w-]+)\\s*(?:=|:(?!//))\\s*(.*)");
-    private static final Pattern OPTION = Pattern.compile("(?i)(credentials-file|trusted-file|namespace|group)=(.+)");
+    private static final String OPTIONS = "credentials-file|trusted-file|namespace|group";
+    private static final Pattern OPTION = Pattern.compile("(?i)(" + OPTIONS + ")=(.+)");
 
     /** A mapping in a file needs a name for its URLs. */
     private static final Pattern URL = Pattern.compile("(?i)(?:urls?=)?(https?://.*)");
@@ -81,6 +82,8 @@ final class RemoteSyntax {
                 }
             } else if (url.matches()) {
                 servers.add(server(url.group(1)));
+            } else if (word.matches("(?i)(" + OPTIONS + "|urls?)=")) {
+                throw new IllegalArgumentException(word + " has no value");
             } else {
                 throw new IllegalArgumentException(
                         "word " + number + " is neither an option nor a URL with http:// or https://");

@@ -196,7 +196,7 @@ class NacosImportTest {
     }
 
     @Test
-    void only_persistent_instances_are_imported_of_what_the_target_borrows_from_the_source() {
+    void an_import_skips_the_ephemeral_instances_that_the_target_borrows() {
         answers(
                 CATALOG,
                 "{'count':2,'serviceList':[{'name':'Shop','groupName':'DEFAULT_GROUP'},{'name':'db','groupName':'PAY'}]}");

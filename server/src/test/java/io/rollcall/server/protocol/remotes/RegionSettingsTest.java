@@ -95,6 +95,7 @@ class RegionSettingsTest {
                 "fallback: {public: west, except: db} | their own key, fallback-except",
                 "fallback.except=db | the nearest is fallback-except",
                 "remotes.poll=1s | the nearest is remotes-poll",
+                "remotes.west.url= | remote west: url= has no value",
                 "fallback.public= | names no fallback",
                 "remotes: {west: []} | remote west: it has no URL",
                 "remotes: {west: {url: 'http://a', grop: A}} | remote west: word 2 is neither an option",

@@ -2,6 +2,7 @@ package io.rollcall.server.system.proxies;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.SpringEurekaServer;
@@ -49,6 +50,9 @@ class TwoRegionsIT {
             west.with("remotes=east=" + east.url(), FALLBACK + "east").started();
             inEast.registerAt(east);
             inWest.registerAt(west);
+            // The starter distrusts a list that loses more than half of all instances.
+            IntStream.range(0, 12)
+                    .forEach(number -> register(east, Backends.at("OTHER", "other-" + number, "127.0.0.1", 1)));
             RunningProxy haproxy = programs.haproxy(List.of(dns), "hold obsolete 3s");
             List<String> calls = new CopyOnWriteArrayList<>();
             try (Wiretap tap = new Wiretap(east);
@@ -92,9 +96,12 @@ class TwoRegionsIT {
         Stream.concat(IntStream.range(1, 10).mapToObj(number -> "crashed-" + number), Stream.of(backend.id))
                 .map(id ->
                         Backends.at("ORDERS", id, "127.0.0.1", backend.port()).withLease(new LeaseTerms(1, 3)))
-                .forEach(instance -> assertThat(
-                                node.putJson("/api/v1/instances/" + instance.key(), InstanceBody.of(instance)))
-                        .matches(HttpAnswer::isGood));
+                .forEach(instance -> register(node, instance));
+    }
+
+    private static void register(RollcallProcess node, Instance instance) {
+        assertThat(node.putJson("/api/v1/instances/" + instance.key(), InstanceBody.of(instance)))
+                .matches(HttpAnswer::isGood);
     }
 
     private record Callers(SpringClient spring, Supplier<String> starter, RealNacosClient nacos, RunningProxy haproxy) {
