@@ -78,7 +78,7 @@ class StartScriptTest {
         int exit = process.awaitEnd(Duration.ofSeconds(20));
         assertThat(exit).as(process.output()).isZero();
         Eventually.until("the builder has ended", () -> ProcessHandle.allProcesses()
-                .noneMatch(other -> other.info().commandLine().orElse("").contains(script.toString())));
+                .noneMatch(other -> other.info().commandLine().orElse("").contains(folder + "/")));
         return process.output().lines().toList();
     }
 
@@ -268,18 +268,20 @@ class StartScriptTest {
 
     /** The JVM would block on a full pipe. A program that ends at once stands for the end of the first minute. */
     @Test
-    void the_builder_closes_the_pipe_before_it_goes_on() throws Exception {
+    void neither_the_jvm_nor_a_reader_of_its_output_waits_for_the_builder() throws Exception {
         Path tools = Files.createDirectories(folder.resolve("tools"));
         Path ended = folder.resolve("ended");
         Map<Path, String> programs = Map.of(
                 tools.resolve("timeout"), "echo " + PORT_CLASS + "; echo",
                 tools.resolve("flock"),
                         "while [ -d " + tools + " ] && [ ! -e " + ended + " ]; do sleep 0.1; done; exit 1",
-                folder.resolve("jdk/bin/java"), "yes >&9; touch " + ended);
+                folder.resolve("jdk/bin/java"), "yes >&9");
         for (Map.Entry<Path, String> program : programs.entrySet()) {
             Files.writeString(program.getKey(), "#!/bin/sh\n" + program.getValue() + "\n");
             assertThat(program.getKey().toFile().setExecutable(true)).isTrue();
         }
+
+        script = Files.writeString(folder.resolve("caller"), "bash " + script + " 2>&1 | cat; touch " + ended);
 
         started("17.0.15", Map.of("PATH", tools + ":" + System.getenv("PATH")));
 
