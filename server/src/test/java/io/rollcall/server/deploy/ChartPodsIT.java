@@ -178,14 +178,14 @@ class ChartPodsIT {
         }
     }
 
-    /** Connects as a member of an earlier release does, because the Raft port closes connections that name no protocol. */
+    /** Connects as a member does, because the Raft port closes connections that name no protocol. */
     private Certificate shownToMembers(Pod pod) throws Exception {
         SSLContext member = SSLContext.getInstance("TLS");
         IdentityFiles identity = IdentityFiles.open(
                 workingDirectory.resolve("raft-key.pem"), workingDirectory.resolve("raft-certificate.pem"));
         TrustedFile trusted = TrustedFile.open(workingDirectory.resolve("raft-trusted.pem"));
         member.init(new KeyManager[] {identity.keyManager()}, new TrustManager[] {trusted.trustManager()}, null);
-        return shown(pod, RAFT_PORT, member, "h2");
+        return shown(pod, RAFT_PORT, member, "rollcall-raft");
     }
 
     private static Certificate shown(Pod pod, int port, SSLContext caller, String... protocols) throws IOException {
