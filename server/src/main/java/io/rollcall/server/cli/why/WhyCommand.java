@@ -91,19 +91,22 @@ public final class WhyCommand extends NodeCommand {
 
     /** Asks for the history below a path. Returns null for nodes of earlier releases. */
     static @Nullable HistoryDocument history(NodeClient node, String path) {
-        try {
-            return node.get(path + "/history", HistoryDocument.class);
-        } catch (CommandFailedException failed) {
-            if (failed.exitCode() == CommandFailedException.REFUSED) {
-                throw failed;
-            }
-            return null;
-        }
+        return ifServed(node, path + "/history", HistoryDocument.class).orElse(null);
     }
 
     /** Empty if the namespace has no fallback, or the node has an earlier release. */
     static Optional<Ranking> ranking(NodeClient node, String app) {
-        return node.find("GET", "applications/" + NodeClient.path(app) + "/ranking")
-                .map(found -> node.as(Ranking.class, found));
+        return ifServed(node, "applications/" + NodeClient.path(app) + "/ranking", Ranking.class);
+    }
+
+    private static <T extends Record> Optional<T> ifServed(NodeClient node, String path, Class<T> type) {
+        try {
+            return node.find("GET", path).map(found -> node.as(type, found));
+        } catch (CommandFailedException failed) {
+            if (failed.exitCode() == CommandFailedException.REFUSED) {
+                throw failed;
+            }
+            return Optional.empty();
+        }
     }
 }

@@ -59,7 +59,7 @@ public final class ComposedViews {
     public Optional<Ranking> ranking(Namespace namespace, String application) {
         return Optional.of(fallbacks.of(namespace))
                 .filter(lenders -> !lenders.isEmpty())
-                .map(lenders -> new Candidates(borrowed.current(namespace, lenders).inputs)
+                .map(lenders -> new AllSources(borrowed.current(namespace, lenders).inputs)
                         .of(InstanceKey.appName(application))
                         .explain());
     }

@@ -96,15 +96,15 @@ final class Layer {
     }
 
     private void chooseAll(Layer previous, Update update) {
-        Candidates candidates = new Candidates(inputs);
-        Set<String> concerned = concerned(candidates);
+        AllSources allSources = new AllSources(inputs);
+        Set<String> concerned = concerned(allSources);
         Set<String> names = new HashSet<>(concerned);
         if (previous != base) {
             names.addAll(previous.entries.keySet());
         }
         for (String name : names) {
             Entry before = previous.entries.getOrDefault(name, previous.base.entries.get(name));
-            Entry now = next(before, candidates.of(name), update);
+            Entry now = next(before, allSources.of(name), update);
             if (now != before || previous == base || !previous.entries.containsKey(name)) {
                 update.chosen.accept(before, now);
             }
@@ -118,15 +118,15 @@ final class Layer {
     }
 
     /** The applications whose choice can differ from that of the base. */
-    private Set<String> concerned(Candidates candidates) {
+    private Set<String> concerned(AllSources allSources) {
         Set<String> names = new HashSet<>(inputs.own.applications().names());
         names.addAll(inputs.own.recent().gone().names());
         if (base == EMPTY) {
             inputs.lent.forEach(lent -> names.addAll(lent.applications().names()));
         }
-        candidates.served().stream().filter(base.entries::containsKey).forEach(names::add);
+        allSources.served().stream().filter(base.entries::containsKey).forEach(names::add);
         for (String name : base.aliased) {
-            if (!names.contains(name) && !candidates.of(name).served().isEmpty()) {
+            if (!names.contains(name) && !allSources.of(name).served().isEmpty()) {
                 names.add(name);
             }
         }

@@ -46,7 +46,7 @@ public final class CopyKeeper {
     private final ListFile.Address source;
     private final ListFile lastRun;
     private final ListFile file;
-    private final Supplier<Optional<Duration>> age;
+
     private final Set<InstanceKey> changed = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean lacksChanges = new AtomicBoolean();
 
@@ -70,7 +70,7 @@ public final class CopyKeeper {
         String kind = "copy-" + remote.name();
         InstantSource wall = environment.wall();
         this.remote = remote;
-        this.age = age;
+
         this.loop = environment.loop(kind);
         this.source = new ListFile.Address(sourceHash, false);
         this.lastRun = new ListFile(config, kind, wall);

@@ -43,7 +43,7 @@ class MirrorTest {
         VirtualCluster east = new VirtualCluster(folder, nodes)
                 .set("remotes=west=" + west.url(), "fallback=public=west", "remotes-keep=1m");
         east.members().forEach(member -> member.linkToRemotes(link));
-        return nodes == 1 ? east.set("peers=", "remember=true") : east;
+        return nodes == 1 ? east.set("remember=true", "peers=") : east;
     }
 
     private static List<String> orders(LocalNode node) {

@@ -311,6 +311,20 @@ class RemotesTest {
     }
 
     @Test
+    void why_works_with_an_earlier_release_that_has_no_route_for_the_ranking() {
+        try (LocalNode node = new LocalNode()) {
+            node.register("ORDERS", "a");
+            for (String path : List.of("/api/v1/cluster", "/api/v1/applications/ORDERS")) {
+                server.stubFor(get(path).willReturn(okJson(node.get(path).text())));
+            }
+
+            assertThat(CommandRun.of("why", "orders", "--at", url()).out())
+                    .contains("Instances: 1 listed")
+                    .doesNotContain("rank");
+        }
+    }
+
+    @Test
     void a_nacos_server_is_polled() {
         listAtNacos();
         try (LocalNode node = new LocalNode("remotes=west=" + url() + "/nacos")) {

@@ -24,7 +24,8 @@ export function OwnInstances({ failover, world }) {
       button("Put back", () => world.ask(putBack({ app, id, mode })), { "aria-label": `Put back ${printable(id)}` }) });
   }
   const since = duration(sinceMillisAgo / 1000);
-  return card("own", "Own instances", `none has been up for ${since}, so callers get those of ${printable(origin)}`,
+  return card("own", "Own instances",
+    `each has been held or not up for ${since}, so callers get those of ${printable(origin)}`,
     value === null ? pending(failure)
       : shown.length === 0 ? empty("All have gone.") : table(columns, shown, ({ id }) => id),
     pages);

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Set;
 
 /** The sources of one namespace at one moment. It finds what {@link Borrowing} needs for each application. Immutable. */
-final class Candidates {
+final class AllSources {
     private final Layer.Inputs inputs;
 
     /** The names and virtual addresses of the living own instances. */
     private final Set<String> served = new HashSet<>();
 
-    Candidates(Layer.Inputs inputs) {
+    AllSources(Layer.Inputs inputs) {
         this.inputs = inputs;
         for (ApplicationView application : inputs.own().applications().all()) {
             Source own = inputs.doubts().source(application);
