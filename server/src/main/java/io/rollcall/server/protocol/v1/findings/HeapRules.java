@@ -37,7 +37,7 @@ final class HeapRules {
                 .map(remote -> Finding.problem(
                         "Node " + node + " uses " + remote.usedBytes() / MIB + " of the " + remote.capacityBytes() / MIB
                                 + " MiB that its heap budget has for remote " + remote.name()
-                                + ". Beyond that, no further application can fail over to it.",
+                                + ". Beyond that, it keeps only a part, and failovers can be late or missing.",
                         "ROLLCALL_JAVA_OPTS=-Xmx" + 2 * heap.maxBytes() / MIB + "m   (node " + node + ")"))
                 .toList();
     }
