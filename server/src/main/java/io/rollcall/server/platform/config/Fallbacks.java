@@ -60,7 +60,7 @@ public final class Fallbacks {
         return ApplicationPattern.list(text.replaceAll("[\\s,;]+", " ").strip().replace(' ', ','));
     }
 
-    /** @param patterns of the applications that no namespace borrows, in upper case; see {@link Namespace#matches} */
+    /** Returns these rules with exceptions: patterns in upper case, as {@link Namespace#matches} takes them. */
     public Fallbacks except(List<String> patterns) {
         return new Fallbacks(rules, patterns);
     }

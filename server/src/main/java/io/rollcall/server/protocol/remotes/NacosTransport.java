@@ -19,12 +19,12 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -50,7 +50,7 @@ final class NacosTransport implements RegistryTransport {
     /** Each reader keeps the token of its login. */
     private final Map<ServerAddress, ServerReader> readers = new HashMap<>();
 
-    private final Set<CompletableFuture<?>> open = new HashSet<>();
+    private final List<CompletableFuture<?>> open = new ArrayList<>();
     private long startNanos;
 
     /** Of the current reading. The HTTP client's threads add to it. */
@@ -148,7 +148,7 @@ final class NacosTransport implements RegistryTransport {
         Duration limit = environment.realLimit(RemoteAccess.CALLS.requestTimeout());
         try {
             Received<byte[]> response = exchange.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-            open.remove(exchange);
+            open.removeIf(CompletableFuture::isDone);
             if (response.statusCode() == 403
                     && HttpsGate.isRefusal(new String(response.body(), StandardCharsets.UTF_8))) {
                 throw failure(RemoteAccess.NEEDS_HTTPS);
