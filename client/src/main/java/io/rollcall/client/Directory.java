@@ -8,6 +8,7 @@ import io.rollcall.client.internal.directory.Outline;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Applications;
+import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
@@ -113,13 +114,23 @@ public final class Directory {
                 .map(registered -> registered.instance().status()));
     }
 
-    /** Adds all instances that are in {@code before} and not in this directory. */
+    /** Adds all instances that are in {@code before} and not in this directory, unless a failover has replaced them. */
     Directory keeping(Directory before) {
         return partOf(outline == null ? null : outline.keeping(before.registryNames()))
                 .with(before.changesSince(this).stream()
-                        .filter(change -> change.action() == ActionType.ADDED)
+                        .filter(change -> change.action() == ActionType.ADDED
+                                && !hasOtherOrigin(change.instance().instance()))
                         .map(change -> new InstanceUpdate.Shown(change.instance()))
                         .toList());
+    }
+
+    /** All instances of an application have the same origin. */
+    private boolean hasOtherOrigin(Instance missing) {
+        String origin = missing.metadata().get(Destination.ORIGIN);
+        return instances.of(missing.app()).values().stream()
+                .limit(1)
+                .anyMatch(listed ->
+                        !Objects.equals(origin, listed.instance().metadata().get(Destination.ORIGIN)));
     }
 
     /** The changes that lead from an earlier directory of the same client to this one, removals last. */

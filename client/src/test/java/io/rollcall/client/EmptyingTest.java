@@ -11,11 +11,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.rollcall.client.internal.directory.RecentPeak;
+import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.testkit.Instances;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -227,5 +230,19 @@ class EmptyingTest {
         assertThat(List.of(peak.at(9), peak.at(19), peak.at(25), peak.at(45))).containsExactly(5, 5, 3, 3);
         peak.note(1, 46);
         assertThat(peak.at(90)).isEqualTo(1);
+    }
+
+    @Test
+    void a_failover_replaces_the_instances_also_in_a_list_that_is_distrusted() {
+        ClientRig east = ClientRig.listing(IntStream.range(0, 12)
+                .mapToObj(id -> Instances.up(id < 10 ? "ORDERS" : "DB", "east-" + id))
+                .toArray(Instance[]::new));
+        Instance borrowed = Instances.up("ORDERS", "west").withMetadata(Map.of(Destination.ORIGIN, "west"));
+
+        east.servers.list("a", borrowed);
+        east.advance(Duration.ofSeconds(31));
+
+        assertThat(east.client.application("ORDERS")).containsExactly(borrowed);
+        assertThat(east.client.application("DB")).hasSize(2);
     }
 }

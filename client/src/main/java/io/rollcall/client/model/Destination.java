@@ -39,6 +39,9 @@ public record Destination(
     /** The metadata that is {@code nacos} if a Nacos client has registered the instance. */
     public static final String PROTOCOL = "rollcall.protocol";
 
+    /** The metadata that names the namespace or remote from which the registry has borrowed the instance. */
+    public static final String ORIGIN = "rollcall.origin";
+
     /** The greatest weight that Nacos can express. Greater ones count as this one. */
     public static final double MAX_WEIGHT = 10_000;
 

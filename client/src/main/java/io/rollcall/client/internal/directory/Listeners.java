@@ -34,7 +34,7 @@ public final class Listeners {
     /** Each listener has its own {@code waiting}, so two registrations of the same consumer are never equal. */
     private record Listener(String app, Consumer<List<Instance>> consumer, AtomicBoolean waiting) {}
 
-    /** @param loaded delays the first call, which would otherwise report a list that is only empty so far */
+    /** The first call waits for {@code loaded}, because the list is empty until then. */
     public Subscription add(String app, Consumer<List<Instance>> consumer, CompletableFuture<Void> loaded) {
         Listener listener = new Listener(app, consumer, new AtomicBoolean(true));
         listeners.add(listener);

@@ -55,7 +55,7 @@ public final class OpenWatch {
         return open && loop.nanos() - openedNanos >= STABLE_AFTER.toNanos();
     }
 
-    /** @param interest null for the whole registry */
+    /** Without an interest, the watch has the whole registry. */
     public void connect(RegistryTransport transport, @Nullable Interest interest, @Nullable String token) {
         Consumer<WatchSignal> receiver = loop.callback(this::receive);
         stream = interest == null

@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.compose;
 
+import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Namespace;
@@ -7,7 +8,7 @@ import java.util.Map;
 
 /** The metadata that names the namespace of a borrowed instance, or the remote of a copy. */
 public final class Origin {
-    public static final String KEY = "rollcall.origin";
+    public static final String KEY = Destination.ORIGIN;
 
     private Origin() {}
 
