@@ -51,7 +51,8 @@ final class AllSources {
                 name,
                 own == null ? null : inputs.doubts().source(own),
                 fallbacks,
-                Set.copyOf(taken),
-                inputs.exceptions().stream().anyMatch(pattern -> ApplicationPattern.matches(pattern, name)));
+                taken.size() == 1 ? Set.of(taken.get(0)) : Set.copyOf(taken),
+                !inputs.exceptions().isEmpty()
+                        && inputs.exceptions().stream().anyMatch(pattern -> ApplicationPattern.matches(pattern, name)));
     }
 }

@@ -157,7 +157,7 @@ final class Layer {
     /** The changes of the chosen source. */
     private @Nullable ApplicationView recent(Entry entry, Function<RecentChanges, ApplicationIndex> kind) {
         Choice choice = entry.choice;
-        for (RegistryView source : sources(entry)) {
+        for (RegistryView source : choice.rank() == Rank.OWN ? List.of(inputs.own) : sources(entry)) {
             ApplicationView changed = kind.apply(source.recent()).get(entry.borrowing.name());
             if (changed != null
                     && (choice.shown() == null

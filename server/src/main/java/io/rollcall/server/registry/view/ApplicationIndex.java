@@ -100,6 +100,11 @@ public final class ApplicationIndex implements ListVersion {
 
     private static ApplicationView[] replaced(
             ApplicationView[] row, @Nullable ApplicationView before, @Nullable ApplicationView after) {
+        if (before != null && after != null) {
+            ApplicationView[] next = row.clone();
+            next[Arrays.asList(row).indexOf(before)] = after;
+            return next;
+        }
         List<ApplicationView> applications = new ArrayList<>(List.of(row));
         int place = before == null ? applications.size() : applications.indexOf(before);
         if (before != null) {
