@@ -1,5 +1,6 @@
 package io.rollcall.benchmarks;
 
+import io.rollcall.benchmarks.clients.ClientsCommand;
 import io.rollcall.benchmarks.compare.CompareCommand;
 import io.rollcall.benchmarks.consensus.ConsensusCommand;
 import io.rollcall.benchmarks.dns.DnsCommand;
@@ -14,6 +15,7 @@ public final class Benchmarks {
     private static final String USAGE =
             """
             usage: java -jar benchmarks.jar COMMAND
+              clients                            clients that follow some applications, beside Netflix's
               compare [--quick]                  beside a Spring Cloud Eureka server
               consensus writes|failover|restart  persistent entries, beside etcd
               dns                                DNS queries, beside dnsmasq
@@ -43,6 +45,7 @@ public final class Benchmarks {
 
     private static void run(String command, String[] rest) throws Exception {
         switch (command) {
+            case "clients" -> ClientsCommand.run(rest);
             case "compare" -> CompareCommand.run(rest);
             case "consensus" -> ConsensusCommand.run(rest);
             case "dns" -> DnsCommand.run(rest);

@@ -2,6 +2,8 @@ package io.rollcall.benchmarks.compare;
 
 import io.rollcall.benchmarks.Jvm;
 import io.rollcall.benchmarks.Server;
+import io.rollcall.benchmarks.spring.ClientProbe;
+import io.rollcall.benchmarks.spring.NetflixProgram;
 import io.rollcall.benchmarks.spring.SpringEureka;
 import io.rollcall.benchmarks.spring.SpringReader;
 import io.rollcall.testkit.TestProcess;
@@ -23,7 +25,7 @@ import java.util.regex.Pattern;
  * A real Spring Cloud Eureka server with its own class path. Only the main classes come from this program. They are
  * copied out of this program's jar, because its other classes would conflict with those of the server.
  */
-final class Reference {
+public final class Reference {
     private static final Pattern VERSION = Pattern.compile("spring-cloud-netflix-eureka-server-([^/]+)\\.jar");
     private static final Pattern CORE = Pattern.compile("/eureka-core-([0-9][^/]*)\\.jar");
 
@@ -67,7 +69,7 @@ final class Reference {
      * @param list file with its class path, written by the build
      * @param directory directory for the main classes and the logs
      */
-    static Reference find(Path list, Path directory) throws IOException {
+    public static Reference find(Path list, Path directory) throws IOException {
         if (!Files.exists(list)) {
             throw new IOException(list
                     + " with the class path of a Spring Cloud Eureka server is missing: `mvn -DskipTests package` writes it"
@@ -81,7 +83,7 @@ final class Reference {
                         jar + ", which is listed in " + list + ", is missing: run `mvn -DskipTests package` again");
             }
         }
-        for (Class<?> main : List.of(SpringEureka.class, SpringReader.class)) {
+        for (Class<?> main : List.of(SpringEureka.class, SpringReader.class, NetflixProgram.class, ClientProbe.class)) {
             String name = main.getName().replace('.', '/') + ".class";
             Path file = directory.resolve(name);
             Files.createDirectories(Objects.requireNonNull(file.getParent()));
@@ -130,6 +132,13 @@ final class Reference {
         all.putAll(properties);
         return TestProcess.start(
                 command(List.of("-Xmx256m"), List.of(SpringReader.class.getName(), application), all), listener);
+    }
+
+    /** Returns the command of {@link NetflixProgram}. */
+    public ProcessBuilder netflixClient(List<String> flags, String... arguments) {
+        List<String> all = new ArrayList<>(List.of("-cp", classPath, NetflixProgram.class.getName()));
+        all.addAll(List.of(arguments));
+        return Jvm.command(flags, all);
     }
 
     private ProcessBuilder command(List<String> flags, List<String> program, Map<String, String> properties) {

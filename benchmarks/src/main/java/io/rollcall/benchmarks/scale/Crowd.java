@@ -14,126 +14,169 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 
 /**
- * Many watchers on one selector. Each records when a marker arrives, and parses nothing else, so that the program uses
+ * Many watchers on one selector. Each records when a mark arrives, and parses no JSON, so that the program uses
  * little processor time compared with the server.
  */
 public final class Crowd implements AutoCloseable {
-    /** Bytes kept between two reads, because a marker may be split. Longer than any marker. */
-    private static final int REST_BYTES = 48;
-
-    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(3);
 
     private final Selector selector = Selector.open();
     private final List<Member> members = new ArrayList<>();
     private final ByteBuffer buffer = ByteBuffer.allocate(262_144);
-    private byte[] marker = {};
-    private int open;
+    private int waiting;
+    private long receivedBytes;
 
     private static final class Member {
-        private final byte[] rest = new byte[REST_BYTES];
-        private int restLength;
+        /** Empty if the watcher follows everything. */
+        private final Set<String> applications;
+
+        private WatchScanner scanner = new WatchScanner();
         private long foundAt;
+
+        Member(List<String> applications) {
+            this.applications = Set.copyOf(applications);
+        }
+
+        boolean follows(String application) {
+            return applications.isEmpty() || applications.contains(application);
+        }
+
+        String path(String token) {
+            if (applications.isEmpty()) {
+                return "/api/v1/watch" + (token.isEmpty() ? "" : "?since=" + token);
+            }
+            return "/api/v1/watch/applications?names=" + String.join(",", applications)
+                    + (token.isEmpty() ? "" : "&since=" + token);
+        }
     }
 
     public Crowd() throws IOException {}
 
-    /** Connects further watchers and reads until each has received the complete snapshot. */
+    /** Connects further watchers of everything, and reads until each has received the complete snapshot. */
     public void join(int port, int count) throws IOException {
-        marker = "\nid: ".getBytes(StandardCharsets.UTF_8);
+        join(port, count, watcher -> List.of());
+    }
+
+    /** Connects watchers that follow some applications, whose names are in upper case. */
+    public void join(int port, int count, IntFunction<List<String>> applications) throws IOException {
+        join(port, count, applications, "");
+    }
+
+    /** Connects watchers of everything. All others start at the token of the first, which saves their snapshots. */
+    public void joinWithoutSnapshots(int port, int count) throws IOException {
+        join(port, 1);
+        join(
+                port,
+                count - 1,
+                watcher -> List.of(),
+                members.get(members.size() - 1).scanner.token());
+    }
+
+    private void join(int port, int count, IntFunction<List<String>> applications, String token) throws IOException {
         for (int i = 0; i < count; i++) {
-            SocketChannel channel = SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-            channel.write(ByteBuffer.wrap(
-                    "GET /api/v1/watch HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.UTF_8)));
-            channel.configureBlocking(false);
-            Member member = new Member();
+            Member member = new Member(applications.apply(i));
             members.add(member);
-            channel.register(selector, SelectionKey.OP_READ, member);
-            open++;
-            if (i % 50 == 49) {
-                read(1);
-            }
+            connect(port, member, token);
         }
-        await();
+        await(members);
+    }
+
+    private void connect(int port, Member member, String token) throws IOException {
+        SocketChannel channel = SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        channel.write(StandardCharsets.UTF_8.encode(
+                "GET " + member.path(token) + " HTTP/1.1\r\nHost: localhost\r\nRollcall-Application: CALLER\r\n\r\n"));
+        channel.configureBlocking(false);
+        channel.register(selector, SelectionKey.OP_READ, member);
+        waiting++;
+        selector.selectNow();
+        readSelected();
     }
 
     /**
-     * Changes an instance, and returns the nanoseconds from the request until each watcher received the change, in
-     * ascending order.
+     * Changes an instance, and returns the nanoseconds from the request until each of its followers received the change,
+     * in ascending order.
      *
      * @param mark a text that no earlier change contains
      */
     public long[] change(int port, Instance instance, String mark) throws IOException {
-        expect("\"" + mark + "\"");
+        List<Member> followers = members.stream()
+                .filter(member -> member.follows(instance.app()))
+                .toList();
+        followers.forEach(member -> member.scanner.expect(mark));
+        waiting = followers.size();
+        LoadRequest change = LoadRequest.register(instance.withMoreMetadata(Map.of("mark", mark)));
         long sent = System.nanoTime();
-        HttpConnection.exchange(port, HttpConnection.put(LoadRequest.path(instance) + "/metadata?mark=" + mark))
-                .expect(200, "a change");
-        return Arrays.stream(await()).map(received -> received - sent).toArray();
+        HttpConnection.exchange(port, change.bytes()).expect(change.expected(), "a change");
+        return Arrays.stream(await(followers)).map(received -> received - sent).toArray();
     }
 
-    /** Sets the marker that all watchers wait for. */
-    private void expect(String text) {
-        marker = text.getBytes(StandardCharsets.UTF_8);
+    /**
+     * Resumes each watch at another node with its last token. Returns the {@link System#nanoTime} at which each watcher
+     * received the mark there, in ascending order.
+     */
+    public long[] move(int port, String mark) throws IOException {
+        disconnect();
         for (Member member : members) {
-            member.foundAt = 0;
-            member.restLength = 0;
+            String token = member.scanner.token();
+            member.scanner = new WatchScanner();
+            member.scanner.expect(mark);
+            connect(port, member, token);
         }
-        open = members.size();
+        return await(members);
     }
 
-    /** Reads until all watchers have found the marker, and returns the times in ascending order. */
-    private long[] await() throws IOException {
+    /** Reads what has arrived, and returns the bytes that all watchers have received so far. */
+    public long receivedBytes() throws IOException {
+        while (selector.selectNow() > 0) {
+            readSelected();
+        }
+        return receivedBytes;
+    }
+
+    /** Reads until no watcher waits, and returns the times of these watchers in ascending order. */
+    private long[] await(List<Member> expecting) throws IOException {
         long until = System.nanoTime() + TIMEOUT_NANOS;
-        while (open > 0 && System.nanoTime() < until) {
-            read(10);
+        while (waiting > 0 && System.nanoTime() < until) {
+            selector.select(10);
+            readSelected();
         }
-        if (open > 0) {
-            throw new IOException(open + " of " + members.size() + " watchers did not receive the marker");
+        if (waiting > 0) {
+            throw new IOException(waiting + " of " + expecting.size() + " watchers did not receive their event");
         }
-        return members.stream().mapToLong(member -> member.foundAt).sorted().toArray();
+        return expecting.stream().mapToLong(member -> member.foundAt).sorted().toArray();
     }
 
-    private void read(long millis) throws IOException {
-        selector.select(millis);
+    private void readSelected() throws IOException {
         for (SelectionKey key : selector.selectedKeys()) {
             Member member = (Member) key.attachment();
-            buffer.clear();
-            buffer.put(member.rest, 0, member.restLength);
-            if (((SocketChannel) key.channel()).read(buffer) < 0) {
+            int length = ((SocketChannel) key.channel()).read(buffer.clear());
+            if (length < 0) {
                 throw new IOException("the server ended a watch");
             }
-            scan(member);
+            receivedBytes += length;
+            if (member.scanner.scan(buffer.array(), length)) {
+                member.foundAt = System.nanoTime();
+                waiting--;
+            }
         }
         selector.selectedKeys().clear();
     }
 
-    private void scan(Member member) {
-        byte[] bytes = buffer.array();
-        int length = buffer.position();
-        if (member.foundAt == 0 && contains(bytes, length)) {
-            member.foundAt = System.nanoTime();
-            open--;
+    private void disconnect() throws IOException {
+        for (SelectionKey key : selector.keys()) {
+            key.channel().close();
         }
-        member.restLength = Math.min(REST_BYTES, length);
-        System.arraycopy(bytes, length - member.restLength, member.rest, 0, member.restLength);
-    }
-
-    private boolean contains(byte[] bytes, int length) {
-        for (int at = 0; at + marker.length <= length; at++) {
-            if (bytes[at] == marker[0] && Arrays.equals(bytes, at, at + marker.length, marker, 0, marker.length)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     @Override
     public void close() throws IOException {
-        for (SelectionKey key : selector.keys()) {
-            key.channel().close();
-        }
+        disconnect();
         selector.close();
     }
 }
