@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol;
 
+import io.rollcall.client.internal.http.HttpTransport;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.http.guard.Admission;
@@ -19,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the {@link Caller} of an HTTP request, from its connection and from the decision of the access filter. */
 public final class HttpCallers {
-    private static final String APPLICATION_HEADER = "Rollcall-Application";
 
     private HttpCallers() {}
 
@@ -42,7 +42,7 @@ public final class HttpCallers {
 
     /** The application that the sender names, if any. A value that is not URL-encoded counts as plain text. */
     public static CallerTable.@Nullable Claim claim(HttpRequestPacket request) {
-        String text = request.getHeader(APPLICATION_HEADER);
+        String text = request.getHeader(HttpTransport.APPLICATION_HEADER);
         if (text == null) {
             return null;
         }

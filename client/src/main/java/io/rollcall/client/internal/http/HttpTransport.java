@@ -49,6 +49,9 @@ import org.jspecify.annotations.Nullable;
  * pool, which the application may occupy.
  */
 public final class HttpTransport implements RegistryTransport {
+    /** Names the application of a reader, URL-encoded in UTF-8. */
+    public static final String APPLICATION_HEADER = "Rollcall-Application";
+
     /** Largest accepted answer to a write. */
     private static final long MAX_SMALL_BODY = 1 << 20;
 

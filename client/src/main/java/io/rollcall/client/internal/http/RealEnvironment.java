@@ -99,7 +99,9 @@ public final class RealEnvironment {
                         settings.calls(),
                         settings.lookUp().maxBodyBytes(),
                         "",
-                        caller.isEmpty() ? Map.of() : Map.of("Rollcall-Application", HttpTransport.encode(caller))),
+                        caller.isEmpty()
+                                ? Map.of()
+                                : Map.of(HttpTransport.APPLICATION_HEADER, HttpTransport.encode(caller))),
                 io,
                 callbacks::execute,
                 () -> close(http));
