@@ -153,7 +153,10 @@ class TrueCausesTest {
             InstanceStatus first, InstanceStatus second, String words, String argument) {
         put(node, "public", ORDER.withStatus(first));
         node.pass(Duration.ofSeconds(1));
-        put(node, "public", ORDER.withStatus(second).withLastDirtyTimestamp(node.time.millis()));
+        node.post(
+                        "/eureka/apps/ORDERS",
+                        InstanceBody.of(ORDER.withStatus(second).withLastDirtyTimestamp(node.time.millis())))
+                .expect(204);
         node.pass(Duration.ofSeconds(3));
 
         assertThat(why("ORDERS", "o-1"))

@@ -50,9 +50,6 @@ class TwoRegionsIT {
             west.with("remotes=east=" + east.url(), FALLBACK + "east").started();
             inEast.registerAt(east);
             inWest.registerAt(west);
-            // The starter distrusts a list that loses more than half of all instances.
-            IntStream.range(0, 12)
-                    .forEach(number -> register(east, Backends.at("OTHER", "other-" + number, "127.0.0.1", 1)));
             RunningProxy haproxy = programs.haproxy(List.of(dns), "hold obsolete 3s");
             List<String> calls = new CopyOnWriteArrayList<>();
             try (Wiretap tap = new Wiretap(east);
