@@ -48,7 +48,9 @@ final class IgnoredSettings {
                     "the starter asks the servers of its own zone first; set spring.cloud.rollcall.servers to ask any",
                     "client.prefer-same-zone-eureka=true"),
             new Reason("the starter reads one registry; remove it", "client.fetch-remote-regions-registry"),
-            new Reason("use spring.cloud.rollcall.applications", "client.registry-refresh-single-vip-address"),
+            new Reason(
+                    "the starter follows all applications by default; set spring.cloud.rollcall.applications",
+                    "client.registry-refresh-single-vip-address"),
             new Reason(
                     "the starter has no second registry; add further servers to spring.cloud.rollcall.servers",
                     "client.backup-registry-impl"),
