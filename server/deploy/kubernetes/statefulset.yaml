@@ -102,7 +102,10 @@ spec:
         - name: rollcall-2
           secret: { secretName: rollcall-2, defaultMode: 0440 }
   volumeClaimTemplates:
-    - metadata:
+    # The API server adds apiVersion and kind, which Argo CD would show as drift.
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
       spec:
         accessModes: [ReadWriteOnce]

@@ -28,15 +28,24 @@ spec:
 {{- end }}
 {{- if (.Values.httpRoute).enabled }}
 {{- if not .Values.httpRoute.parentRefs }}{{ fail "httpRoute.parentRefs must name a Gateway" }}{{ end }}
+{{- /* Spells out the defaults of the Gateway API, which Argo CD would show as drift. */}}
+{{- $gateway := dict "group" "gateway.networking.k8s.io" "kind" "Gateway" }}
+{{- $everyPath := dict "path" (dict "type" "PathPrefix" "value" "/") }}
 {{- $backend := dict "group" "" "kind" "Service" "name" $name "port" (include "rollcall.servicePort" . | int) "weight" 1 }}
 ---
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
 {{ include "rollcall.metadata" (dict "root" . "annotations" .Values.httpRoute.annotations) }}
 spec:
-  {{- pick .Values.httpRoute "parentRefs" "hostnames" | toYaml | nindent 2 }}
+  parentRefs:
+{{- range .Values.httpRoute.parentRefs }}
+    - {{ mergeOverwrite (dict) $gateway . | toJson }}
+{{- end }}
+{{- with .Values.httpRoute.hostnames }}
+  hostnames: {{ toJson . }}
+{{- end }}
   rules:
 {{- range .Values.httpRoute.rules | default (list dict) }}
-    - {{ merge (dict) . (dict "backendRefs" (list $backend)) | toJson }}
+    - {{ merge (dict) . (dict "matches" (list $everyPath) "backendRefs" (list $backend)) | toJson }}
 {{- end }}
 {{- end }}

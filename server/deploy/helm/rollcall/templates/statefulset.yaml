@@ -131,7 +131,10 @@ spec:
         {{- include "rollcall.volumes" . | nindent 8 }}
 {{- if not .Values.trial }}
   volumeClaimTemplates:
-    - metadata:
+    # The API server adds apiVersion and kind, which Argo CD would show as drift.
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
       spec:
         accessModes: [ReadWriteOnce]

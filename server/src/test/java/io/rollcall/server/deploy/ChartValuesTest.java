@@ -97,6 +97,28 @@ class ChartValuesTest {
         assertThat(chart.first("HTTPRoute").findValue("port").asInt()).isEqualTo(443);
     }
 
+    /** Argo CD compares these lists as a whole, so it shows each default of the API server as drift. */
+    @Test
+    void routes_and_volume_claims_spell_out_their_defaults() throws IOException {
+        Chart chart = Chart.render(
+                "httpRoute: {enabled: true, parentRefs: [{name: edge}, {name: mesh, group: '', kind: Service}]}", "");
+
+        assertThat(chart.first("HTTPRoute").path("spec"))
+                .isEqualTo(
+                        yaml(
+                                """
+                                parentRefs:
+                                  - {name: edge, group: gateway.networking.k8s.io, kind: Gateway}
+                                  - {name: mesh, group: '', kind: Service}
+                                rules:
+                                  - matches: [{path: {type: PathPrefix, value: /}}]
+                                    backendRefs: [{group: '', kind: Service, name: rollcall, port: 8761, weight: 1}]
+                                """));
+        JsonNode claim = chart.first("StatefulSet").at("/spec/volumeClaimTemplates/0");
+        assertThat(claim.path("apiVersion").asText()).isEqualTo("v1");
+        assertThat(claim.path("kind").asText()).isEqualTo("PersistentVolumeClaim");
+    }
+
     @Test
     void a_node_reads_settings_with_numbers_and_booleans(@TempDir Path folder) throws IOException {
         Chart chart = Chart.render(
