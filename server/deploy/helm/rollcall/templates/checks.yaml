@@ -60,7 +60,8 @@
 {{- end }}
 
 {{- /* The last -Xmx counts. The JVM's units are binary; those of Kubernetes only with an i. */}}
-{{- $heap := regexFindAll "-Xmx[0-9]+[kKmMgGtT]?" (cat $env.JAVA_TOOL_OPTIONS $env.JDK_JAVA_OPTIONS $env.ROLLCALL_JAVA_OPTS) -1 | last }}
+{{- $options := cat $env.JAVA_TOOL_OPTIONS $env.JDK_JAVA_OPTIONS $env.ROLLCALL_JAVA_OPTS $env._JAVA_OPTIONS }}
+{{- $heap := regexFindAll "-X(mx|X:MaxHeapSize=)[0-9]+[kKmMgGtT]?" $options -1 | last }}
 {{- $limit := ((.Values.resources).limits).memory }}
 {{- if and $heap $limit }}
   {{- $units := dict "" 1 "i" 1 "m" 0.001 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 }}

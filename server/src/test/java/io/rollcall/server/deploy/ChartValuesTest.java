@@ -210,6 +210,8 @@ class ChartValuesTest {
             heap=1025m | above resources.limits.memory
             heap=1g,resources.limits.memory=1G | above resources.limits.memory
             heap=256m,env.ROLLCALL_JAVA_OPTS=-Xmx2G | above resources.limits.memory
+            env.JAVA_TOOL_OPTIONS=-XX:MaxHeapSize=2g | above resources.limits.memory
+            heap=256m,env._JAVA_OPTIONS=-Xmx2g | above resources.limits.memory
             trial=true,service.type=LoadBalancer | stays inside the cluster
             trial=true,ingress.enabled=true,ingress.hosts[0].host=a | stays inside the cluster
             trial=true,certManager.enabled=true | uses no Secrets
