@@ -50,6 +50,9 @@
 {{- end }}
 
 {{- $owned := concat (list "name" "bind" "port" "data-dir" "nacos.port" "dns.port") (include "rollcall.ownSettings" . | fromYaml | keys) }}
+{{- if and (ne $mode "init") (.Values.env).ROLLCALL_NAME }}
+  {{- fail "each node has the name of its pod: remove env.ROLLCALL_NAME" }}
+{{- end }}
 {{- range include "rollcall.keys" .Values.settings | splitList " " | compact }}
   {{- $variable := print "ROLLCALL_" (regexReplaceAll "[.-]" (upper .) "_") }}
   {{- if has . $owned }}

@@ -224,6 +224,7 @@ class ChartValuesTest {
             replicas=5,replicaCount=7 | set only one
             podLabels.app\\.kubernetes\\.io/name=a | the selectors use it
             livenessProbe.httpGet.port=http | is called https
+            trial=true,env.ROLLCALL_NAME=a | remove env.ROLLCALL_NAME
             settings.nacos.port=1 | the chart sets nacos.port
             settings.log.level=warn,env.ROLLCALL_LOG_LEVEL=info | would override settings.log.level
             """)
