@@ -32,6 +32,7 @@ class NacosReadingTest {
     private int logins;
     private int requestsPerToken = 1_000;
     private int requestsUntilExpiry;
+    private boolean checksClients = true;
     private int open;
     private int mostOpen;
 
@@ -50,13 +51,17 @@ class NacosReadingTest {
             requestsUntilExpiry = requestsPerToken;
             return ok("{'accessToken':'T'}");
         }
-        if (requestsUntilExpiry-- <= 0) {
+        boolean isForClients = url.getPath().matches(".*/v1/ns/(service|instance)/list");
+        if (requestsUntilExpiry-- <= 0 && (checksClients || !isForClients)) {
             return new ServerReader.Answer(403, new byte[0]);
         }
         if (url.getPath().endsWith("/catalog/services")) {
             return ok(IntStream.rangeClosed(1, SERVICES)
                     .mapToObj(number -> "{'groupName':'PAY','name':'" + number + "'}")
                     .collect(Collectors.joining(",", "{'count':" + SERVICES + ",'serviceList':[", "]}")));
+        }
+        if (url.getPath().endsWith("/service/list")) {
+            return ok("{'count':0,'doms':[]}");
         }
         return ok("{'hosts':[{'ip':'10.0.0.1','port':" + url.getQuery().replaceFirst(".*@@", "") + "}]}");
     }
@@ -81,6 +86,28 @@ class NacosReadingTest {
         requestsUntilExpiry = requests;
 
         assertThat(reader.read().applications()).hasSize(SERVICES);
+        assertThat(logins).isEqualTo(2);
+    }
+
+    @Test
+    void a_token_that_only_the_list_of_groups_needs_is_replaced_too() {
+        checksClients = false;
+        reader.read();
+        requestsUntilExpiry = 0;
+
+        assertThat(reader.read().applications()).hasSize(SERVICES);
+        assertThat(logins).isEqualTo(2);
+    }
+
+    @Test
+    void a_user_who_loses_the_right_to_list_groups_gets_the_default_group_after_one_more_login() {
+        checksClients = false;
+        reader.read();
+        requestsUntilExpiry = 0;
+        requestsPerToken = 0;
+
+        assertThat(reader.read().onlyDefaultGroup()).isTrue();
+        assertThat(reader.read().onlyDefaultGroup()).isTrue();
         assertThat(logins).isEqualTo(2);
     }
 

@@ -29,21 +29,22 @@ final class NacosHttp {
     /** Null until the next request logs in; empty if the server needs no token. */
     private @Nullable String token;
 
+    /** The last route at which {@link #find} got an answer with this token. */
+    private @Nullable String permitted;
+
     NacosHttp(ServerReader.Http http, ServerReader.Source source) {
         this.http = http;
         this.source = source;
     }
 
-    /**
-     * Runs a reading, and once more with a new login if the server refuses the token. The whole reading repeats, because
-     * {@link #find} cannot tell an expired token from a missing right.
-     */
+    /** Runs a reading, and once more with a new login if the server refuses the token. */
     <T> T withValidToken(Supplier<T> reading) {
         try {
             return reading.get();
         } catch (ServerReader.RefusedException refused) {
             boolean hadToken = token != null && source.credentials().isPresent();
             token = null;
+            permitted = null;
             if (hadToken && isDenial(refused.status())) {
                 return reading.get();
             }
@@ -76,9 +77,14 @@ final class NacosHttp {
     /** Same as {@link #get}, but returns nothing if the server lacks the route, or this user may not call it. */
     Optional<Fields> find(String path, Map<String, String> parameters) {
         ServerReader.Answer answer = send(path, parameters).get();
-        return NO_ROUTE.contains(answer.status()) || isDenial(answer.status())
-                ? Optional.empty()
-                : Optional.of(fields(answer));
+        // By default, Nacos 3 checks tokens only at its routes for administrators, so only they show an expiry.
+        boolean lacksRight = isDenial(answer.status()) && !path.equals(permitted);
+        if (lacksRight || NO_ROUTE.contains(answer.status())) {
+            return Optional.empty();
+        }
+        Fields found = fields(answer);
+        permitted = path;
+        return Optional.of(found);
     }
 
     private Supplier<ServerReader.Answer> send(String path, Map<String, String> parameters) {
