@@ -53,6 +53,9 @@ final class Copy {
     private final Set<InstanceKey> held = new LinkedHashSet<>();
     private Loop.Timer release = () -> {};
 
+    /** The applications that may get instances; null for all. Later pages would bring only a part of a dropped one. */
+    private @Nullable Predicate<String> accepted;
+
     private volatile long bytes;
     private volatile int shown;
     private volatile int heldCount;
@@ -100,6 +103,22 @@ final class Copy {
         confirmedNanos = atNanos;
     }
 
+    /** Like {@link #apply} for the whole list of the remote. */
+    boolean replaceAll(List<RegisteredInstance> listed) {
+        accepted = null;
+        return replace(listed, any -> true);
+    }
+
+    /** Lets the pages of a peer bring a failover that has begun after a lack of room. Call it before the first page. */
+    void acceptNewFailovers() {
+        if (accepted != null) {
+            Set<String> present =
+                    entries.keySet().stream().map(InstanceKey::app).collect(Collectors.toSet());
+            Function<String, Need> need = needs.get();
+            accepted = name -> present.contains(name) || need.apply(name) == Need.FAILOVER;
+        }
+    }
+
     /** Like {@link #apply}, and removes each other instance that {@code scope} accepts. */
     boolean replace(List<RegisteredInstance> listed, Predicate<InstanceKey> scope) {
         Set<InstanceKey> kept = listed.stream().map(RegisteredInstance::key).collect(Collectors.toSet());
@@ -112,7 +131,11 @@ final class Copy {
     }
 
     /** Returns false if the result exceeds the room. Only the applications with the greatest {@link Need} then stay. */
-    boolean apply(List<RegisteredInstance> listed, List<InstanceKey> removed) {
+    boolean apply(List<RegisteredInstance> offered, List<InstanceKey> removed) {
+        Predicate<String> wanted = accepted;
+        List<RegisteredInstance> listed = wanted == null
+                ? offered
+                : offered.stream().filter(each -> wanted.test(each.key().app())).toList();
         List<InstanceKey> gone = new ArrayList<>();
         for (InstanceKey key : removed) {
             if (!held.contains(key) && forget(key)) {
@@ -128,7 +151,7 @@ final class Copy {
             count(entry, 1);
         }
         boolean fits = bytes <= room.getAsLong();
-        for (InstanceKey key : fits ? List.<InstanceKey>of() : dispensable()) {
+        for (InstanceKey key : fits ? List.<InstanceKey>of() : narrow()) {
             if (forget(key)) {
                 gone.add(key);
             }
@@ -140,14 +163,16 @@ final class Copy {
                 .forEach(instance -> updates.add(new InstanceUpdate.Shown(instance)));
         updates.addAll(removals(gone));
         view.accept(updates);
-        return fits;
+        return fits && listed.size() == offered.size();
     }
 
     /**
-     * Failovers may fill the room. Other applications may fill half of it, the smallest first, because the next reading needs
+     * Chooses the applications that stay, and returns the instances that must go.
+     *
+     * <p>Failovers may fill the room. Other applications may fill half of it, the smallest first, because the next reading needs
      * heap too. An application stays whole or goes, so that a few instances never get all its traffic.
      */
-    private List<InstanceKey> dispensable() {
+    private List<InstanceKey> narrow() {
         Function<String, Need> need = needs.get();
         Map<String, Long> sizes = new TreeMap<>();
         entries.forEach((key, entry) -> sizes.merge(key.app(), entry.isShown ? entry.bytes : 0, Long::sum));
@@ -169,6 +194,7 @@ final class Copy {
                 used += application.getValue();
             }
         }
+        accepted = name -> kept.contains(name) || (need.apply(name) == Need.FAILOVER && !sizes.containsKey(name));
         return entries.entrySet().stream()
                 .filter(entry -> !entry.getValue().isShown
                         || !kept.contains(entry.getKey().app()))
@@ -203,6 +229,7 @@ final class Copy {
 
     void clear() {
         confirmedNanos = null;
+        accepted = null;
         release.cancel();
         remove(entries.keySet());
     }

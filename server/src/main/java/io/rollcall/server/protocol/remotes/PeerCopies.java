@@ -87,7 +87,7 @@ final class PeerCopies {
             long askedNanos = loop.nanos();
             ask(question, answers -> newest(answers, askedNanos)
                     .filter(this::isBetter)
-                    .ifPresentOrElse(offer -> fetch(offer, 0), this::endRound));
+                    .ifPresentOrElse(this::fetchAll, this::endRound));
         }
     }
 
@@ -124,6 +124,11 @@ final class PeerCopies {
         return (own == null || offer.confirmedNanos - own > 0)
                 && loop.nanos() - offer.confirmedNanos <= keep.toNanos()
                 && loop.nanos() - retryNanos >= 0;
+    }
+
+    private void fetchAll(Offer offer) {
+        copy.acceptNewFailovers();
+        fetch(offer, 0);
     }
 
     private void fetch(Offer offer, int first) {

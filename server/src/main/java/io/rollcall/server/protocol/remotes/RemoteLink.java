@@ -181,7 +181,7 @@ final class RemoteLink implements ObservedTransport.Observer {
                             Collectors.mapping(RegistryChange::instance, Collectors.toList())));
             List<RegisteredInstance> listed = byRemoval.getOrDefault(false, List.of());
             boolean fits = differs
-                    ? copy.replace(listed, any -> true)
+                    ? copy.replaceAll(listed)
                     : copy.apply(
                             listed,
                             byRemoval.getOrDefault(true, List.of()).stream()

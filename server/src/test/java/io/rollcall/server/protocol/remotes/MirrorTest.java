@@ -174,6 +174,35 @@ class MirrorTest {
         }
     }
 
+    @Test
+    void a_node_takes_whole_applications_and_new_failovers_from_a_copy_that_is_too_large_for_it() {
+        IntStream.range(0, 400).forEach(number -> west.register(heavy("SHOP-" + number % 40, number)));
+        try (VirtualCluster east = east(2, Link.OPEN)) {
+            VirtualNode b = east.member("b");
+            b.setHeap(32 << 20);
+            b.linkToRemotes(Link.CUT);
+            east.start().time.pass(RemoteLink.ROOM_RETRY.plusSeconds(5));
+
+            assertThat(b.local().json("/eureka/apps").at("/applications/application"))
+                    .filteredOn(application -> application.path("name").asText().startsWith("SHOP-"))
+                    .extracting(application -> application.path("instance").size())
+                    .containsOnly(10)
+                    .hasSizeLessThan(40);
+
+            LocalNode node = b.local();
+            List<String> listed = node.json("/eureka/apps").findValuesAsText("app");
+            String dropped = IntStream.range(0, 40)
+                    .mapToObj(number -> "SHOP-" + number)
+                    .filter(name -> !listed.contains(name))
+                    .findFirst()
+                    .orElseThrow();
+            node.cancel(node.register(dropped, "own"));
+            east.time.pass(RemoteLink.ROOM_RETRY.plusSeconds(5));
+            assertThat(node.json("/eureka/apps/" + dropped).findValues("instanceId"))
+                    .hasSize(10);
+        }
+    }
+
     /** Takes about 20 KB of the heap, and a tenth of that in a list. */
     private static Instance heavy(String app, int number) {
         return Backends.numbered(app, number)
