@@ -140,7 +140,7 @@ public final class Keys {
             "fallback",
             "",
             "rules such as `public=west north` or `dev-*=dev`, separated by semicolons",
-            "Where a namespace borrows each application that has no instance of its own that is UP.",
+            "Where a namespace borrows each application that has no own instance that is UP and not held.",
             Key.Kind.ENTRIES,
             Fallbacks::parse));
     public static final Key<List<String>> FALLBACK_EXCEPT = add(new Key<>(
