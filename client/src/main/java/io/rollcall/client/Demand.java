@@ -47,8 +47,8 @@ final class Demand {
     /** For all further names, once the client follows the whole registry or is closed. */
     private volatile @Nullable CompletableFuture<Void> waitForRest;
 
-    /** Whether a server has answered for the present interest. */
-    private boolean isLoaded;
+    /** The names for which a server has answered, in upper case. */
+    private Set<String> loadedNames = Set.of();
 
     private final List<CompletableFuture<Void>> open = new ArrayList<>();
     private final Set<String> explained = ConcurrentHashMap.newKeySet();
@@ -84,13 +84,13 @@ final class Demand {
     }
 
     /** Notes a look-up, and returns its wait. Takes a lock only for a new name. */
-    CompletableFuture<Void> lookUp(String name, Directory known) {
+    CompletableFuture<Void> lookUp(String name, RegistryCache.Known known) {
         CompletableFuture<Void> wait = waits.getOrDefault(name, waitForRest);
         if (wait == null && isOnDemand && LookUpScope.isName(name)) {
             wait = add(name);
         }
         if (wait == null) {
-            if (!known.serves(name)) {
+            if (!known.directory().serves(name)) {
                 explainOnce(
                         name,
                         isOnDemand
@@ -99,7 +99,13 @@ final class Demand {
             }
             return NO_WAIT;
         }
-        return wait.isDone() || known.serves(name) ? NO_WAIT : wait;
+        if (wait.isDone()) {
+            return NO_WAIT;
+        }
+        // A server's answer for other names may have only some instances of this one, through a virtual address.
+        boolean isInFile =
+                known.source() == Freshness.Source.DISK && known.directory().serves(name);
+        return isInFile ? NO_WAIT : wait;
     }
 
     private synchronized CompletableFuture<Void> add(String name) {
@@ -108,7 +114,9 @@ final class Demand {
             Interest before = Objects.requireNonNull(interest);
             NavigableSet<String> names = new TreeSet<>(before.names());
             names.add(name);
-            wait = widen(new Interest(names, before.allNames()));
+            wait = loadedNames.contains(name.toUpperCase(Locale.ROOT))
+                    ? NO_WAIT
+                    : widen(new Interest(names, before.allNames()));
             SortedMap<String, CompletableFuture<Void>> next = new TreeMap<>(waits);
             next.put(name, wait);
             waits = next;
@@ -128,12 +136,8 @@ final class Demand {
     }
 
     private CompletableFuture<Void> widen(Interest wider) {
-        if (isLoaded && wider.equals(interest)) {
-            return NO_WAIT;
-        }
         CompletableFuture<Void> wait = new CompletableFuture<>();
         open.add(wait);
-        isLoaded = false;
         interest = withinLimit(wider);
         waitForRest = interest == null ? wait : null;
         loop.execute(() -> {
@@ -180,8 +184,10 @@ final class Demand {
 
     /** Ends all waits if the directory has a server's answer for the present interest. */
     synchronized void loaded(@Nullable Interest answered) {
+        if (answered != null) {
+            loadedNames = answered.names();
+        }
         if (Objects.equals(answered, interest)) {
-            isLoaded = true;
             endWaits();
         }
     }

@@ -100,7 +100,7 @@ final class LocalRegistry {
 
     /** Completes when a look-up of the name would not wait. */
     CompletableFuture<Void> follow(String name) {
-        return demand.lookUp(name, known().directory());
+        return demand.lookUp(name, known());
     }
 
     Subscription listen(String application, Consumer<List<Instance>> listener) {

@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Polls the registry to keep the {@link RegistryCache} fresh: one round per interval, and sooner after a failure. A round
  * normally reads a delta. It reads the full list if nothing is known yet, if the last answer is older than the history
  * that servers keep, if the wall clock has jumped, or if the delta does not lead to the server's state.
- * A client that follows some
- * applications reads no deltas, because it cannot check their hash. Confined to the loop.
+ * A client that follows some applications reads no deltas, because it cannot check their hash. Confined to the loop.
  */
 final class Poller {
     private static final SafeLog log = SafeLog.of(Poller.class);

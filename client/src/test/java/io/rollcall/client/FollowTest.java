@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.Vips;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Instances;
 import java.nio.file.Path;
@@ -89,6 +90,30 @@ class FollowTest {
         assertThat(rig.ended(db)).isTrue();
         assertThat(rig.client.vip("Db")).containsExactly(DB);
         assertThat(rig.client.application("orders")).isEmpty();
+    }
+
+    @Test
+    void a_first_look_up_waits_although_a_followed_instance_has_the_name_as_its_virtual_address() {
+        Instance canary = Instances.up("ORDERS", "o2").withVips(new Vips("orders,db", null));
+        ClientRig rig = watching(onDemand());
+        snapshot(rig, 100, canary);
+
+        CompletionStage<Void> db = rig.client.followAsync("db");
+        assertThat(rig.ended(db)).isFalse();
+        snapshot(rig, 100, canary, DB);
+
+        assertThat(rig.ended(db)).isTrue();
+        assertThat(rig.client.application("db")).containsExactly(DB);
+    }
+
+    @Test
+    void a_loaded_name_does_not_wait_for_a_new_one() {
+        ClientRig rig = watching(onDemand().applications("without-instances"));
+
+        assertThat(rig.ended(rig.client.followAsync("db"))).isFalse();
+
+        assertThat(rig.client.followAsync("orders")).isCompleted();
+        assertThat(rig.client.followAsync("without-instances")).isCompleted();
     }
 
     @Test
