@@ -96,9 +96,14 @@ final class RegistryCache {
     /** Whether the registry has lost only a few instances beside those of one application, which the client follows. */
     private boolean isLossOfOneApplication(Directory next) {
         Directory before = known.directory;
-        return doubtSinceNanos == null
-                && before.isPart()
-                && before.registrySize() - next.registrySize() - next.largestLossSince(before) <= distrust.few();
+        if (doubtSinceNanos != null || !before.isPart()) {
+            return false;
+        }
+        int loss = next.largestLossSince(before);
+        int others = before.registrySize() - loss;
+        // In a small registry, a few instances may be all that a restarted server has lost.
+        boolean looksRestarted = loss > 0 && next.registrySize() * 2L < others;
+        return others - next.registrySize() <= distrust.few() && !looksRestarted;
     }
 
     private boolean isDoubtfulChange(int left, long nowNanos) {

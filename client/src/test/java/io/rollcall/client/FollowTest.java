@@ -212,8 +212,24 @@ class FollowTest {
         assertThat(rig.client.application("orders")).hasSize(kept);
     }
 
+    @Test
+    void the_empty_snapshot_of_a_restarted_server_is_distrusted_in_a_small_registry_too() {
+        ClientRig rig = new ClientRig(
+                onDemand().server("http://a/"), servers -> servers.answerWatches("a", new WatchSignal.Opened()));
+        snapshot(rig, 5, ORDER);
+        snapshot(rig, 2, ORDER);
+        assertThat(rig.client.freshness().stale())
+                .as("a few instances of other applications may go")
+                .isFalse();
+
+        snapshot(rig, 0);
+
+        assertThat(rig.client.application("orders")).containsExactly(ORDER);
+        assertThat(rig.client.freshness().stale()).isTrue();
+    }
+
     @ParameterizedTest
-    @CsvSource({"100, 99, false", "1, 0, false", "100, 3, true"})
+    @CsvSource({"100, 99, false", "1, 0, false", "3, 1, false", "100, 3, true", "3, 0, true", "6, 1, true"})
     void a_polled_list_is_distrusted_by_the_size_of_the_registry(int before, int after, boolean isKept) {
         ClientRig rig = new ClientRig(
                 onDemand().server("http://a/"),
