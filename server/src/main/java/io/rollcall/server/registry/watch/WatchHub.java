@@ -245,6 +245,7 @@ public final class WatchHub implements Audience {
                 }
             }
         });
+        joining.forEach(watcher -> watcher.group.endRound());
     }
 
     private void join(Watcher watcher) {

@@ -123,9 +123,7 @@ final class WatcherGroup {
         dropOldSnapshot(nanos);
         Interest interest = filter.interest();
         Snapshot shared = snapshot;
-        // A follower that adds a name has newer instances than an earlier snapshot.
-        if (shared == null || (interest != null && shared.round != now.number())) {
-            dropSnapshot();
+        if (shared == null) {
             WatchToken token = token(now);
             List<Block> blocks = interest == null
                     ? now.list(filter.namespace()).blocks(filter::wantsApplication)
@@ -139,6 +137,13 @@ final class WatcherGroup {
             snapshot = shared;
         }
         return shared;
+    }
+
+    /** Followers share a snapshot only within a round, because one that adds a name may already have newer instances. */
+    void endRound() {
+        if (filter.interest() != null) {
+            dropSnapshot();
+        }
     }
 
     void dropOldSnapshot(long nanos) {
