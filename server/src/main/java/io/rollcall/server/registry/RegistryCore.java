@@ -118,7 +118,7 @@ public record RegistryCore(
         WatchSource source = new WatchSource(publisher, reader, replica, entries, mayBeRead);
         CallerTable callers = new CallerTable(env.nanos, Math.min(env.heapBytes / 100, MAX_CALLER_BYTES));
         WatchHub watches = new WatchHub(
-                source, reader.eureka()::entity, env.watchLoop, env.watchInterval, env.wall, config, callers);
+                source, reader.eureka()::shownEntity, env.watchLoop, env.watchInterval, env.wall, config, callers);
         return new RegistryCore(registry, replica, entries, publisher, views, reader, source, watches, budget);
     }
 

@@ -236,8 +236,13 @@ public final class EurekaLists {
 
     /** Renders one instance as a JSON object without a wrapper, for the items of a batch. */
     public byte[] entity(LiveInstance held) {
+        return shownEntity(outgoing(held));
+    }
+
+    /** The same for an instance of a view, which needs no correction. */
+    public byte[] shownEntity(LiveInstance shown) {
         JsonBytes json = new JsonBytes(1_500);
-        instances.write(json, outgoing(held));
+        instances.write(json, shown);
         return json.toArray();
     }
 
