@@ -48,16 +48,20 @@ public record Destination(
     /** Applies the rules to an instance. */
     public static Destination of(Instance instance) {
         Map<String, String> metadata = instance.metadata();
-        double ofOperator = parse(metadata.get(OPERATOR_WEIGHT));
-        boolean hasOperatorWeight = !Double.isNaN(ofOperator);
         return new Destination(
                 instance.hostName(),
                 instance.ipAddr(),
                 instance.port(),
                 instance.securePort(),
-                hasOperatorWeight ? ofOperator : registeredWeight(metadata),
-                hasOperatorWeight,
+                weightOf(metadata),
+                !Double.isNaN(parse(metadata.get(OPERATOR_WEIGHT))),
                 zoneOf(instance).toLowerCase(Locale.ROOT));
+    }
+
+    /** The weight that an operator has set, or else the registered one. */
+    public static double weightOf(Map<String, String> metadata) {
+        double ofOperator = parse(metadata.get(OPERATOR_WEIGHT));
+        return Double.isNaN(ofOperator) ? registeredWeight(metadata) : ofOperator;
     }
 
     /** The weight without that of an operator; 1 if it is missing, negative or not a number. */

@@ -8,7 +8,11 @@ import io.rollcall.spring.RollcallServiceInstance;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
@@ -17,7 +21,10 @@ import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSupplie
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 
 /** Which share Spring's default balancer gives a light instance beside one with the registered weight 9. */
+@ExtendWith(OutputCaptureExtension.class)
 class WeightedChoiceTest {
+    private static final String ADVICE = "set spring.cloud.loadbalancer.configurations=weighted";
+
     private static ServiceInstance instance(String id, Map<String, String> metadata) {
         return new RollcallServiceInstance(
                 Instance.of("ORDERS", id, id, "10.0.0.1", new Port(80, true)).withMetadata(metadata));
@@ -25,8 +32,13 @@ class WeightedChoiceTest {
 
     /** Of 10,000 calls. */
     private static long callsOfLight(Map<String, String> metadata, String configurations) {
+        return callsOfLight(metadata, configurations, instance("heavy", Map.of("weight", "9")));
+    }
+
+    private static long callsOfLight(Map<String, String> metadata, String configurations, ServiceInstance... others) {
         ServiceInstance light = instance("light", metadata);
-        ServiceInstance heavy = instance("heavy", Map.of("weight", "9"));
+        ServiceInstance[] all =
+                Stream.concat(Stream.of(light), Stream.of(others)).toArray(ServiceInstance[]::new);
         try (var context = new AnnotationConfigApplicationContext()) {
             TestPropertyValues.of(
                             "loadbalancer.client.name=orders",
@@ -34,7 +46,7 @@ class WeightedChoiceTest {
                     .applyTo(context);
             context.register(ServiceBalancing.class);
             context.registerBean(
-                    ServiceInstanceListSupplier.class, () -> ServiceInstanceListSuppliers.from("orders", light, heavy));
+                    ServiceInstanceListSupplier.class, () -> ServiceInstanceListSuppliers.from("orders", all));
             context.registerBean(
                     "reactorServiceInstanceLoadBalancer",
                     RoundRobinLoadBalancer.class,
@@ -50,8 +62,9 @@ class WeightedChoiceTest {
     }
 
     @Test
-    void registered_weights_alone_shift_no_traffic() {
+    void registered_weights_alone_shift_no_traffic_and_the_log_says_so_once(CapturedOutput log) {
         assertThat(callsOfLight(Map.of("weight", "1"), "default")).isEqualTo(5_000);
+        assertThat(log.getAll()).containsOnlyOnce(ADVICE).contains("The instances of orders have");
     }
 
     @Test
@@ -63,5 +76,23 @@ class WeightedChoiceTest {
     @Test
     void registered_weights_count_after_the_setting() {
         assertThat(callsOfLight(Map.of("weight", "1"), "weighted")).isBetween(750L, 1_250L);
+    }
+
+    @Test
+    void a_canary_without_a_weight_gets_a_tenth_beside_an_operators_weight_9() {
+        assertThat(callsOfLight(Map.of(), "default", instance("heavy", Map.of("rollcall.weight", "9"))))
+                .isBetween(750L, 1_250L);
+    }
+
+    @Test
+    void the_log_is_silent_if_weights_are_equal_or_count(CapturedOutput log) {
+        ServiceInstance repeated = instance("heavy", Map.of("weight", "2"));
+
+        callsOfLight(Map.of("weight", "9.0"), "default");
+        callsOfLight(Map.of("weight", "1"), "weighted");
+        callsOfLight(Map.of("rollcall.weight", "1"), "default");
+        callsOfLight(Map.of("weight", "1"), "default", repeated, repeated);
+
+        assertThat(log.getAll()).doesNotContain(ADVICE);
     }
 }
