@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -156,16 +157,29 @@ class CommandLineTest {
     @Tag("system")
     void demo_is_filled_says_what_to_look_at_and_ends_with_0_when_told_to_stop() throws Exception {
         try (TestProcess process = start("demo", "--port", "0", "--log.level", "warn")) {
-            List<String> lines = awaitLines(process, 12);
+            List<String> lines = awaitLines(process, 16);
 
             assertThat(lines.get(0)).startsWith("This is a demo");
             assertThat(get(page(lines) + "page.json")).contains("\"demo\":true");
             assertThat(get(page(lines) + "health/ready")).isEqualTo("{\"status\":\"UP\"}");
             assertThat(lines).anyMatch(line -> line.contains(page(lines) + "api/v1/protection"));
             assertThat(lines).anyMatch(line -> line.matches(".*dig .* -p [1-9]\\d* orders.service.rollcall SRV"));
-            Eventually.until(() -> get(page(lines) + "api/v1/applications").contains("\"instances\":50"));
+            Eventually.until(() -> get(page(lines) + "api/v1/applications").matches(".*\"instances\":5\\d.*"));
+            Eventually.asserted(() -> assertThat(runCommandsIn(lines))
+                    .containsPattern("orders-canary +up +\\S+ +0.25 ")
+                    .containsPattern("check +.*connect")
+                    .contains("REVIEWS 3f2a9c1b7d4e:reviews:8090", "CART "));
             assertThat(process.stop()).isZero();
         }
+    }
+
+    /** Runs the commands that a process has printed, and returns their output. */
+    private static String runCommandsIn(List<String> lines) {
+        return lines.stream()
+                .filter(line -> line.contains(" rollcall "))
+                .map(line -> CommandRun.of(line.replaceFirst(".* rollcall ", "").split(" ", -1)))
+                .map(run -> run.expect(0).out())
+                .collect(Collectors.joining());
     }
 
     /** Starts a node whose log is discarded. */

@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -30,8 +31,7 @@ public final class Demo {
     /** Twice the lease of the samples, so self-preservation holds the expired instances for half of the outage. */
     private static final Duration OUTAGE = Duration.ofSeconds(30);
 
-    public static final String HEADLINE =
-            "This is a demo: its 50 instances of 14 services are samples, and nothing is kept when it ends.";
+    public static final String HEADLINE = "This is a demo: its services are samples, and nothing is kept when it ends.";
 
     private final Registry registry;
     private final Loop loop;
@@ -40,6 +40,7 @@ public final class Demo {
     private final Share share;
     private final List<String> zones;
     private final List<SampleInstance> fleet = new ArrayList<>();
+    private final List<SteadySample> steady;
     private long nextOutage;
     private volatile boolean stopped;
     private volatile Outage outage = new Outage("", Long.MIN_VALUE);
@@ -65,8 +66,17 @@ public final class Demo {
         }
     }
 
-    public Demo(Registry registry, Loop loop, RandomGenerator random, InstantSource wall, Share share) {
+    /** @param databasePort that of the {@link SampleDatabase}; empty for a demo without persistent entries */
+    public Demo(
+            Registry registry,
+            Loop loop,
+            RandomGenerator random,
+            InstantSource wall,
+            Share share,
+            OptionalInt databasePort) {
         this.share = share;
+        // The last node has them, because the demo invites the user to kill the first.
+        this.steady = share.number() == share.nodes() - 1 ? SteadySample.all(databasePort) : List.of();
         this.zones = share.instances().stream().map(Demo::zone).distinct().toList();
         this.registry = registry;
         this.loop = loop;
@@ -99,6 +109,7 @@ public final class Demo {
             for (SampleInstance instance : fleet) {
                 instance.act(now);
             }
+            steady.forEach(sample -> sample.act(registry, now));
         } finally {
             loop.after(STEP, this::step);
         }
@@ -143,7 +154,21 @@ public final class Demo {
         return "dig +short @" + host + " -p " + dnsPort + " orders.service." + config.get(DnsFeature.DOMAIN) + " SRV";
     }
 
-    public static List<String> hints(String address, String dig) {
+    /** Returns the commands that show the steady samples. */
+    static List<String> tour(String address, boolean hasDatabase) {
+        String at = " --at " + address;
+        List<String> lines = new ArrayList<>(List.of(
+                "  A canary with a low weight:   rollcall ls orders" + at,
+                "  Up, but at a wrong address:   rollcall why reviews " + SampleFleet.WRONG_ADDRESS_ID + at,
+                "  A second namespace:           rollcall ls --namespace staging" + at));
+        lines.add(
+                hasDatabase
+                        ? "  A database with a check:      rollcall get orders-db db-1" + at
+                        : "  The sample database is left out, because data-dir, peers or raft.members is set.");
+        return lines;
+    }
+
+    static List<String> hints(String address, String dig) {
         return List.of(
                 "",
                 "The samples renew, fail, are taken out of service, leave and come back.",
@@ -153,7 +178,6 @@ public final class Demo {
                 "  Take one out of service:      curl -X PUT '" + address
                         + "eureka/apps/ORDERS/orders-1/status?value=OUT_OF_SERVICE'",
                 "  After " + FIRST_OUTAGE.toSeconds() + " s a zone is cut off. See the held instances: curl " + address
-                        + "api/v1/protection",
-                "Ctrl-C ends it.");
+                        + "api/v1/protection");
     }
 }

@@ -81,6 +81,7 @@ public final class DemoCluster implements AutoCloseable {
         files.add(kept);
         say(Demo.HEADLINE);
         say("Starting " + count + " nodes, each in a process of its own ...");
+        int databasePort = SampleDatabase.open(threads);
         // Each node needs one port for clients, one for Raft and one for DNS.
         List<Integer> all = FreePorts.find(IntStream.range(0, 3 * count)
                 .mapToObj(number ->
@@ -95,6 +96,7 @@ public final class DemoCluster implements AutoCloseable {
             String name = name(number);
             List<String> command = new ArrayList<>(JAVA);
             command.addAll(List.of("demo-node", "--share", (number + 1) + "/" + count));
+            command.addAll(List.of("--database-port", "" + databasePort));
             command.addAll(List.of("--name", name, "--bind", "127.0.0.1", "--port", "" + ports.get(number)));
             command.addAll(List.of("--peers", peers, "--cluster-secret-file", shared.toString()));
             command.addAll(List.of("--raft.members", members, "--data-dir", kept.toString()));
@@ -151,7 +153,9 @@ public final class DemoCluster implements AutoCloseable {
         say("Eureka clients:  "
                 + nodes.stream().map(node -> node.page() + "eureka/").collect(Collectors.joining(",")));
         say("");
-        say("Each of the 50 instances is registered at one node and shown by all.");
+        say("Each instance is registered at one node and shown by all.");
+        Demo.tour(first.page(), true).forEach(this::say);
+        say("Try the cluster:");
         say("  What the nodes know of each other: curl " + first.page() + "api/v1/cluster");
         say("  Find a service as a proxy does:    " + Demo.dig(config, first.dnsPort));
         say("  Let one stand still, and go on:    kill -STOP " + first.process.pid() + "; kill -CONT "
@@ -181,12 +185,16 @@ public final class DemoCluster implements AutoCloseable {
                 }
             }
             // A node that ends on its own has deleted the secret.
-            for (Path made : files) {
-                PrivateFile.delete(made);
-            }
+            files.forEach(DemoCluster::delete);
         } catch (InterruptedException interrupted) {
             nodes.forEach(node -> node.process.destroyForcibly());
             Thread.currentThread().interrupt();
+        }
+    }
+
+    static void delete(Path made) {
+        try {
+            PrivateFile.delete(made);
         } catch (IOException kept) {
             log.warn("the files of the demo could not be removed: {}", kept.getMessage());
         }

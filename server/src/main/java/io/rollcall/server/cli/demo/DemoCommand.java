@@ -18,13 +18,16 @@ import io.rollcall.server.protocol.v1.page.PagePart;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -69,7 +72,7 @@ public final class DemoCommand extends SettingsCommand {
     public int run(Console console) {
         GivenSettings settings = settings(console);
 
-        return nodes == 1 ? runNode(onFreePort(withDns(settings)), console.out()) : runCluster(settings, console.out());
+        return nodes == 1 ? runNode(withDns(settings), console.out()) : runCluster(settings, console.out());
     }
 
     /** Turns DNS on. A demo keeps nothing, so it leaves no list and no marker for a restart either. */
@@ -112,9 +115,36 @@ public final class DemoCommand extends SettingsCommand {
         }
     }
 
-    private static int runNode(Config config, PrintWriter out) {
+    /** The database is a persistent entry, which must not get into a directory or a cluster of the user. */
+    private static int runNode(GivenSettings settings, PrintWriter out) {
+        Config given = settings.config();
+        if (!Stream.of(Keys.DATA_DIR, Keys.PEERS, Keys.RAFT_MEMBERS)
+                .allMatch(key -> given.setting(key).source().equals("default"))) {
+            return runNode(onFreePort(settings), OptionalInt.empty(), () -> {}, out);
+        }
+        Path folder = temporaryFolder();
+        try {
+            Config config = onFreePort(settings.with(Keys.DATA_DIR, folder.toString()));
+            int database = SampleDatabase.open(DemoCommand::daemon);
+            return runNode(config, OptionalInt.of(database), () -> DemoCluster.delete(folder), out);
+        } catch (RuntimeException notStarted) {
+            DemoCluster.delete(folder);
+            throw notStarted;
+        }
+    }
+
+    private static Path temporaryFolder() {
+        try {
+            return Files.createTempDirectory("rollcall-demo-");
+        } catch (IOException refused) {
+            throw new UncheckedIOException(
+                    "the demo cannot create a temporary directory; name one with --data-dir: " + refused, refused);
+        }
+    }
+
+    private static int runNode(Config config, OptionalInt databasePort, Runnable cleanUp, PrintWriter out) {
         Node node = NodeProcess.start(config, WarmUp.NONE);
-        Demo demo = create(node, Demo.Share.ALL);
+        Demo demo = create(node, Demo.Share.ALL, databasePort, cleanUp);
         String url = HttpAddress.url(config, node.port()) + "/";
         if (config.isLoopback()) {
             awaitReady(url, out);
@@ -122,6 +152,8 @@ public final class DemoCommand extends SettingsCommand {
         out.println(Demo.HEADLINE);
         NodeProcess.greet(config, node.port(), out);
         Demo.hints(url, Demo.dig(config, node.part(DnsServer.class).port())).forEach(out::println);
+        Demo.tour(url, databasePort.isPresent()).forEach(out::println);
+        out.println("Ctrl-C ends it.");
         demo.start();
         return NodeProcess.awaitExit();
     }
@@ -136,16 +168,22 @@ public final class DemoCommand extends SettingsCommand {
         }
     }
 
-    /** Creates the sample services of a node, and closes both when the process ends. */
-    static Demo create(Node node, Demo.Share share) {
+    /** Creates the sample services of a node, and closes both when the process ends. {@code cleanUp} runs last. */
+    static Demo create(Node node, Demo.Share share, OptionalInt databasePort, Runnable cleanUp) {
         ThreadLoop loop = new ThreadLoop("demo");
         Demo demo = new Demo(
-                node.registry(), loop, new SplittableRandom(SEED + share.number()), InstantSource.system(), share);
+                node.registry(),
+                loop,
+                new SplittableRandom(SEED + share.number()),
+                InstantSource.system(),
+                share,
+                databasePort);
         node.part(PagePart.class).markAsDemo(demo::outage);
         NodeProcess.closeAtExit(() -> {
             demo.stop();
             loop.close();
             node.close();
+            cleanUp.run();
         });
         return demo;
     }
@@ -185,7 +223,7 @@ public final class DemoCommand extends SettingsCommand {
     }
 
     private static Thread daemon(Runnable task) {
-        Thread thread = new Thread(task, "output of a node");
+        Thread thread = new Thread(task, "demo I/O");
         thread.setDaemon(true);
         return thread;
     }

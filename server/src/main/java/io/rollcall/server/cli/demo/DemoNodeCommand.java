@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,13 +28,16 @@ public final class DemoNodeCommand extends SettingsCommand {
     @Option(names = "--share")
     private String share = "1/1";
 
+    @Option(names = "--database-port", required = true)
+    private int databasePort;
+
     @Override
     public int run(Console console) {
         Config config = settings(console).config();
         Node node = NodeProcess.start(config, WarmUp.NONE);
         // The other log lines are off by default.
         NodeProcess.setLogLevel(Demo.class.getName(), Level.INFO);
-        Demo demo = DemoCommand.create(node, Demo.Share.parse(share));
+        Demo demo = DemoCommand.create(node, Demo.Share.parse(share), OptionalInt.of(databasePort), () -> {});
         demo.start();
         try {
             // The demo writes nothing here, but its end closes the stream, even if the demo is killed.

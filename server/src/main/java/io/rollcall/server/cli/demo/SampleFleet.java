@@ -13,7 +13,10 @@ final class SampleFleet {
     static final List<String> ZONES = List.of("zone-a", "zone-b", "zone-c");
 
     /** Short, so that users can watch instances expire. */
-    private static final LeaseTerms LEASE = new LeaseTerms(5, 15);
+    static final LeaseTerms LEASE = new LeaseTerms(5, 15);
+
+    /** The id that Spring's client gives itself in a container. */
+    static final String WRONG_ADDRESS_ID = "3f2a9c1b7d4e:reviews:8090";
 
     private static final List<Service> SERVICES = List.of(
             new Service("cart", 4),

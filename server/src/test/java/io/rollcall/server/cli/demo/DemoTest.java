@@ -12,8 +12,11 @@ import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.replication.replica.state.ReplicationCounter;
+import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.ConsistencyRules;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.history.InstanceHistory;
@@ -26,6 +29,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -47,7 +51,8 @@ class DemoTest {
             caller -> true,
             history,
             new HeapBudget(1L << 30));
-    private final Demo demo = new Demo(registry, loop, new SplittableRandom(14), wall, Demo.Share.ALL);
+    private final Demo demo =
+            new Demo(registry, loop, new SplittableRandom(14), wall, Demo.Share.ALL, OptionalInt.empty());
 
     private void tick() {
         replica.expiry().tick();
@@ -66,8 +71,8 @@ class DemoTest {
 
         Set<String> applications = new HashSet<>();
         changes.forEach(change -> applications.add(change.key().app()));
-        assertThat(applications).hasSizeBetween(12, 15);
-        assertThat(registry.size()).isEqualTo(50);
+        assertThat(applications).hasSize(16).contains("STAGING/ORDERS");
+        assertThat(registry.size()).isEqualTo(54);
         assertThat(changes).anyMatch(change -> change.status() == InstanceStatus.UP);
     }
 
@@ -113,6 +118,18 @@ class DemoTest {
         assertThat(held).isTrue();
         assertThat(letGo).isTrue();
         assertThat(registry.size()).isGreaterThan(35);
+    }
+
+    @Test
+    void the_canary_gets_its_weight_again_after_it_was_removed() {
+        InstanceKey canary = new InstanceKey("ORDERS", "orders-canary");
+        run(Duration.ofSeconds(10));
+        registry.apply(new Change.Cancel(canary), Caller.NODE);
+        assertThat(registry.values(canary)).isEmpty();
+
+        loop.advance(Duration.ofSeconds(10));
+
+        assertThat(registry.values(canary)).extracting(OperatorValue::text).containsExactly("0.25");
     }
 
     @Test

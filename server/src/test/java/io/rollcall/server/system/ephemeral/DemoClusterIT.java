@@ -73,8 +73,16 @@ class DemoClusterIT {
         assertThat(pids).hasSize(3).doesNotHaveDuplicates().allMatch(DemoClusterIT::lives);
         assertThat(Files.getPosixFilePermissions(secrets().get(0))).hasSize(2);
         for (String page : pages) {
-            Eventually.until(() -> get(page + "api/v1/applications").contains("\"instances\":50"));
+            Eventually.until(() -> get(page + "api/v1/applications").matches(".*\"instances\":5\\d.*"));
             assertThat(get(page)).contains("<title>Rollcall</title>");
+        }
+        for (String page : pages) {
+            Eventually.asserted(
+                    () -> assertThat(get(page + "ns/staging/eureka/apps/CART")).contains("cart-"));
+            Eventually.asserted(
+                    () -> assertThat(get(page + "api/v1/applications/ORDERS")).contains("rollcall.weight"));
+            Eventually.asserted(() ->
+                    assertThat(get(page + "api/v1/instances/ORDERS-DB/db-1")).containsPattern("CHECKED|ELSEWHERE"));
         }
 
         assertThat(demo.stop()).isZero();
