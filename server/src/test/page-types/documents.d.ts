@@ -41,7 +41,7 @@ type LeaseFacts = {
 };
 type Leases = { leases: LeaseFacts[] };
 
-type Traffic = { id: string; weight: number; share: number; byOperator: boolean };
+type Traffic = { id: string; weight: number; share: number; byOperator: boolean; weights: "EQUAL" | "REGISTERED" | "SET" };
 
 type Caller = {
   address: string; identity: string | null; protocol: string; namespace: string; readSecondsAgo: number | null;

@@ -34,6 +34,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -117,24 +118,29 @@ final class LocalAnswers {
     /** The weights and shares of some instances, among all that are UP. */
     PageDocuments.Traffic traffic(Namespace namespace, String app, Set<String> ids) {
         List<Endpoint> wanted = new ArrayList<>();
-        double sum = 0;
-        int up = 0;
+        DoubleSummaryStatistics up = new DoubleSummaryStatistics();
+        boolean hasOperatorWeight = false;
         for (Endpoint endpoint : node.reader().list(namespace).endpoints(app)) {
             if (endpoint.status() == InstanceStatus.UP) {
-                sum += endpoint.destination().weight();
-                up++;
+                up.accept(endpoint.destination().weight());
+                hasOperatorWeight |= endpoint.destination().hasOperatorWeight();
             }
             if (ids.contains(endpoint.id())) {
                 wanted.add(endpoint);
             }
         }
+        PageDocuments.Weights weights = PageDocuments.Weights.EQUAL;
+        if (up.getMin() < up.getMax()) {
+            weights = hasOperatorWeight ? PageDocuments.Weights.SET : PageDocuments.Weights.REGISTERED;
+        }
         List<PageDocuments.TrafficShare> shares = new ArrayList<>();
         for (Endpoint endpoint : wanted) {
             Destination destination = endpoint.destination();
-            double share =
-                    endpoint.status() == InstanceStatus.UP ? Destination.share(destination.weight(), sum, up) : 0;
+            double share = endpoint.status() == InstanceStatus.UP
+                    ? Destination.share(destination.weight(), up.getSum(), (int) up.getCount())
+                    : 0;
             shares.add(new PageDocuments.TrafficShare(
-                    endpoint.id(), destination.weight(), share, destination.hasOperatorWeight()));
+                    endpoint.id(), destination.weight(), share, destination.hasOperatorWeight(), weights));
         }
         return new PageDocuments.Traffic(shares);
     }

@@ -102,8 +102,19 @@ final class PageDocuments {
     /**
      * @param share its part of the calls that go by weight, from 0 to 1
      * @param byOperator whether an operator has set the weight
+     * @param weights of all instances of its application that are UP
      */
-    record TrafficShare(String id, double weight, double share, boolean byOperator) {}
+    record TrafficShare(String id, double weight, double share, boolean byOperator, Weights weights) {}
+
+    /** Decides for which callers the shares hold. */
+    enum Weights {
+        /** For all callers. */
+        EQUAL,
+        /** Only for callers that use registered weights. */
+        REGISTERED,
+        /** Also for the starter, because an operator has set a weight. */
+        SET
+    }
 
     record Leases(List<LeaseFacts> leases) {}
 

@@ -63,8 +63,8 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         assertThat(status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         assertThat(node.held(above).status()).isEqualTo(InstanceStatus.UP);
 
-        press("Put back");
-        seeCommand("override ORDERS o-1 none");
+        press("Undrain");
+        seeCommand("undrain ORDERS o-1");
         confirm();
         see("#instances td.action", "Drain", "Drain");
         assertThat(status()).isEqualTo(InstanceStatus.UP);
@@ -85,7 +85,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         read("#instances .mark", "wait ");
         assertThat(node.held(odd).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 
-        press("Put back");
+        press("Undrain");
         confirm();
         see("#instances td.action", "Drain");
         assertThat(node.held(odd).status()).isEqualTo(InstanceStatus.UP);
@@ -95,7 +95,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
     void a_status_is_set_and_putting_back_restores_the_status_that_the_instance_reports() {
         visit("#app=ORDERS&id=o-1");
 
-        press("Set status");
+        press("Override status");
         choose("Status", "STARTING");
         seeCommand("override ORDERS o-1 STARTING");
         confirm();
@@ -105,7 +105,8 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         node.register(onHost("ORDERS", "o-1", "host-1")
                 .withStatus(InstanceStatus.DOWN)
                 .withLastDirtyTimestamp(node.time.millis()));
-        press("Put back");
+        press("Remove override");
+        seeCommand("override ORDERS o-1 none");
         confirm();
         see("#outcome", "o-1 has no override any more.");
         assertThat(status()).isEqualTo(InstanceStatus.DOWN);
@@ -117,7 +118,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         node.override(down, InstanceStatus.OUT_OF_SERVICE);
         visit("#app=ORDERS");
 
-        press("Put back");
+        press("Undrain");
         confirm();
 
         see("#instances td.status", "Down", "Up");
@@ -193,7 +194,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
     @Test
     void an_entry_without_an_ip_address_keeps_its_host_name() {
         visit("");
-        press("New entry");
+        press("Add persistent entry");
         type("dialog [name=app]", "db");
         type("dialog [name=host]", "named.example");
         type("dialog [name=port]", "5432");
@@ -208,7 +209,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
     }
 
     private static void fillEntry(String metadata) {
-        press("New entry");
+        press("Add persistent entry");
         type("dialog [name=app]", "db");
         type("dialog [name=host]", "db.example");
         type("dialog [name=port]", "5432");
@@ -223,13 +224,13 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         visit("#view=cluster");
         see("#held tbody th", "HELD", "ORDERS");
 
-        click("[aria-label='Release ORDERS']");
-        read("dialog", "Release 2 held instances of ORDERS?", "rollcall cancel ORDERS o-1");
+        click("[aria-label='Remove held instances of ORDERS']");
+        read("dialog", "Remove 2 held instances of ORDERS?", "rollcall cancel ORDERS o-1");
         node.renew(back);
         node.pass(Duration.ofSeconds(1));
         confirm();
 
-        see("#outcome", "ORDERS: released 1 instance.");
+        see("#outcome", "ORDERS: removed 1 instance.");
         node.pass(Duration.ofSeconds(1));
         see("#held tbody th", "HELD");
         assertThat(node.registry.registered(ORDER)).isNull();

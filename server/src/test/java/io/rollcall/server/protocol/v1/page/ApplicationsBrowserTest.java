@@ -265,7 +265,7 @@ class ApplicationsBrowserTest extends HeadlessBrowserTest {
         see("dialog :focus", "Cancel");
         tabTo("dialog [type=submit]");
         key(Keys.ENTER);
-        see(".buttons :focus", "Put back");
+        see(".buttons :focus", "Undrain");
     }
 
     private static WebElement focused() {

@@ -170,13 +170,13 @@ class CausesBrowserTest extends HeadlessBrowserTest {
         press("Changes");
         node.put("/api/v1/instances/STOCK/s-1/override?status=DOWN").expect(204);
 
-        see("#changes td.event", "Override", "Expired", "Joined", "Joined");
+        see("#changes td.event", "Override set", "Expired", "Joined", "Joined");
         read("#changes tbody tr:first-child", "STOCK", "s-1", "Was set to DOWN, by 127.0.0.1");
         choose("Events", "went");
         see("#changes td.id", "o-1");
         choose("Events", "");
         type("#search", "stock");
-        see("#changes td.event", "Override", "Joined");
+        see("#changes td.event", "Override set", "Joined");
     }
 
     @Test

@@ -78,10 +78,10 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
             see("#instances td.home", "b");
             see("#instances td.renewed", "100 s ago");
 
-            press("Release held");
+            press("Remove held instances");
             confirm();
 
-            see("#outcome", "HELD: released 10 instances.");
+            see("#outcome", "HELD: removed 10 instances.");
             cluster.time.passUntil(() -> cluster.node("b").registry.size() == 0);
         }
     }
@@ -111,6 +111,8 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
             see("#raft header .state", "Healthy");
             read("#raft td.role", "Leader", "Follower");
             see("#picture line.up title", "a and b: up", "a and c: up", "b and c: up");
+            see("#nodes th.homes", "Home of");
+            read("#nodes .remark", "The other nodes list a copy");
 
             cluster.c.close();
             see("#raft header .state", "At risk");

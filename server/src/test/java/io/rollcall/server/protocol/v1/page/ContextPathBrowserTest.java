@@ -44,7 +44,7 @@ class ContextPathBrowserTest extends HeadlessBrowserTest {
         press("Drain");
         see("dialog pre", "rollcall drain ORDERS o-1 --at " + origin + "/registry");
         confirm();
-        see("#instances td.action", "Put back");
+        see("#instances td.action", "Undrain");
         assertThat(secured.held(order).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 
         press("Log out");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks labels, contrast and width of each view in light, dark and on a phone. {@code -Drollcall.write.docs=true} writes
+ * Checks labels, contrast, width and actions of each view, from a laptop to a phone. {@code -Drollcall.write.docs=true} writes
  * the pictures of the docs, and {@code -Drollcall.screenshots=FOLDER} all pictures.
  */
 class ScreenshotsBrowserTest extends HeadlessBrowserTest {
@@ -55,7 +55,23 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
             return [...faint, ...nameless].map((element) => element.outerHTML);
             """;
 
+    /** Returns the buttons that the edge of the window, or of an element around them, cuts off. */
+    private static final String OUT_OF_SIGHT =
+            """
+            return [...document.querySelectorAll('.action button, .buttons button, dialog button')].filter((button) => {
+                const box = button.getBoundingClientRect();
+                for (let around = button.parentElement; around; around = around.parentElement) {
+                    const edges = around.getBoundingClientRect();
+                    const clips = getComputedStyle(around).overflowX !== 'visible';
+                    if (clips && (box.left < edges.left || box.right > edges.right)) return true;
+                }
+                return false;
+            }).map((button) => button.outerHTML);
+            """;
+
     private enum Screen {
+        LAPTOP(1366, "light"),
+        NARROW(800, "light"),
         LIGHT(1280, "light"),
         DARK(1280, "dark"),
         PHONE(375, "light");
@@ -82,6 +98,7 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
                         .as(name)
                         .isLessThanOrEqualTo(screen.width));
                 eventually(() -> assertThat(strings(FAULTS)).as(name).isEmpty());
+                eventually(() -> assertThat(strings(OUT_OF_SIGHT)).as(name).isEmpty());
                 write(screen, name);
             }
         } finally {
@@ -195,6 +212,54 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
         }
     }
 
+    private static Instance pod(String app, String name, String address) {
+        String host = name + "." + app + ".production.svc.cluster.local";
+        return Instance.of(app, host + ":" + app + ":8080", host, address, new Port(8_080, true))
+                .withMetadata(Map.of("zone", "eu-central-1a", "version", "2.14.1", "management.port", "8081"));
+    }
+
+    @Test
+    void the_actions_of_each_table_stay_in_sight_beside_pod_names() {
+        String app = "payment-gateway";
+        node.register(
+                pod(app, "payment-gateway-7d9f8b6c5d-x2k4q", "10.244.1.17").withMoreMetadata(Map.of("weight", "9")));
+        String name = "payment-gateway-7d9f8b6c5d-m8zlw";
+        node.register(Instance.of(app, name + ":payments:8080", name, "10.244.2.31", new Port(8_080, true)));
+        node.override(
+                node.register(pod(app, "payment-gateway-7d9f8b6c5d-q7r5t", "10.244.3.8")),
+                InstanceStatus.OUT_OF_SERVICE);
+
+        visit("#app=" + app);
+        see("#instances td.action", "Undrain", "Drain", "Drain");
+        read("#instances .remark", "Shares hold");
+        take("pods");
+        click("#instances tbody th a");
+        read("#details", "Home node");
+        take("pod");
+        visit("#filter=payment");
+        see("#instances td.action", "Undrain", "Drain", "Drain");
+        take("pods-found");
+        try (LocalNode east = new LocalNode("remotes=west=" + node.url(), "fallback=public=west")) {
+            east.override(
+                    east.register(pod(app, "payment-gateway-5c8d7f9b64-h4n2v", "10.245.1.9")), InstanceStatus.DOWN);
+            open(east.url() + "/#app=" + app);
+            see("#own td.action", "Remove override");
+            take("pods-own");
+            leavePage();
+        }
+    }
+
+    @Test
+    void held_instances_with_a_long_name_can_be_removed() {
+        node.register("X".repeat(200), "x-1");
+        node.holdTen();
+
+        visit("#view=cluster");
+
+        see("#held td.action", "Remove", "Remove");
+        take("long-held");
+    }
+
     @Test
     void long_names_and_the_forms_fit_a_phone(@TempDir Path folder) {
         try (LocalNode secured =
@@ -209,7 +274,7 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
             logIn("ops", AccessList.secret("ops"));
             read("#instances", "iii");
             take("long-names");
-            press("New entry");
+            press("Add persistent entry");
             read("dialog", "rollcall register");
             take("entry");
         }

@@ -27,6 +27,7 @@ class TrafficBrowserTest extends HeadlessBrowserTest {
         visit("#app=SHOP@@ORDERS");
 
         see("#instances td.weight", "5 · 0%", "9 · 90%", "1 · 10%");
+        read("#instances .remark", "So does the starter", "spring.cloud.loadbalancer.configurations=weighted");
         see("#instances td.cluster", "–", "east", "–");
         read("#summary", "Nacos group SHOP");
         see("#callers tbody th", "127.0.0.1");
@@ -61,19 +62,26 @@ class TrafficBrowserTest extends HeadlessBrowserTest {
         register("ORDERS", "o-2", "host-2", Map.of("version", "2"));
         visit("#app=ORDERS");
         see("#instances td.weight", "1 · 50%", "1 · 50%");
+        see("#instances .remark");
 
-        press("Set values");
+        press("Set weight or metadata");
         type("[name=where]", "version=2");
         type("[name=weight]", "0.25");
+        type("[name=metadata]", "a=1,b=2");
+        see("dialog .warn", "\"1,b=2\" is one value of a. Write each entry on a line of its own.");
         type("[name=metadata]", "lane=canary");
+        see("dialog .warn");
+        ScreenshotsBrowserTest.take("values");
         read("dialog pre", "rollcall set ORDERS --where version=2 --weight 0.25 --metadata lane=canary --at");
         confirm();
         see("#outcome", "ORDERS: changed 1 instance.");
         read("#instances", "1 · 80%", "0.25 · 20%", "lane=canary");
+        read("#instances .remark", "such as the starter", "Netflix clients call all instances equally");
 
         press("o-2");
         read("#values", "Weight", "0.25", "canary", "by 127.0.0.1");
-        press("Set values");
+        read("#details", "such as the starter");
+        press("Set weight or metadata");
         type("[name=weight]", "none");
         type("[name=unset]", "lane");
         confirm();
@@ -94,7 +102,7 @@ class TrafficBrowserTest extends HeadlessBrowserTest {
 
         visit("#app=ORDERS&id=o-1");
         read("#details", "1 · 0%");
-        press("Put host back");
+        press("Undrain host");
         confirm();
 
         see("#outcome", "host-1: its drains have ended.");
@@ -138,7 +146,7 @@ class TrafficBrowserTest extends HeadlessBrowserTest {
             see("#own tbody th", "in-east");
             read("#own", "so callers get those of west", "Out of service");
 
-            press("Put back");
+            press("Undrain");
             confirm();
 
             see("#instances tbody th", "in-east");

@@ -13,6 +13,7 @@ import { count, plain, printable, quoted } from "./words.js";
  * @property {string} effect
  * @property {string} verb the label of the button
  * @property {string[]} commands
+ * @property {string} [warning] about input that is valid, but probably not meant
  * @property {boolean} [isDestructive]
  * @property {() => Promise<string>} run returns what happened
  */
@@ -66,11 +67,11 @@ export function drainProgress(instance) {
   if (drained === undefined) return null;
   if (!drained.report.complete) {
     const late = drained.report.nodes.filter(({ state }) => state !== "TOLD").map(({ name }) => name);
-    return { mark: "not all know", text: `Clients of these nodes may still call it: ${late.join(", ")}.` };
+    return { mark: "drain unconfirmed", text: `Clients of these nodes may still call it: ${late.join(", ")}.` };
   }
   const seconds = Math.ceil((drained.doneAt - Date.now()) / 1000);
   return seconds > 0
-    ? { mark: `wait ${seconds} s`, text: `Clients that poll need ${seconds} s more. Do not stop it yet.` }
+    ? { mark: `draining, wait ${seconds} s`, text: `Clients that poll need ${seconds} s more. Do not stop it yet.` }
     : { mark: "drained", text: "All clients know that it is out of service. You can stop it." };
 }
 
@@ -102,7 +103,7 @@ export function drain(instance, registry) {
   const step = drainStep(instance);
   return {
     title: `Drain ${instance.id} of ${instance.app}?`,
-    effect: `Clients stop calling it until somebody puts it back.${lastOnes([instance], registry)}`,
+    effect: `Clients stop calling it until somebody undrains it.${lastOnes([instance], registry)}`,
     verb: "Drain",
     commands: [command("drain", instance.app, instance.id)],
     run: () => step().then(() => `${instance.id}: ${drainProgress(instance)?.text ?? "drained"}`),
@@ -119,7 +120,7 @@ export function drainHost(host, instances, registry) {
   const steps = instances.map(drainStep);
   return {
     title: `Drain ${count(instances.length, "instance")} on ${host}?`,
-    effect: `Clients stop calling them until somebody puts them back.${lastOnes(instances, registry)}`,
+    effect: `Clients stop calling them until somebody undrains them.${lastOnes(instances, registry)}`,
     verb: "Drain host",
     commands: instances.map(({ app, id }) => command("drain", app, id)),
     run: () => runAll(steps).then(() => `${host}: its instances are out of service. Wait until each says "drained".`),
@@ -135,15 +136,20 @@ function putBackStep(instance) {
   };
 }
 
-/** @param {InstanceName & {mode: string}} instance @returns {Action} */
+/** Names the action that removes an override. @param {string | null} override */
+export const putBackLabel = (override) => (override === "OUT_OF_SERVICE" ? "Undrain" : "Remove override");
+
+/** @param {InstanceName & {mode: string, override: string | null}} instance @returns {Action} */
 export function putBack(instance) {
+  const { app, id, override } = instance;
   const step = putBackStep(instance);
+  const isDrain = override === "OUT_OF_SERVICE";
   return {
-    title: `Put ${instance.id} of ${instance.app} back?`,
-    effect: "This removes the override. The instance gets the status that it reports itself.",
-    verb: "Put back",
-    commands: [command("override", instance.app, instance.id, "none")],
-    run: () => step().then(() => `${instance.id} has no override any more.`),
+    title: `${isDrain ? "Undrain" : "Remove the override of"} ${id} of ${app}?`,
+    effect: "The instance gets the status that it reports itself.",
+    verb: putBackLabel(override),
+    commands: [isDrain ? command("undrain", app, id) : command("override", app, id, "none")],
+    run: () => step().then(() => `${id} has no override any more.`),
   };
 }
 
@@ -151,10 +157,10 @@ export function putBack(instance) {
 export function putHostBack(host, drained) {
   const steps = drained.map(putBackStep);
   return {
-    title: `Put ${count(drained.length, "instance")} on ${host} back?`,
+    title: `Undrain ${count(drained.length, "instance")} on ${host}?`,
     effect: "This ends their drains. Each gets the status that it reports itself.",
-    verb: "Put host back",
-    commands: drained.map(({ app, id }) => command("override", app, id, "none")),
+    verb: "Undrain host",
+    commands: drained.map(({ app, id }) => command("undrain", app, id)),
     run: () => runAll(steps).then(() => `${host}: its drains have ended.`),
   };
 }
@@ -163,9 +169,9 @@ export function putHostBack(host, drained) {
 export function setStatus(instance, status) {
   const path = pathOf(instance);
   return {
-    title: `Set the status of ${instance.id} of ${instance.app}?`,
-    effect: "The override stays, also after a restart of the instance, until somebody puts the instance back.",
-    verb: "Set status",
+    title: `Override the status of ${instance.id} of ${instance.app}?`,
+    effect: "The override stays, also after a restart of the instance, until somebody removes it.",
+    verb: "Override status",
     commands: [command("override", instance.app, instance.id, status)],
     run: async () => {
       await change("PUT", `${path}/override?status=${status}`);
@@ -203,6 +209,12 @@ function metadataOf(pairs) {
   return Object.fromEntries(pairs.map((pair) => pair.split(/=(.*)/s, 2).map((part) => part.trim())));
 }
 
+/** Warns of a line such as `a=1,b=2`. It is not split, because a value may contain commas. @param {string[]} pairs */
+function warningOfLists(pairs) {
+  const list = pairs.map((pair) => /^([^=]+)=(.*,[^,=]+=.*)$/.exec(pair)).find(Boolean);
+  return list ? `"${list[2]}" is one value of ${list[1]}. Write each entry on a line of its own.` : undefined;
+}
+
 /** @param {string} app @param {string | null} id null for all that match @param {Values} values @returns {Action} */
 export function setValues(app, id, values) {
   const [where, pairs, unset] = [values.where, values.metadata, values.unset].map(linesOf);
@@ -212,12 +224,14 @@ export function setValues(app, id, values) {
   /** @param {string} option @param {string[]} texts */
   const each = (option, texts) => texts.flatMap((text) => [option, text]);
   const chosen = id !== null ? [id] : where.length === 0 ? ["--all"] : each("--where", where);
+  const subject = id ?? (where.length === 0 ? "all instances" : "the matching instances");
   const options = [...each("--weight", linesOf(weight)), ...each("--metadata", pairs), ...each("--unset", unset)];
   return {
-    title: `Set values for ${id ?? (where.length === 0 ? "all instances" : "the matching instances")} of ${app}?`,
-    effect: "They count more than what an instance registers, until somebody removes them or the instance is " +
-      "cancelled. Instances that come later do not get them.",
-    verb: "Set",
+    title: `Set the weight or metadata of ${subject} of ${app}?`,
+    effect: "These values replace the registered ones, until somebody removes them or the instance is cancelled. " +
+      "Instances that register later do not get them.",
+    verb: "Apply",
+    warning: warningOfLists([...where, ...pairs]),
     commands: [command("set", app, ...chosen, ...options)],
     run: async () => {
       if (options.length === 0) throw new Error("give a weight, metadata, or a key to remove");
@@ -241,9 +255,9 @@ export function release(app, held) {
     if (!(failure instanceof Refusal && failure.status === 404)) throw failure;
   };
   return {
-    title: `Release ${count(held.length, "held instance")} of ${app}?`,
-    effect: "This removes them, so clients stop calling them. One that still runs registers again.",
-    verb: "Release",
+    title: `Remove ${count(held.length, "held instance")} of ${app}?`,
+    effect: "Clients stop calling them. One that still runs registers again.",
+    verb: "Remove",
     isDestructive: true,
     commands: held.map(({ id }) => command("cancel", app, id)),
     run: async () => {
@@ -251,7 +265,7 @@ export function release(app, held) {
       const still = new Set(heldAt((await read(summaries)).nodes).map(keyOf));
       const due = [...paths].filter(([key]) => still.has(key));
       await runAll(due.map(([, path]) => () => change("DELETE", path).catch(unlessGone)));
-      return `${app}: released ${count(due.length, "instance")}.`;
+      return `${app}: removed ${count(due.length, "instance")}.`;
     },
   };
 }
@@ -274,9 +288,10 @@ export function createEntry(entry) {
   if (ip !== host) options.push("--ip", ip);
   options.push(...pairs.flatMap((pair) => ["--metadata", pair]));
   return {
-    title: "Create a persistent entry",
+    title: "Add a persistent entry",
     effect: "It needs no renewals, and stays until somebody removes it.",
-    verb: "Create",
+    verb: "Add",
+    warning: warningOfLists(lines),
     commands: [command("register", app || "APP", "--persistent", ...options)],
     run: async () => {
       if (ip !== host && !isIpAddress(ip)) {

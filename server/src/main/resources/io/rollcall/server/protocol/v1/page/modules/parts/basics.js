@@ -5,8 +5,12 @@ import { useState } from "../lib/hooks.js";
 import { GROUPS, toneOf } from "../data/health.js";
 import { capital, number, plain, printable, sentence } from "../data/words.js";
 
+/** In a table, a name with more characters wraps, so that it leaves room for the other columns. */
+const LONGEST_UNWRAPPED = 48;
+
 /** Text from a client. It cannot change the direction of the text around it. @param {string} text */
-export const foreign = (text) => h("bdi", null, printable(text));
+export const foreign = (text) =>
+  h("bdi", { class: text.length > LONGEST_UNWRAPPED ? "long" : null }, printable(text));
 
 /** @param {Child} text */
 export const quiet = (text) => h("span", { class: "quiet" }, text);
@@ -112,9 +116,9 @@ export function table(columns, rows, key, sorting) {
   const cells = (row) => columns.map(({ title, name, cell }, index) => index === 0
     ? h("th", { scope: "row", class: name }, cell(row))
     : h("td", { class: name, "data-title": title }, cell(row)));
-  return h("table", null,
+  return h("div", { class: "table" }, h("table", null,
     h("thead", null, h("tr", null, titles)),
-    h("tbody", null, rows.map((row) => h("tr", { key: key(row) }, cells(row)))));
+    h("tbody", null, rows.map((row) => h("tr", { key: key(row) }, cells(row))))));
 }
 
 const ROWS_ON_A_PAGE = 50;

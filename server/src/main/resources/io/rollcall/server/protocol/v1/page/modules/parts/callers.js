@@ -16,9 +16,9 @@ const COLUMNS = [
   { title: "Identity", name: "registeredBy", cell: ({ identity }) => foreign(identity ?? NONE) },
   { title: "Protocol", name: "protocol", cell: ({ protocol }) => foreign(protocol) },
   { title: "Namespace", name: "zone", cell: ({ namespace }) => foreign(namespace) },
-  { title: "Reads", name: "heard",
+  { title: "Last read", name: "heard",
     cell: ({ readSecondsAgo }) => (readSecondsAgo === null ? "subscribed" : `${duration(readSecondsAgo)} ago`) },
-  { title: "Nodes", name: "node", cell: ({ nodes }) => foreign(nodes.join(", ")) },
+  { title: "Seen at nodes", name: "node", cell: ({ nodes }) => foreign(nodes.join(", ")) },
 ];
 
 /** @param {Callers} found */
@@ -46,7 +46,7 @@ function Dependencies({ rows, app, isListed }) {
   /** @type {import("./basics.js").Column<Dependency>[]} */
   const columns = [
     { title: "Application", name: "name", cell: (other) => nameOf(other, isListed) },
-    { title: "From", name: "number", cell: ({ instances }) => count(instances, "instance") },
+    { title: "Calls come from", name: "number", cell: ({ instances }) => count(instances, "instance") },
   ];
   return h(Fragment, null, table(columns, shown, ({ name, namespace }) => `${namespace} ${name}`), pages);
 }

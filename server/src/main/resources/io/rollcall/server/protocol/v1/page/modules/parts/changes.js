@@ -11,17 +11,17 @@ import { card, foreign, quiet, state, table, usePages } from "./basics.js";
 /** The label, the tone and the kind of each event. @type {Record<string, [string, Tone, string]>} */
 const EVENTS = {
   REGISTERED: ["Joined", "good", "came"],
-  SHOWN: ["Back", "good", "came"],
+  SHOWN: ["Shown again", "good", "came"],
   CANCELLED: ["Left", "plain", "went"],
   EXPIRED: ["Expired", "bad", "went"],
   ORPHANED: ["Lost", "bad", "went"],
   DROPPED: ["Lost", "bad", "went"],
   HIDDEN: ["Hidden", "bad", "went"],
   REFUSED: ["Refused", "bad", "went"],
-  STATUS_SET: ["Override", "warn", "changed"],
-  STATUS_CLEARED: ["Put back", "good", "changed"],
-  VALUE_SET: ["Set", "info", "changed"],
-  CHECKED: ["Check", "info", "changed"],
+  STATUS_SET: ["Override set", "warn", "changed"],
+  STATUS_CLEARED: ["Override ended", "good", "changed"],
+  VALUE_SET: ["Edited", "info", "changed"],
+  CHECKED: ["Health check", "info", "changed"],
   STATUS_IGNORED: ["Conflict", "warn", "changed"],
   CONFLICT: ["Conflict", "warn", "changed"],
 };
@@ -65,5 +65,6 @@ export function Gone({ world }) {
   const gone = (value?.changes ?? []).filter((change) => !world.registry.get(change));
   const [shown, pages] = usePages(gone, app + filter);
   return gone.length === 0 ? null
-    : card("gone", "Gone", "in the last day", changeTable(shown, world.now, app ? ["id"] : ["app", "id"]), pages);
+    : card("gone", "Instances that have gone", "in the last day",
+      changeTable(shown, world.now, app ? ["id"] : ["app", "id"]), pages);
 }

@@ -44,8 +44,9 @@ export function Question({ action, close, children }) {
     h("h2", { id: "question" }, printable(action.title)),
     h("p", { class: "effect" }, printable(action.effect)),
     children,
+    action.warning && h("p", { class: "notice warn", role: "status" }, printable(action.warning)),
     h("figure", null,
-      h("figcaption", null, "The same in a terminal"),
+      h("figcaption", null, "Equivalent command"),
       h("pre", { tabIndex: 0 }, commands.map(printable).join("\n"))),
     failure && h("p", { class: "failure", role: "alert" }, printable(failure)),
     h("footer", null,
@@ -80,6 +81,9 @@ const binder = (fields, setFields) => (/** @type {keyof T & string} */ name) => 
   },
 });
 
+/** @param {string} label @param {Child} control @param {string} hint says what to write */
+const field = (label, control, hint) => h("label", null, label, control, h("small", { class: "quiet" }, hint));
+
 /** @param {{app: string, id: string | null, close: Close}} props */
 function ValuesQuestion({ app, id, close }) {
   const [values, setFields] = useState({ where: "", weight: "", metadata: "", unset: "" });
@@ -87,15 +91,17 @@ function ValuesQuestion({ app, id, close }) {
   /** @param {keyof typeof values} name @param {string} placeholder */
   const lines = (name, placeholder) => h("textarea", { ...bound(name), rows: 2, placeholder });
   return h(Question, { action: setValues(app, id, values), close }, h("div", { class: "fields" },
-    id === null && h("label", null, "Only where, one a line", lines("where", "host=…, zone=… or version=2")),
-    h("label", null, "Weight", h("input", { ...bound("weight"), placeholder: "0.1, or none to remove it" })),
-    h("label", null, "Set metadata, one a line", lines("metadata", "key=value")),
-    h("label", null, "Remove set metadata, one a line", lines("unset", "key"))));
+    id === null && field("Instances to change", lines("where", "version=2"),
+      "One condition per line: host=…, zone=… or a metadata entry. Empty means all."),
+    field("Weight", h("input", { ...bound("weight"), placeholder: "0.1" }),
+      'From 0 to 10000. "none" restores the registered weight.'),
+    field("Metadata to set", lines("metadata", "owner=anna"), "One key=value per line."),
+    field("Metadata to remove", lines("unset", "owner"), "One key per line, of those that an operator has set.")));
 }
 
 /** @param {import("../views/shell.js").World} world @param {string} app @param {string | null} id null for many */
 export const setValuesButton = (world, app, id) =>
-  button("Set values", () => world.open((close) => h(ValuesQuestion, { app, id, close })));
+  button("Set weight or metadata", () => world.open((close) => h(ValuesQuestion, { app, id, close })));
 
 /** @param {{app: string, close: Close}} props */
 function EntryQuestion({ app, close }) {
@@ -104,16 +110,17 @@ function EntryQuestion({ app, close }) {
   const checks = [["", "None"], ["tcp", "TCP connection"], ["http", "HTTP request"]];
   return h(Question, { action: createEntry(entry), close }, h("div", { class: "fields" },
     h("label", null, "Application", h("input", { ...bound("app"), required: true, pattern: ".*\\S.*" })),
-    h("label", null, "Id", h("input", { ...bound("id"), placeholder: "host:port" })),
+    h("label", null, "Instance id (optional)", h("input", { ...bound("id"), placeholder: "host:port" })),
     h("label", null, "Host", h("input", { ...bound("host"), required: true, pattern: ".*\\S.*" })),
     h("label", null, "Port", h("input", { ...bound("port"), required: true, type: "number", min: 1, max: 65535 })),
     entry.host.trim() !== "" && !isIpAddress(entry.host) &&
       h("label", null, "Fixed IP address (optional)", h("input", bound("ip"))),
     h("label", null, "Health check",
       select("Health check", entry.check, checks, (check) => setEntry((last) => ({ ...last, check })))),
-    h("label", null, "Metadata, one a line", h("textarea", { ...bound("metadata"), rows: 2, placeholder: "zone=a" }))));
+    field("Metadata (optional)", h("textarea", { ...bound("metadata"), rows: 2, placeholder: "zone=a" }),
+      "One key=value per line.")));
 }
 
 /** @param {import("../views/shell.js").World} world */
-export const newEntryButton = (world) =>
-  button("New entry", () => world.open((close) => h(EntryQuestion, { app: world.address.app.toUpperCase(), close })));
+export const newEntryButton = (world) => button("Add persistent entry",
+  () => world.open((close) => h(EntryQuestion, { app: world.address.app.toUpperCase(), close })));

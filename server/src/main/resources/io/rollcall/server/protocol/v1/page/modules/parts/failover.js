@@ -1,6 +1,6 @@
 // The own instances of an application that a fallback serves. Callers do not see them, but operators must.
 
-import { putBack } from "../data/actions.js";
+import { putBack, putBackLabel } from "../data/actions.js";
 import { inNamespace, usePolled } from "../data/requests.js";
 import { mayChange } from "../data/rights.js";
 import { duration, printable } from "../data/words.js";
@@ -19,9 +19,9 @@ export function OwnInstances({ failover, world }) {
     { title: "Host", name: "address", cell: ({ hostName }) => foreign(hostName) },
   ];
   if (mayChange(world.identity, app) && shown.some(({ overriddenStatus }) => overriddenStatus !== null)) {
-    columns.push({ title: "Action", name: "action", cell: ({ id, mode, overriddenStatus }) =>
-      overriddenStatus !== null &&
-      button("Put back", () => world.ask(putBack({ app, id, mode })), { "aria-label": `Put back ${printable(id)}` }) });
+    columns.push({ title: "Action", name: "action", cell: ({ id, mode, overriddenStatus: override }) =>
+      override !== null && button(putBackLabel(override), () => world.ask(putBack({ app, id, mode, override })),
+        { "aria-label": `${putBackLabel(override)} ${printable(id)}` }) });
   }
   const since = duration(sinceMillisAgo / 1000);
   return card("own", "Own instances",

@@ -2,7 +2,7 @@
 
 import { h } from "../lib/preact.js";
 import { useMemo } from "../lib/hooks.js";
-import { drain, drainProgress, putBack } from "../data/actions.js";
+import { drain, drainProgress, putBack, putBackLabel } from "../data/actions.js";
 import { link, refine } from "../data/address.js";
 import { isUnconfirmed } from "../data/health.js";
 import { keyOf, orderBy } from "../data/registry.js";
@@ -50,7 +50,18 @@ const percent = new Intl.NumberFormat("en", { style: "percent", maximumSignifica
 /** @param {Traffic} traffic */
 export const weightAndShare = ({ weight, share, byOperator }) => h("span", { class: "marks" },
   h("span", null, String(weight), quiet(` · ${percent(share)}`)),
-  byOperator && mark("warn", "set", "An operator has set this weight."));
+  byOperator && mark("warn", "by operator", "An operator has set this weight."));
+
+/** Says for which callers the shares hold; null if they hold for all. @param {Traffic | undefined} traffic */
+export function whoFollowsWeights(traffic) {
+  if (traffic === undefined || traffic.weights === "EQUAL") return null;
+  return traffic.weights === "SET"
+    ? "Shares hold for callers that use weights, such as the starter and the Java client. " +
+      "Netflix clients call all instances equally."
+    : ["Shares hold for callers that use weights, such as the Java client. Netflix clients call all instances ",
+      "equally. So does the starter, until an operator sets a weight or the caller sets ",
+      h("code", null, "spring.cloud.loadbalancer.configurations=weighted"), "."];
+}
 
 /** @param {string} origin */
 export const originMark = (origin) =>
@@ -83,7 +94,7 @@ export function statusWithMarks(instance, world) {
 
 /** Drains the instance, or puts it back. @param {Instance} instance @param {World} world */
 export function serviceButton(instance, world) {
-  const label = instance.override === null ? "Drain" : "Put back";
+  const label = instance.override === null ? "Drain" : putBackLabel(instance.override);
   const action = () => (instance.override === null ? drain(instance, world.registry) : putBack(instance));
   return button(label, () => world.ask(action()), { "aria-label": `${label} ${printable(instance.id)}` });
 }
@@ -138,8 +149,8 @@ export function Instances({ instances, world, isOneApplication }) {
         const known = traffic.get(id);
         return known ? weightAndShare(known) : NONE;
       } },
-      { title: "Renewed", name: "renewed", cell: (instance) => renewed(instance, leases.get(instance.id), world) },
-      leaseColumn("Home", "home"),
+      { title: "Last renewal", name: "renewed", cell: (instance) => renewed(instance, leases.get(instance.id), world) },
+      leaseColumn("Home node", "home"),
       leaseColumn("Protocol", "protocol"),
       leaseColumn("Registered by", "registeredBy"));
   } else {
@@ -152,5 +163,7 @@ export function Instances({ instances, world, isOneApplication }) {
       cell: (instance) => mayChangeInstance(world.identity, instance) && serviceButton(instance, world) });
   }
   const sorting = isOneApplication ? { by, choose: (/** @type {string} */ sort) => refine({ sort }) } : undefined;
-  return card("instances", "Instances", null, table(columns, shown, keyOf, sorting), pages);
+  const followers = whoFollowsWeights([...traffic.values()][0]);
+  return card("instances", "Instances", null, table(columns, shown, keyOf, sorting), pages,
+    followers && h("footer", { class: "remark" }, followers));
 }

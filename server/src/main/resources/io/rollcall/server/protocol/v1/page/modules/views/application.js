@@ -45,7 +45,7 @@ export function Application({ world }) {
       instances[0]?.origin && originMark(instances[0].origin),
       h("span", { id: "summary", class: "quiet" }, summary),
       mayChange(world.identity, app) && h("span", { class: "buttons" },
-        held.length > 0 && button("Release held", () => world.ask(release(app, held))),
+        held.length > 0 && button("Remove held instances", () => world.ask(release(app, held))),
         instances[0]?.origin === "" && setValuesButton(world, app, null),
         newEntryButton(world))),
     failover && h(OwnInstances, { failover, world }),

@@ -42,14 +42,17 @@ function nodes(cluster, summaries) {
       foreign(name), " ", isSelf ? mark("plain", "this node", "") : peer?.node && quiet(foreign(peer.address))] },
     { title: "State", name: "link", cell: (member) => state(member.tone, capital(plain(member.link))) },
     { title: "Last heard", name: "heard", cell: ({ isSelf, node }) => (isSelf ? NONE : ago(node?.vouchedMillisAgo)) },
-    { title: "Instances", name: "homes number",
-      cell: ({ node }) => (node ? [number(node.homes), node.hidden > 0 && ` (${number(node.hidden)} hidden)`] : NONE) },
-    { title: "Behind", name: "number", cell: ({ isSelf, node }) => (node && !isSelf ? number(node.behind) : NONE) },
-    { title: "Queued", name: "number", cell: ({ peer }) => (peer ? number(peer.queued) : NONE) },
+    { title: "Home of", name: "homes number", cell: ({ node }) =>
+      (node ? [count(node.homes, "instance"), node.hidden > 0 && ` (${number(node.hidden)} hidden)`] : NONE) },
+    { title: "Writes to get", name: "number",
+      cell: ({ isSelf, node }) => (node && !isSelf ? number(node.behind) : NONE) },
+    { title: "Writes to send", name: "number", cell: ({ peer }) => (peer ? number(peer.queued) : NONE) },
     { title: "Checksum", name: "digest", cell: ({ peer }) => peer?.digest.result ?? NONE },
   ];
   return card("nodes", "Nodes", cluster.alone ? "This node runs alone." : printable(cluster.mesh.summary),
-    h("div", { class: "beside" }, picture(members, summaries), table(columns, members, ({ name }) => name)));
+    h("div", { class: "beside" }, picture(members, summaries), table(columns, members, ({ name }) => name)),
+    members.length > 1 && h("footer", { class: "remark" },
+      "An instance renews at one node, its home. The other nodes list a copy of it."));
 }
 
 /** @param {Raft | null} raft @param {import("../data/health.js").Problem | undefined} worst */
@@ -77,7 +80,7 @@ function group(raft, worst) {
 function heap({ liveBytes, maxBytes, budgetBytes, shares }) {
   /** @type {import("../parts/basics.js").Column<[string, HeapShare]>[]} */
   const columns = [
-    { title: "Use", name: "use", cell: ([name]) => capital(plain(name)) },
+    { title: "Used for", name: "use", cell: ([name]) => capital(plain(name)) },
     { title: "Share", name: "fill", cell: ([, share]) => h("span", { class: "bar" }, h("span", {
       class: "info",
       style: { width: `${Math.min(100, (100 * share.usedBytes) / Math.max(1, share.capacityBytes))}%` },
@@ -96,9 +99,10 @@ function eurekaServers({ peers, onlyThroughEureka }) {
     { title: "Server", name: "name", cell: ({ address }) => foreign(address) },
     { title: "State", name: "link", cell: (peer) => state(toneOfLink(peer.link), capital(plain(peer.link))) },
     { title: "Last answer", name: "heard", cell: (peer) => ago(peer.acknowledgedMillisAgo) },
-    { title: "Queued", name: "number", cell: ({ queued }) => number(queued) },
+    { title: "Writes to send", name: "number", cell: ({ queued }) => number(queued) },
   ];
-  return peers.length > 0 && card("eureka", "Eureka servers", `${number(onlyThroughEureka)} renewing only there`,
+  return peers.length > 0 && card("eureka", "Eureka servers",
+    `${count(onlyThroughEureka, "instance renews", "instances renew")} only at these servers`,
     table(columns, peers, ({ address }) => address));
 }
 
@@ -130,7 +134,8 @@ function heldInstances(world) {
     { title: "Application", name: "name", cell: (app) => h("a", { href: link({ app }) }, foreign(app)) },
     { title: "Held", name: "held", cell: (app) => count(heldOf(app).length, "instance") },
     { title: "Action", name: "action", cell: (app) => mayChange(world.identity, app) &&
-      button("Release", () => world.ask(release(app, heldOf(app))), { "aria-label": `Release ${printable(app)}` }) },
+      button("Remove", () => world.ask(release(app, heldOf(app))),
+        { "aria-label": `Remove held instances of ${printable(app)}` }) },
   ];
   return byApp.size > 0 && card("held", "Held instances", "listed without renewals",
     table(columns, [...byApp.keys()].sort(naturally), (app) => app));

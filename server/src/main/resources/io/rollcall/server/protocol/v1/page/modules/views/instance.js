@@ -11,7 +11,9 @@ import { capital, duration, printable, sentence, time, withLocalTimes } from "..
 import { button, card, empty, foreign, heading, pending, quiet, state } from "../parts/basics.js";
 import { changeTable } from "../parts/changes.js";
 import { setValuesButton, StatusQuestion } from "../parts/dialogs.js";
-import { renewed, serviceButton, statusWithMarks, useLeases, useTraffic, weightAndShare } from "../parts/instances.js";
+import {
+  renewed, serviceButton, statusWithMarks, useLeases, useTraffic, weightAndShare, whoFollowsWeights,
+} from "../parts/instances.js";
 
 /** @typedef {import("../data/registry.js").Instance} Instance */
 /** @typedef {import("./shell.js").World} World */
@@ -36,10 +38,10 @@ function actions(instance, world) {
   const drained = neighbours.filter(({ override }) => override === "OUT_OF_SERVICE");
   return h("span", { class: "buttons" },
     serviceButton(instance, world),
-    button("Set status", () => world.open((close) => h(StatusQuestion, { instance, close }))),
+    button("Override status", () => world.open((close) => h(StatusQuestion, { instance, close }))),
     setValuesButton(world, instance.app, instance.id),
     button("Drain host", () => world.ask(drainHost(instance.host, neighbours, registry))),
-    drained.length > 0 && button("Put host back", () => world.ask(putHostBack(instance.host, drained))),
+    drained.length > 0 && button("Undrain host", () => world.ask(putHostBack(instance.host, drained))),
     button("Remove", () => world.ask(remove(instance, registry)), { class: "risky" }));
 }
 
@@ -55,11 +57,11 @@ function details(instance, lease, traffic, world) {
     ["Address", foreign(instance.addresses.join(", "))],
     ["IP address", instance.ip !== instance.host && foreign(instance.ip)],
     ["Virtual address", known(instance.vip)],
-    ["Weight · share", traffic && weightAndShare(traffic)],
+    ["Weight · share", traffic && [weightAndShare(traffic), h("p", { class: "quiet" }, whoFollowsWeights(traffic))]],
     ["Nacos group", known(instance.group)],
     ["Nacos cluster", known(instance.cluster)],
     ["Mode", capital(instance.mode)],
-    ["Renewed", instance.mode === "ephemeral" &&
+    ["Last renewal", instance.mode === "ephemeral" &&
       [renewed(instance, lease, world), !!left && quiet(`, ${duration(left)} left`)]],
     ["Home node", known(lease?.home)],
     ["Protocol", known(lease?.protocol)],
