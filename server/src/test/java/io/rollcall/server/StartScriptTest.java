@@ -175,6 +175,8 @@ class StartScriptTest {
 
         assertThat(started("17.0.15", Map.of(), "ls").stream().filter(flag -> flag.contains("Archive")))
                 .containsExactly("-XX:SharedArchiveFile=" + ofCommands);
+        assertThat(started("17.0.15", Map.of(), "--at", "a", "--json", "--namespace=dev", "ls"))
+                .contains("-XX:SharedArchiveFile=" + ofCommands);
         assertThat(started("17.0.15", Map.of(), "serve").stream().filter(flag -> flag.contains("Archive")))
                 .containsExactly("-XX:SharedArchiveFile=" + ofNode);
     }

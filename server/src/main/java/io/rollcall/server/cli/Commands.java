@@ -19,6 +19,7 @@ import io.rollcall.server.cli.instances.OverrideCommand;
 import io.rollcall.server.cli.instances.RegisterCommand;
 import io.rollcall.server.cli.instances.SetCommand;
 import io.rollcall.server.cli.instances.StatusCommand;
+import io.rollcall.server.cli.instances.UndrainCommand;
 import io.rollcall.server.cli.instances.WatchCommand;
 import io.rollcall.server.cli.migration.DiffCommand;
 import io.rollcall.server.cli.migration.ImportCommand;
@@ -65,14 +66,14 @@ public final class Commands {
               config                   prints the settings in force and their sources
               doctor                   finds what keeps a node or cluster from working
               cluster, status          shows nodes, links and what is wrong
-              raft                     shows or changes who stores persistent entries
-              snapshot                 saves and restores all persistent entries
+              raft, snapshot           manage who stores persistent entries, and backups
             Instances:
-              ls, list, get, watch     list, show and follow instances
-              namespaces               lists the namespaces that have instances
+              ls, list, namespaces     list applications, instances and namespaces
+              get, watch               show an instance, follow changes
               why, callers             say why an instance is not seen, and who calls it
               register                 registers a program, or a persistent entry
-              override, drain, set     set a status, take out of service, set a weight
+              drain, undrain           take an instance out of service, and put it back
+              override, set            set a status, or a weight and metadata
               cancel, deregister       remove an instance
               import, diff             copy from another registry, compare two
             Help:
@@ -102,6 +103,7 @@ public final class Commands {
                 OverrideCommand.class,
                 SetCommand.class,
                 DrainCommand.class,
+                UndrainCommand.class,
                 CancelCommand.class,
                 ImportCommand.class,
                 DiffCommand.class,
@@ -166,12 +168,13 @@ public final class Commands {
     }
 
     /** Runs the command that the arguments name, and returns its exit code. */
-    public static int run(Console console, String... arguments) {
-        List<Class<?>> named = namedIn(List.of(arguments));
+    public static int run(Console console, String... typed) {
+        List<String> arguments = SharedOptions.moveBehindCommand(List.of(typed));
+        List<Class<?>> named = namedIn(arguments);
         // The settings load the keys of all features, which a command that asks a node does not need.
         boolean needsNoSettings = named.stream()
                 .anyMatch(type -> !SettingsCommand.class.isAssignableFrom(type)
-                        && names(type).anyMatch(arguments[0]::equals));
+                        && names(type).anyMatch(arguments.get(0)::equals));
         return describe(needsNoSettings ? CommandSpec.create() : new ServeCommand(), named, false)
                 .setOut(console.out())
                 .setErr(console.err())
@@ -185,7 +188,7 @@ public final class Commands {
                     fault.printStackTrace(console.err());
                     return CommandFailedException.FAILED;
                 })
-                .execute(arguments);
+                .execute(arguments.toArray(String[]::new));
     }
 
     private static int execute(ParseResult parsed, Console console) {
@@ -197,6 +200,9 @@ public final class Commands {
         CommandLine named = path.get(path.size() - 1);
         try {
             if (named.getCommand() instanceof Subcommand command) {
+                if (!(command instanceof SettingsCommand)) {
+                    warnOfSettings(parsed, named, console);
+                }
                 return command.run(console);
             }
             String choices = String.join(", ", named.getSubcommands().keySet());
@@ -208,6 +214,14 @@ public final class Commands {
             console.err().println("rollcall: " + failed.getMessage());
             return CommandFailedException.FAILED;
         }
+    }
+
+    /** The parser accepts the settings of a node before any command, but only some commands read them. */
+    private static void warnOfSettings(ParseResult root, CommandLine command, Console console) {
+        String advice = command.getCommandSpec().findOption("--at") == null ? "" : "; name the node with --at";
+        root.matchedOptions().forEach(setting -> console.err()
+                .println("rollcall: " + setting.longestName() + " has no effect before " + command.getCommandName()
+                        + advice));
     }
 
     /** Returns one line about wrong arguments. The usage is left out, because it would push the line off the screen. */
@@ -233,9 +247,15 @@ public final class Commands {
         if (ofEureka.isPresent()) {
             return typed + " " + ofEureka.get();
         }
+        if (command.getParent() == null && SharedOptions.isOne(typed)) {
+            return typed + " needs a command, such as ls";
+        }
         if (typed.startsWith("-")) {
             return "unknown option '" + typed + "'"
                     + suggestion(typed, command.getCommandSpec().optionsMap().keySet());
+        }
+        if (command.getParent() == null && typed.equals(HelpCommand.SETTINGS)) {
+            return "unknown command '" + typed + "'; did you mean help settings?";
         }
         Collection<String> known = command.getParent() == null
                 ? all().stream().flatMap(Commands::names).toList()

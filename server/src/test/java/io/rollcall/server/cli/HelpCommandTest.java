@@ -6,6 +6,8 @@ import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.Features;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class HelpCommandTest {
@@ -55,5 +57,21 @@ class HelpCommandTest {
         assertThat(help.out()).contains("--port", "--config", "rollcall help settings");
         assertThat(CommandRun.of("help", "serve")).isEqualTo(help);
         assertThat(CommandRun.of("help", "raft", "add").out()).contains("MEMBER");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"help settings remotes", "help settings --remotes", "help ROLLCALL_REMOTES", "help remotes"})
+    void a_word_selects_the_settings_that_have_it_in_their_name(String line) {
+        assertThat(CommandRun.of(line.split(" ", -1)).expect(0).out().lines().filter(each -> each.startsWith("--")))
+                .containsExactly("--remotes", "--remotes-keep", "--remotes-poll");
+    }
+
+    @Test
+    void a_wrong_word_gets_a_suggestion_of_its_own_kind() {
+        CommandRun.of("help", "settings", "remotse").expectFailure(2, "no setting has 'remotse'", "mean remotes?");
+        CommandRun.of("help", "raft", "settings").expectFailure(2, "unknown command 'settings'; rollcall raft --help");
+        CommandRun.of("settings", "remotes").expectFailure(2, "did you mean help settings?");
+        assertThat(CommandRun.of("help", "ls", "orders")).isEqualTo(CommandRun.of("help", "ls"));
     }
 }

@@ -41,6 +41,9 @@ public final class ClusterCommand extends NodeCommand {
         console.out().println(Words.printable(cluster.mesh().summary()));
         console.out().println();
         nodes(cluster).print(console.out());
+        if (cluster.nodes().size() > 1) {
+            console.out().println("An instance renews at one node, its home. The other nodes list a copy of it.");
+        }
         if (!cluster.peers().isEmpty()) {
             console.out().println();
             peers(cluster.peers()).print(console.out());
@@ -81,9 +84,10 @@ public final class ClusterCommand extends NodeCommand {
     }
 
     private static TextTable nodes(ClusterDocument cluster) {
-        TextTable table = new TextTable("NODE", "INSTANCES", "LAST CONTACT", "STATE");
+        TextTable table = new TextTable("NODE", "HOME OF", "LAST CONTACT", "STATE");
         for (ClusterDocument.Node node : cluster.nodes()) {
-            table.add(node.name(), Integer.toString(node.homes()), heard(node), state(node, cluster.peers()));
+            String homes = node.homes() + (node.homes() == 1 ? " instance" : " instances");
+            table.add(node.name(), homes, heard(node), state(node, cluster.peers()));
         }
         return table;
     }

@@ -42,8 +42,9 @@ public final class DrainCommand extends InstanceCommand {
             report = instance.node().as(DrainDocument.class, answer);
         }
         if (!report.complete()) {
-            throw CommandFailedException.refused(instance.name() + " is out of service, but not all clients know: "
-                    + missing(report) + ". Drain it again to wait longer");
+            throw CommandFailedException.refused(
+                    instance.name() + " is out of service, but not all clients know: " + missing(report)
+                            + ". Drain it again to wait longer, or put it back: " + at.suggest("undrain", instance));
         }
         if (json.isWanted()) {
             console.printJson(answer);
@@ -58,6 +59,7 @@ public final class DrainCommand extends InstanceCommand {
                             + Words.time(Duration.ofMillis(report.slowestPollMillis() + 999))
                             + " before you stop it.");
         }
+        console.out().println("To put it back: " + at.suggest("undrain", instance));
         return 0;
     }
 

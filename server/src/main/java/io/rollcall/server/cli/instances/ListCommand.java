@@ -1,6 +1,7 @@
 package io.rollcall.server.cli.instances;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.HostAndPort;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;
@@ -17,8 +18,12 @@ import io.rollcall.server.protocol.v1.document.OverviewDocument;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;
 import io.rollcall.server.registry.compose.Origin;
 import java.io.PrintWriter;
+import java.math.BigDecimal;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -95,20 +100,46 @@ public final class ListCommand extends NodeCommand {
     }
 
     private static void print(ApplicationDocument application, NodeClient node, PrintWriter out) {
-        TextTable table = new TextTable("INSTANCE", "STATUS", "ADDRESS", "RENEWED");
+        Map<String, Function<ListedInstance, PrintedText>> columns = new LinkedHashMap<>();
+        columns.put("INSTANCE", instance -> PrintedText.of(instance.id()));
+        columns.put("STATUS", instance -> PrintedText.status(instance.status()));
+        columns.put("ADDRESS", instance -> PrintedText.of(address(instance)));
+        if (haveUnequalWeights(application.instances())) {
+            columns.put("WEIGHT", instance -> PrintedText.of(weight(instance)));
+        }
+        columns.put("RENEWED", instance -> PrintedText.of(renewed(instance)));
+        TextTable table = new TextTable(columns.keySet().toArray(String[]::new));
         application.instances().stream()
                 .sorted(Comparator.comparing(ListedInstance::id))
-                .forEach(instance -> table.add(
-                        PrintedText.of(instance.id()),
-                        PrintedText.status(instance.status()),
-                        PrintedText.of(address(instance)),
-                        PrintedText.of(renewed(instance))));
+                .forEach(instance -> table.add(columns.values().stream()
+                        .map(cell -> cell.apply(instance))
+                        .toArray(PrintedText[]::new)));
         table.print(out);
+        List<ListedInstance> up = application.instances().stream()
+                .filter(instance -> instance.status().equals("UP"))
+                .toList();
+        if (haveUnequalWeights(up)) {
+            out.println(
+                    up.stream().anyMatch(instance -> instance.metadata().containsKey(Destination.OPERATOR_WEIGHT))
+                            ? "Netflix clients ignore these weights."
+                            : "Netflix clients ignore these weights. By default, so does the starter until you"
+                                    + " set one with rollcall set.");
+        }
         application.instances().stream()
                 .flatMap(instance -> Stream.ofNullable(instance.metadata().get(Origin.KEY)))
                 .filter(origin -> !origin.equals(node.namespace().name()))
                 .findFirst()
                 .ifPresent(origin -> out.println("These instances are borrowed from " + Words.printable(origin) + "."));
+    }
+
+    private static boolean haveUnequalWeights(List<ListedInstance> instances) {
+        return instances.stream().map(ListCommand::weight).distinct().count() > 1;
+    }
+
+    private static String weight(ListedInstance instance) {
+        return BigDecimal.valueOf(Destination.weightOf(instance.metadata()))
+                .stripTrailingZeros()
+                .toPlainString();
     }
 
     private static String address(ListedInstance instance) {

@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
                     + " registers once the port answers, and ends with the program's exit code. With --persistent, it stores an"
                     + " entry that needs no renewals, and ends.",
             "Examples:",
-            "  register shop --id shop-1 --port 8000 -- python3 -m http.server",
+            "  register shop --port 8000 -- python3 -m http.server",
             "  register db --id db-1 --host db.example --port 5432 --persistent"
         })
 public final class RegisterCommand implements Subcommand {
@@ -60,9 +60,8 @@ public final class RegisterCommand implements Subcommand {
     @Option(
             names = "--id",
             paramLabel = "ID",
-            required = true,
-            description = "Id of the instance, unique within the application.")
-    private String id = "";
+            description = "Id of the instance, unique within the application. Default: HOST:PORT.")
+    private @Nullable String id;
 
     @Option(
             names = "--host",
@@ -110,8 +109,7 @@ public final class RegisterCommand implements Subcommand {
 
     @Override
     public int run(Console console) {
-        InstanceKey key = InstanceClient.key(app, id);
-        Map<String, String> metadata = MetadataOption.parse(entries);
+        Map<String, String> metadata = MetadataOption.parse(entries, console);
         if (isPersistent && !command.isEmpty()) {
             throw new CommandFailedException(
                     "--persistent runs no program, because the entry would outlast it; leave one of them out");
@@ -119,6 +117,7 @@ public final class RegisterCommand implements Subcommand {
         NodeClient node = at.connect(console, isPersistent ? TIMEOUT_OF_ENTRY : NodeClient.TIMEOUT);
         InetAddress address = address(node);
         String hostName = host != null ? host : ip != null ? ip : address.getHostAddress();
+        InstanceKey key = InstanceClient.key(app, id != null ? id : HostAndPort.join(hostName, port));
         // A persistent entry outlasts a move of its host, so it keeps the name.
         boolean keepsName =
                 isPersistent && ip == null && HostAndPort.ipAddress(hostName).isEmpty();
@@ -137,16 +136,14 @@ public final class RegisterCommand implements Subcommand {
         return command.isEmpty() ? sidecar.run() : sidecar.run(command, !now, new PortProbe(address, port));
     }
 
-    private static void store(Instance instance, NodeClient node, Console console) {
+    private void store(Instance instance, NodeClient node, Console console) {
         byte[] body = EurekaJson.registration(
                 instance.withLastDirtyTimestamp(console.wall().millis()));
         node.ask("PUT", "instances/" + NodeClient.path(instance.app(), instance.id()) + "?ephemeral=false", body);
         console.out()
                 .println(Words.printable(instance.app() + " " + instance.id() + " is a persistent entry at "
                         + HostAndPort.join(instance.hostName(), instance.port().number()) + "."));
-        console.out()
-                .println("To remove it: rollcall cancel " + Words.argument(instance.app()) + " "
-                        + Words.argument(instance.id()) + node.namespaceOption());
+        console.out().println("To remove it: " + at.suggest("cancel", new InstanceClient(node, instance.key())));
     }
 
     private InetAddress address(NodeClient node) {

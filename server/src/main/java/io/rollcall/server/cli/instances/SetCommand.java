@@ -52,7 +52,11 @@ public final class SetCommand extends NodeCommand {
     public int run(Console console) {
         String name = InstanceClient.app(app);
         String path = "applications/" + NodeClient.path(name) + "/values" + selection();
-        byte[] patch = patch().toString().getBytes(StandardCharsets.UTF_8);
+        byte[] patch = patch(console).toString().getBytes(StandardCharsets.UTF_8);
+        MetadataOption.warnOfLists("--where", where, console);
+        unset.stream().filter(key -> key.contains(",")).forEach(key -> console.err()
+                .println("rollcall: --unset takes '" + Words.printable(key)
+                        + "' as one key; repeat the option for each key"));
         NodeClient node = at.connect(console);
         JsonNode answer = node.ask("PATCH", path, patch);
         if (json.isWanted()) {
@@ -77,7 +81,7 @@ public final class SetCommand extends NodeCommand {
         return query.toString();
     }
 
-    private ObjectNode patch() {
+    private ObjectNode patch(Console console) {
         if (weight == null && metadata.isEmpty() && unset.isEmpty()) {
             throw new CommandFailedException("nothing to set; give --weight, --metadata or --unset");
         }
@@ -87,7 +91,7 @@ public final class SetCommand extends NodeCommand {
         }
         ObjectNode pairs = patch.putObject("metadata");
         unset.forEach(pairs::putNull);
-        MetadataOption.parse(metadata).forEach(pairs::put);
+        MetadataOption.parse(metadata, console).forEach(pairs::put);
         return patch;
     }
 

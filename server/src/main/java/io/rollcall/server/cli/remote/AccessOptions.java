@@ -10,6 +10,8 @@ import io.rollcall.server.platform.config.CommandVariable;
 import io.rollcall.server.platform.config.CredentialsFile;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -47,6 +49,18 @@ public final class AccessOptions {
                 credentialsFile != null,
                 OptionValue.of(namespace, CommandVariable.NAMESPACE, console).map(AccessOptions::checked),
                 console.timeouts());
+    }
+
+    /** Returns the options that name files, with their values. */
+    List<String> typedFiles() {
+        List<String> words = new ArrayList<>();
+        if (trustedFile != null) {
+            words.addAll(List.of(CommandVariable.TRUSTED_FILE.option(), trustedFile));
+        }
+        if (credentialsFile != null) {
+            words.addAll(List.of(CommandVariable.CREDENTIALS_FILE.option(), credentialsFile));
+        }
+        return words;
     }
 
     private static OptionValue checked(OptionValue namespace) {

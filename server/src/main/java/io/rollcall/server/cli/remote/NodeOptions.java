@@ -3,7 +3,11 @@ package io.rollcall.server.cli.remote;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.platform.config.CommandVariable;
+import io.rollcall.server.platform.logging.Words;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,6 +39,22 @@ public final class NodeOptions {
     /** Same as {@link #connect}, for backups. They contain all namespaces, so the variable does not apply. */
     public NodeClient connectForBackup(Console console, Duration within) {
         return connect(access.open(console).withoutDefaultNamespace(), console, within);
+    }
+
+    /** Returns a command about an instance that reaches the same nodes and namespace. It contains no secret. */
+    public String suggest(String command, InstanceClient instance, String... more) {
+        List<String> words = new ArrayList<>(List.of(
+                "rollcall", command, instance.key().app(), instance.key().id()));
+        words.addAll(List.of(more));
+        if (urls != null) {
+            words.add(CommandVariable.AT.option());
+            words.add(instance.node().addresses().stream()
+                    .map(address -> address.typed().toString())
+                    .collect(Collectors.joining(",")));
+        }
+        words.addAll(access.typedFiles());
+        return words.stream().map(Words::argument).collect(Collectors.joining(" "))
+                + instance.node().namespaceOption();
     }
 
     private NodeClient connect(NodeAccess opened, Console console, Duration within) {

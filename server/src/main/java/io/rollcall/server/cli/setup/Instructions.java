@@ -28,11 +28,17 @@ public record Instructions(Path folder, Launcher launcher) {
                 + folder.resolve(Setup.CLIENTS).resolve(Setup.TRUST_STORE) + " and these lines:");
         lines.add("");
         String login = "https://" + Setup.Secrets.CLIENTS_NAME + ":" + secrets.clients() + "@";
-        lines.add("eureka.client.service-url.defaultZone="
-                + plan.each(node -> node.url().replace("https://", login) + "/eureka/"));
+        String servers = plan.each(node -> node.url().replace("https://", login) + "/eureka/");
+        lines.add("eureka.client.service-url.defaultZone=" + servers);
         lines.add("eureka.client.tls.enabled=true");
         lines.add("eureka.client.tls.trust-store=file:" + Setup.TRUST_STORE);
         lines.add("eureka.client.tls.trust-store-password=" + Keytool.PASSWORD);
+        lines.add("");
+        lines.add("An application with Rollcall's starter needs "
+                + folder.resolve(Setup.CLIENTS).resolve(NodeConfig.TRUSTED) + " and these lines instead:");
+        lines.add("");
+        lines.add("spring.cloud.rollcall.servers=" + servers);
+        lines.add("spring.cloud.rollcall.trusted-file=" + NodeConfig.TRUSTED);
         lines.add("");
         lines.add("No file contains these two secrets. If one is lost, the command access add makes another.");
         lines.add("");

@@ -54,8 +54,8 @@ class ClusterCommandTest {
                     .containsExactly(
                             "One node: the setting 'peers' names no other.",
                             "",
-                            "NODE  INSTANCES  LAST CONTACT  STATE",
-                            "a     0          now           the node that answers",
+                            "NODE  HOME OF      LAST CONTACT  STATE",
+                            "a     0 instances  now           the node that answers",
                             "",
                             "No problem is known.");
             assertThat(CommandRun.at(node, "cluster", "--json").out())
@@ -76,9 +76,9 @@ class ClusterCommandTest {
                     .containsPattern("(?m)^http://127.0.0.1:" + port + " +[?] +down$"));
             try (LocalNode a = start("a", port, b.port())) {
                 Eventually.asserted(() -> assertThat(cluster(a))
-                        .containsPattern("(?m)^b +0 +[0-9]+ s ago +up to date$")
+                        .containsPattern("(?m)^b +0 instances +[0-9]+ s ago +up to date$")
                         .containsPattern("(?m)^http://127.0.0.1:" + b.port() + " +b +up$")
-                        .contains("No problem is known."));
+                        .contains("The other nodes list a copy", "No problem is known."));
                 assertOnlyTheHomeKnowsTheRenewals(a, b);
             }
         }

@@ -35,7 +35,8 @@ class DrainCommandTest {
             assertThat(run.out().lines())
                     .containsExactly(
                             "SHOP s-1 is out of service. Clients that watch, and know it: 0.",
-                            "Others ask from time to time. Wait another 30 s before you stop it.");
+                            "Others ask from time to time. Wait another 30 s before you stop it.",
+                            "To put it back: rollcall undrain SHOP s-1");
             assertThat(run.err()).isEmpty();
             assertThat(node.held(key).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
             CommandRun.at(node, "drain", "SHOP", "s-2").expect(1);
@@ -57,7 +58,7 @@ class DrainCommandTest {
         CommandRun run = CommandRun.of("drain", "SHOP", "s-1", "--at", mock.baseUrl());
 
         assertThat(run.err().strip()).isEqualTo("Waiting: 2 of 12 watching clients, node b does not answer");
-        assertThat(run.out().strip()).isEqualTo("SHOP s-1 is out of service. Clients that watch, and know it: 12.");
+        assertThat(run.out()).startsWith("SHOP s-1 is out of service. Clients that watch, and know it: 12.");
     }
 
     @Test
@@ -68,6 +69,54 @@ class DrainCommandTest {
         CommandRun run = CommandRun.onClock(
                 nanos, pause -> {}, "drain", "SHOP", "s-1", "--wait", "1s", "--json", "--at", mock.baseUrl());
 
-        run.expectFailure(1, "out of service, but not all clients know: 2 of 12");
+        run.expectFailure(1, "out of service, but not all clients know: 2 of 12", "rollcall undrain SHOP s-1");
+    }
+
+    @Test
+    void the_printed_command_ends_the_drain_at_the_same_node_and_namespace() {
+        try (LocalNode node = new LocalNode()) {
+            CommandRun.at(node, "register db --id d --port 1 --persistent --namespace dev".split(" ", -1))
+                    .expect(0);
+            String url = node.url().replace("//", "//ops:hidden@");
+
+            String out = CommandRun.of("drain", "db", "d", "--namespace", "dev", "--at", url)
+                    .expect(0)
+                    .out();
+            String[] undrain = out.strip().replaceFirst("(?s).*: rollcall ", "").split(" ", -1);
+
+            assertThat(out).doesNotContain("hidden");
+            assertThat(CommandRun.of(undrain).expect(0).out().strip()).isEqualTo("DB d is up, as it says itself.");
+        }
+    }
+
+    @Test
+    void undrain_removes_only_a_drain_and_can_be_repeated() {
+        try (LocalNode node = new LocalNode()) {
+            InstanceKey key = node.register("SHOP", "s-1");
+            CommandRun.at(node, "drain", "shop", "s-1").expect(0);
+
+            CommandRun.at(node, "undrain", "shop", "s-1").expect(0);
+            assertThat(node.held(key).status()).isEqualTo(InstanceStatus.UP);
+            assertThat(CommandRun.at(node, "undrain", "shop", "s-1").expect(0).err())
+                    .contains("SHOP s-1 is not drained");
+
+            node.override(key, InstanceStatus.DOWN);
+            CommandRun.at(node, "undrain", "shop", "s-1")
+                    .expectFailure(1, "has the override down", "rollcall override SHOP s-1 none");
+            assertThat(node.held(key).status()).isEqualTo(InstanceStatus.DOWN);
+        }
+    }
+
+    @Test
+    void undrain_says_that_an_instance_with_the_weight_0_stays_out() {
+        try (LocalNode node = new LocalNode()) {
+            node.register("SHOP", "s-1");
+            CommandRun.at(node, "drain", "shop", "s-1").expect(0);
+            CommandRun.at(node, "set", "shop", "s-1", "--weight", "0").expect(0);
+
+            assertThat(CommandRun.at(node, "undrain", "shop", "s-1").out().strip())
+                    .isEqualTo(
+                            "SHOP s-1 is out of service without an override. To see the cause: rollcall why SHOP s-1");
+        }
     }
 }

@@ -8,6 +8,7 @@ import io.rollcall.client.model.Port;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Instances;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,5 +90,25 @@ class ListCommandTest {
         assertThat(far.out()).isEmpty();
         assertThat(far.err().lines())
                 .containsExactly("rollcall: no instance of X? is registered; rollcall ls lists the applications");
+    }
+
+    @Test
+    void weights_are_listed_if_they_differ() {
+        node.register(Instances.up("SHOP", "s-1").withMetadata(Map.of("weight", "10")));
+        node.register(Instances.up("SHOP", "s-2").withMetadata(Map.of("nacos.weight", "0.5")));
+        CommandRun registered = CommandRun.at(node, "ls", "shop");
+        CommandRun.at(node, "set", "shop", "s-2", "--weight", "2").expect(0);
+        CommandRun set = CommandRun.at(node, "ls", "shop");
+        CommandRun.at(node, "set", "shop", "s-2", "--weight", "10").expect(0);
+
+        assertThat(registered.out().lines())
+                .startsWith(
+                        "INSTANCE  STATUS  ADDRESS        WEIGHT  RENEWED",
+                        "s-1       up      10.0.0.1:8080  10      0 s ago",
+                        "s-2       up      10.0.0.1:8080  0.5     0 s ago");
+        assertThat(registered.out()).contains("so does the starter");
+        assertThat(set.out().lines())
+                .endsWith("s-2       up      10.0.0.1:8080  2       0 s ago", "Netflix clients ignore these weights.");
+        assertThat(CommandRun.at(node, "ls", "shop").out()).doesNotContainIgnoringCase("weight");
     }
 }

@@ -32,7 +32,8 @@ class OverrideCommandTest {
         CommandRun removed = CommandRun.at(node, "override", "shop", ID, "none");
 
         assertThat(set.out().strip())
-                .isEqualTo("SHOP " + ID + " is out of service now. To undo this, set the status none.");
+                .isEqualTo("SHOP " + ID
+                        + " is out of service now. To undo this: rollcall override SHOP 'Bob'\\''s \"1\" %2F' none");
         assertThat(between).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         assertThat(removed.out().strip()).isEqualTo("SHOP " + ID + " is up, as it says itself.");
         assertThat(status()).isEqualTo(InstanceStatus.UP);

@@ -154,12 +154,23 @@ class RegisterCommandTest {
             CommandRun second = CommandRun.of((command + " --port 5432 --host 2001:db8::2").split(" ", -1));
 
             assertThat(first.out()).as(first.err()).startsWith("DB db-1 is a persistent entry at db.invalid:1.");
-            assertThat(second.out().lines())
-                    .containsExactly(
-                            "DB db-1 is a persistent entry at [2001:db8::2]:5432.",
-                            "To remove it: rollcall cancel DB db-1");
+            assertThat(second.out())
+                    .startsWith("DB db-1 is a persistent entry at [2001:db8::2]:5432.")
+                    .contains("To remove it: rollcall cancel DB db-1 --at " + node.url());
             assertThat(CommandRun.at(node, "get", "db", "db-1").out())
                     .contains("port 5432", "a persistent entry stays", "zone=east");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10.0.0.7, 10.0.0.7:5432", "2001:db8::2, [2001:db8::2]:5432"})
+    void the_default_id_is_host_and_port(String host, String id) {
+        try (LocalNode node = new LocalNode()) {
+            CommandRun.at(node, "register", "db", "--host", host, "--port", "5432", "--persistent")
+                    .expect(0);
+
+            assertThat(node.json("/eureka/apps/DB").findValuesAsText("instanceId"))
+                    .containsExactly(id);
         }
     }
 
@@ -167,7 +178,7 @@ class RegisterCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "register shop --port 80|Missing required option: '--id=ID'",
+                "register shop --id a|Missing required option: '--port=PORT'",
                 "register shop --id a/b --port 80|instanceId has U+002F",
                 "register shop --id a --port 0|--port: '0' is not a port; use 1 to 65535",
                 "register shop --id a --port many|--port: 'many' is not a port",

@@ -94,4 +94,15 @@ class SetCommandTest {
 
         assertThat(node.getJson("/eureka/apps/ORDERS").text()).isEqualTo(before);
     }
+
+    @Test
+    void a_list_in_one_option_is_one_value_and_gets_a_warning() {
+        assertThat(set("b --metadata x=1,y=2").expect(0).err().strip())
+                .isEqualTo("rollcall: --metadata takes '1,y=2' as one value of x; repeat the option for each entry");
+        assertThat(listed("x")).containsExactly("1,y=2");
+        assertThat(set("--where version=2,zone=east --weight 2").err()).contains("--where takes '2,zone=east' as one");
+        assertThat(set("b --unset x,y").err()).contains("--unset takes 'x,y' as one key");
+        assertThat(set("b --metadata tags=a,b --metadata query=a=b").expect(0).err())
+                .isEmpty();
+    }
 }

@@ -134,6 +134,11 @@ class InitCommandTest {
                 AccessFile.read(cluster.resolve("a/access")).entries().get(0);
         assertThat(clients.secret().matches(secret)).isTrue();
 
+        assertThat(lines)
+                .containsSequence(
+                        url.replaceFirst("[^=]+", "spring.cloud.rollcall.servers"),
+                        "spring.cloud.rollcall.trusted-file=trusted.pem");
+
         KeyStore trusted =
                 KeyStore.getInstance(cluster.resolve("clients/trusted.p12").toFile(), "rollcall".toCharArray());
         assertThat(lines).contains("eureka.client.tls.trust-store-password=rollcall");

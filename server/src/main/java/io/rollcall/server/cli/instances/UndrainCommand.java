@@ -1,0 +1,28 @@
+package io.rollcall.server.cli.instances;
+
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.cli.remote.InstanceClient;
+import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.protocol.v1.document.InstanceDocument;
+import picocli.CommandLine.Command;
+
+@Command(name = "undrain", description = "Ends a drain. The instance gets the status that it reports itself.")
+public final class UndrainCommand extends StatusChange {
+    @Override
+    public int run(Console console) {
+        InstanceClient instance = connect(console);
+        InstanceDocument before = instance.document();
+        String override = before.overriddenStatus();
+        if (override == null) {
+            console.err().println("rollcall: " + instance.name() + " is not drained, so nothing changes");
+            return report(instance, now -> withoutOverride(instance, now), console);
+        }
+        if (!override.equals(InstanceStatus.OUT_OF_SERVICE.name())) {
+            throw CommandFailedException.refused(instance.name() + " is not drained, but has the override "
+                    + Words.words(override) + ". To remove that: " + at.suggest("override", instance, "none"));
+        }
+        return removeOverride(instance, before, console);
+    }
+}
