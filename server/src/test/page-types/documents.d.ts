@@ -56,7 +56,7 @@ type Callers = {
 
 type Check = { standing: string; what: string | null; target: string | null; node: string | null; says: string };
 type Story = {
-  cause: string; next: string; check: Check | null; notAsked: string[];
+  cause: string; next: string; doubtsAddress: boolean; address: string[]; check: Check | null; notAsked: string[];
   nodes: { node: string; known: boolean; story: string[] }[]; events: Change[];
 };
 

@@ -278,6 +278,11 @@ public final class Replica {
                 .toList();
     }
 
+    /** The instance if it is listed, hidden or remembered. */
+    public synchronized @Nullable LiveInstance present(InstanceKey key) {
+        return state.live().present(key);
+    }
+
     /** Whether there is a live instance of this key, listed or hidden. Takes no lock. */
     public boolean has(InstanceKey key) {
         return state.table().live(key) != null;

@@ -8,6 +8,7 @@ import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.replica.LeaseReport;
 import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.Overlay;
@@ -47,6 +48,7 @@ public final class Registry {
     private final Permissions permissions = new Permissions();
     private final EurekaPeerRequests eurekaPeers;
     private final InstanceHistory history;
+    private final AddressGuard addresses;
     private final HeapBudget budget;
     private volatile Function<Mode, Optional<String>> namespaceObstacle = mode -> Optional.empty();
     private volatile Supplier<Optional<String>> valueObstacle = Optional::empty;
@@ -59,7 +61,9 @@ public final class Registry {
             ConsistencyRules rules,
             Predicate<EurekaPeerRequests.Sender> trust,
             InstanceHistory history,
+            AddressGuard addresses,
             HeapBudget budget) {
+        this.addresses = addresses;
         this.budget = budget;
         this.replica = replica;
         this.entries = entries;
@@ -153,7 +157,7 @@ public final class Registry {
                     caller.author());
             return new Outcome.Refused(Outcome.Reason.WRONG_MODE, IS_PERSISTENT);
         }
-        return ephemeral.apply(register, caller);
+        return addresses.register(register, caller, () -> ephemeral.apply(register, caller));
     }
 
     /** A Eureka server holds leases, so its instances are ephemeral. Its change of a persistent id has no effect. */
@@ -206,7 +210,11 @@ public final class Registry {
         if (isPersistent && !replica.has(key)) {
             return new Outcome.Done();
         }
-        Outcome outcome = Outcome.of(replica.renew(key, dirty, claimed, caller.origin(), caller::author));
+        RequestOutcome renewed = replica.renew(key, dirty, claimed, caller.origin(), caller::author);
+        if (renewed instanceof RequestOutcome.Done done && done.isOutdated()) {
+            addresses.sources().renewedOutdated(key, dirty.orElseThrow());
+        }
+        Outcome outcome = Outcome.of(renewed);
         if (outcome instanceof Outcome.Conflict && !isPersistent) {
             history.add(
                     key,
@@ -323,6 +331,10 @@ public final class Registry {
 
     public InstanceHistory history() {
         return history;
+    }
+
+    public AddressGuard addresses() {
+        return addresses;
     }
 
     public HeapBudget budget() {

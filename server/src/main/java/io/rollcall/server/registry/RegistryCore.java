@@ -13,6 +13,7 @@ import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.EurekaPeerRequests.Sender;
 import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.history.InstanceHistory;
+import io.rollcall.server.registry.history.RegistrationSources;
 import io.rollcall.server.registry.history.ReplicaHistory;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.read.RegistryReader;
@@ -83,8 +84,10 @@ public record RegistryCore(
         HeapBudget budget = new HeapBudget(env.heapBytes);
         ViewPublisher publisher = new ViewPublisher(env.nanos, config.get(Keys.DELTA_RETENTION), budget);
         ComposedViews views = ComposedViews.attach(publisher, config.fallbacks());
-        InstanceHistory history = new InstanceHistory(env.wall, budget.capacity(Share.HISTORY));
-        budget.report(Share.HISTORY, history::bytes);
+        long sourceBytes = budget.capacity(Share.HISTORY) / 3;
+        InstanceHistory history = new InstanceHistory(env.wall, budget.capacity(Share.HISTORY) - sourceBytes);
+        RegistrationSources sources = new RegistrationSources(env.wall, sourceBytes);
+        budget.report(Share.HISTORY, () -> history.bytes() + sources.bytes());
         PersistentEntries entries = new PersistentEntries(publisher, env.entryLoop, history);
         publisher.prefer(entries);
         Replica replica = new Replica(
@@ -95,7 +98,7 @@ public record RegistryCore(
                 DigestKey.drawn(self.incarnation(), env.random),
                 publisher,
                 entries);
-        replica.onInstanceEvent(new ReplicaHistory(history, replica, entries::isPersistent));
+        replica.onInstanceEvent(new ReplicaHistory(history, sources, replica, entries::isPersistent));
         RegistryReader reader =
                 new RegistryReader(publisher, views, replica.leases()::renewedAtMillis, cacheBytes(config, budget));
         // Not the loop of the watches, which many watchers can keep busy.
@@ -112,6 +115,7 @@ public record RegistryCore(
                 new ConsistencyRules(config.get(Keys.PERSISTENT_APPLICATIONS)),
                 trust,
                 history,
+                new AddressGuard(config.get(Keys.ADDRESSES_ALLOW), replica, history, sources),
                 budget);
         registry.replicatesToEureka(!config.get(Keys.EUREKA_PEERS).isEmpty());
         registry.permissions().protectCopies(views::isInRemote);

@@ -37,7 +37,7 @@ final class ServerJar {
     }
 
     /** Copies the jar to a file, because Java loads no classes from a jar within a jar. */
-    private static URL unpacked() {
+    static URL unpacked() {
         try (InputStream jar = ServerJar.class.getResourceAsStream("rollcall.jar")) {
             if (jar == null) {
                 throw new IllegalStateException("this module was built without rollcall.jar; run mvn package");

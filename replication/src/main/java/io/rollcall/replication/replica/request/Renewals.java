@@ -76,7 +76,7 @@ public record Renewals(
             case NEWER_404 -> RequestOutcome.NOT_FOUND;
             // A client never receives a conflict, because it could only switch to another server.
             case OLDER_409 ->
-                origin == RequestOrigin.EUREKA_PEER ? new RequestOutcome.Conflict(held) : RequestOutcome.DONE;
+                origin == RequestOrigin.EUREKA_PEER ? new RequestOutcome.Conflict(held) : RequestOutcome.OUTDATED;
         };
     }
 

@@ -53,7 +53,7 @@ class RenewTest {
     @Test
     void a_client_with_an_older_stamp_is_never_told_of_a_conflict() {
         node.register(up("a"));
-        assertThat(node.renew("a", START - 1, RequestOrigin.CLIENT)).isEqualTo(RequestOutcome.DONE);
+        assertThat(node.renew("a", START - 1, RequestOrigin.CLIENT)).isEqualTo(RequestOutcome.OUTDATED);
     }
 
     @Test

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Judges each running node, and compares what they say about their cluster. */
-record ClusterCheck(List<RunningNode> nodes) implements Check {
+record ClusterCheck(List<RunningNode> nodes, List<Finding> addresses) implements Check {
     @Override
     public List<Finding> run() {
         Set<Finding> found = new LinkedHashSet<>();
@@ -17,6 +17,7 @@ record ClusterCheck(List<RunningNode> nodes) implements Check {
             }
         }
         found.addAll(new AccessCheck(nodes).run());
+        found.addAll(addresses);
         if (found.stream().noneMatch(Finding::isProblem)) {
             found.add(Finding.ok("The nodes that were asked know of no problem: " + nodes.size() + "."));
         }

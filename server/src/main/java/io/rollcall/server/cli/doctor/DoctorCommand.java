@@ -16,7 +16,9 @@ import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.Finding;
+import io.rollcall.server.protocol.v1.document.AddressesDocument;
 import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.findings.AddressFindings;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,9 +91,14 @@ public final class DoctorCommand extends SettingsCommand {
         List<Finding> found = new ArrayList<>();
         List<RunningNode> reports = new ArrayList<>();
         List<ClockReading> clocks = new ArrayList<>();
+        List<AddressesDocument> addresses = new ArrayList<>();
+        List<String> earlier = new ArrayList<>();
         for (NodeClient node : nodes.each()) {
             try {
-                reports.add(RunningNode.ask(node));
+                RunningNode running = RunningNode.ask(node);
+                reports.add(running);
+                node.findIfServed("addresses", AddressesDocument.class)
+                        .ifPresentOrElse(addresses::add, () -> earlier.add(running.name()));
                 clocks.add(ClockReading.of(node.http(), node.addresses().get(0), console.wall()));
             } catch (CommandFailedException failed) {
                 if (failed.exitCode() == CommandFailedException.REFUSED) {
@@ -100,7 +107,7 @@ public final class DoctorCommand extends SettingsCommand {
                 found.add(Finding.problem(failed.getMessage(), "start that node, or correct --at"));
             }
         }
-        found.addAll(doctor.examineNodes(reports, clocks));
+        found.addAll(doctor.examineNodes(reports, AddressFindings.of(addresses, earlier), clocks));
         return found;
     }
 

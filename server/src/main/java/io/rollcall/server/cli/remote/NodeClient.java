@@ -237,6 +237,18 @@ public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddr
         return new CommandFailedException(address + " answers " + what + ": is it a Rollcall node, and its URL right?");
     }
 
+    /** Asks for a document that earlier releases lack. Empty also if the node gives no answer. */
+    public <T extends Record> Optional<T> findIfServed(String path, Class<T> type) {
+        try {
+            return find("GET", path).map(found -> as(type, found));
+        } catch (CommandFailedException failed) {
+            if (failed.exitCode() == CommandFailedException.REFUSED) {
+                throw failed;
+            }
+            return Optional.empty();
+        }
+    }
+
     /** Returns the addresses without credentials. */
     @Override
     public String toString() {

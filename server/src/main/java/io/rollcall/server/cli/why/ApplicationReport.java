@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +25,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param scope the option of its namespace, for suggested commands
  * @param nodes at least one
+ * @param others what further nodes remember
  * @param failures why others could not be asked
  */
-record ApplicationReport(String app, String scope, List<Findings> nodes, List<String> failures)
+record ApplicationReport(
+        String app, String scope, List<Findings> nodes, List<HistoryDocument> others, List<String> failures)
         implements WhyCommand.Report {
     /**
      * What one node knows.
@@ -78,7 +81,8 @@ record ApplicationReport(String app, String scope, List<Findings> nodes, List<St
     }
 
     private List<PastEvent> past() {
-        List<PastEvent> all = PastEvent.merged(nodes.stream().map(Findings::history));
+        List<PastEvent> all = PastEvent.merged(
+                Stream.concat(nodes.stream().flatMap(node -> Stream.ofNullable(node.history())), others.stream()));
         return all.subList(Math.max(0, all.size() - InstanceHistory.MOST_PER_APPLICATION), all.size());
     }
 

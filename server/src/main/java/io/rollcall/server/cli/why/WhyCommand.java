@@ -11,8 +11,11 @@ import io.rollcall.server.registry.compose.Ranking;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -22,7 +25,7 @@ import picocli.CommandLine.Parameters;
         name = "why",
         description =
                 "Says why callers see an instance, or do not, and what happened to it. Without ID, lists the instances"
-                        + " that came and went lately. Asks every node of --at, because each knows a part.")
+                        + " that came and went lately. Also says which address callers use. Asks every node of --at, because each knows a part.")
 public final class WhyCommand extends NodeCommand {
     /** The answer for an instance or an application. */
     interface Report {
@@ -60,22 +63,40 @@ public final class WhyCommand extends NodeCommand {
 
     private static Report ofInstance(InstanceKey key, NodeClient all, Instant now) {
         List<String> failures = new ArrayList<>();
-        var nodes = askEach(all, node -> WhyReport.ask(new InstanceClient(node, key), now), failures);
-        return WhyReport.of(all.namespace().key(key.app(), key.id()), nodes, failures, now);
+        Map<String, NodeClient> answered = new LinkedHashMap<>();
+        var nodes = askEach(
+                all,
+                node -> WhyReport.ask(new InstanceClient(node, key), now),
+                (node, found) -> answered.put(found.node(), node),
+                failures);
+        List<HistoryDocument> others = PeerHistories.ask(answered, key.app(), key.id(), failures);
+        return WhyReport.of(all.namespace().key(key.app(), key.id()), nodes, others, failures, now);
     }
 
     private static Report ofApplication(String app, NodeClient all, Instant now) {
         List<String> failures = new ArrayList<>();
-        var nodes = askEach(all, node -> ApplicationReport.Findings.ask(node, app, now), failures);
-        return new ApplicationReport(app, all.namespaceOption(), nodes, failures);
+        Map<String, NodeClient> answered = new LinkedHashMap<>();
+        var nodes = askEach(
+                all,
+                node -> ApplicationReport.Findings.ask(node, app, now),
+                (node, found) -> answered.put(found.node(), node),
+                failures);
+        List<HistoryDocument> others = PeerHistories.ask(answered, app, "", failures);
+        return new ApplicationReport(app, all.namespaceOption(), nodes, others, failures);
     }
 
     /** Returns at least one answer, and adds to {@code failures} why other nodes gave none. */
-    private static <T> List<T> askEach(NodeClient nodes, Function<NodeClient, T> question, List<String> failures) {
+    private static <T> List<T> askEach(
+            NodeClient nodes,
+            Function<NodeClient, T> question,
+            BiConsumer<NodeClient, T> onAnswer,
+            List<String> failures) {
         List<T> answers = new ArrayList<>();
         for (NodeClient node : nodes.each()) {
             try {
-                answers.add(question.apply(node));
+                T answer = question.apply(node);
+                answers.add(answer);
+                onAnswer.accept(node, answer);
             } catch (CommandFailedException failed) {
                 if (failed.exitCode() == CommandFailedException.REFUSED) {
                     throw failed;
@@ -91,22 +112,11 @@ public final class WhyCommand extends NodeCommand {
 
     /** Asks for the history below a path. Returns null for nodes of earlier releases. */
     static @Nullable HistoryDocument history(NodeClient node, String path) {
-        return ifServed(node, path + "/history", HistoryDocument.class).orElse(null);
+        return node.findIfServed(path + "/history", HistoryDocument.class).orElse(null);
     }
 
     /** Empty if the namespace has no fallback, or the node has an earlier release. */
     static Optional<Ranking> ranking(NodeClient node, String app) {
-        return ifServed(node, "applications/" + NodeClient.path(app) + "/ranking", Ranking.class);
-    }
-
-    private static <T extends Record> Optional<T> ifServed(NodeClient node, String path, Class<T> type) {
-        try {
-            return node.find("GET", path).map(found -> node.as(type, found));
-        } catch (CommandFailedException failed) {
-            if (failed.exitCode() == CommandFailedException.REFUSED) {
-                throw failed;
-            }
-            return Optional.empty();
-        }
+        return node.findIfServed("applications/" + NodeClient.path(app) + "/ranking", Ranking.class);
     }
 }

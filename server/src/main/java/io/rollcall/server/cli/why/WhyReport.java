@@ -11,6 +11,7 @@ import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;
 import io.rollcall.server.protocol.v1.why.Borrowed;
 import io.rollcall.server.protocol.v1.why.Diagnosis;
+import io.rollcall.server.protocol.v1.why.Explanation;
 import io.rollcall.server.protocol.v1.why.InstanceFacts;
 import io.rollcall.server.protocol.v1.why.InstanceStory;
 import io.rollcall.server.protocol.v1.why.NodeFindings;
@@ -24,11 +25,9 @@ import java.util.Optional;
 /**
  * What several nodes know of an instance.
  *
- * @param past what any of them remembers
  * @param failures why others could not be asked
  */
-record WhyReport(
-        InstanceKey key, Diagnosis diagnosis, List<NodeFindings> nodes, List<PastEvent> past, List<String> failures)
+record WhyReport(InstanceKey key, Explanation explanation, List<NodeFindings> nodes, List<String> failures)
         implements WhyCommand.Report {
 
     /** Asks one node what it knows of an instance. */
@@ -63,9 +62,13 @@ record WhyReport(
     }
 
     /** Explains an instance, given by its stored key, from what at least one node knows. */
-    static WhyReport of(InstanceKey key, List<NodeFindings> nodes, List<String> failures, Instant now) {
-        List<PastEvent> past = PastEvent.merged(nodes.stream().map(NodeFindings::history));
-        return new WhyReport(Namespace.shown(key), Diagnosis.of(key, nodes, past, now), nodes, past, failures);
+    static WhyReport of(
+            InstanceKey key,
+            List<NodeFindings> nodes,
+            List<HistoryDocument> others,
+            List<String> failures,
+            Instant now) {
+        return new WhyReport(Namespace.shown(key), Explanation.of(key, nodes, others, now), nodes, failures);
     }
 
     @Override
@@ -75,9 +78,15 @@ record WhyReport(
 
     @Override
     public void print(PrintWriter out) {
+        Diagnosis diagnosis = explanation.diagnosis();
+        List<PastEvent> past = explanation.past();
         out.println(Words.printable(key.app() + " " + key.id()) + " " + diagnosis.cause() + ".");
         if (!diagnosis.next().isEmpty()) {
             out.println(diagnosis.next());
+        }
+        if (!explanation.address().isEmpty()) {
+            out.println("How callers reach it:");
+            explanation.address().forEach(line -> out.println("- " + line));
         }
         for (NodeFindings node : nodes) {
             out.println("At node " + node.node() + " now:");
@@ -95,6 +104,7 @@ record WhyReport(
             String id,
             String cause,
             String next,
+            List<String> address,
             List<Node> nodes,
             List<PastEvent.Printed> events,
             List<String> notAsked) {
@@ -106,12 +116,13 @@ record WhyReport(
         return new Printed(
                 key.app(),
                 key.id(),
-                diagnosis.cause(),
-                diagnosis.next(),
+                explanation.diagnosis().cause(),
+                explanation.diagnosis().next(),
+                explanation.address(),
                 nodes.stream()
                         .map(each -> new Printed.Node(each.node(), each.facts().isPresent(), each.story()))
                         .toList(),
-                past.stream().map(event -> event.printed(null)).toList(),
+                explanation.past().stream().map(event -> event.printed(null)).toList(),
                 failures);
     }
 }

@@ -2,6 +2,7 @@ package io.rollcall.server.platform.config;
 
 import io.rollcall.client.settings.ApplicationPattern;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.config.rules.NamespacePattern;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,14 +18,7 @@ public final class Fallbacks {
     private final List<String> exceptions;
     private final Set<Namespace> lenders = new TreeSet<>();
 
-    /** @param pattern a namespace in lower case, or the start of one and an asterisk */
-    private record Rule(String pattern, List<Namespace> lenders) {
-        boolean matches(String name) {
-            return pattern.endsWith("*")
-                    ? name.regionMatches(0, pattern, 0, pattern.length() - 1)
-                    : name.equals(pattern);
-        }
-    }
+    private record Rule(NamespacePattern pattern, List<Namespace> lenders) {}
 
     private Fallbacks(List<Rule> rules, List<String> exceptions) {
         this.exceptions = List.copyOf(exceptions);
@@ -44,12 +38,7 @@ public final class Fallbacks {
                 continue;
             }
             Rule rule = rule(part.strip());
-            for (Rule earlier : rules) {
-                if (earlier.matches(rule.pattern)) {
-                    throw new IllegalArgumentException("the rule for " + rule.pattern + " never applies, because "
-                            + earlier.pattern + " is first");
-                }
-            }
+            rules.forEach(earlier -> rule.pattern.requireNotCoveredBy(earlier.pattern));
             rules.add(rule);
         }
         return new Fallbacks(rules, List.of());
@@ -73,15 +62,12 @@ public final class Fallbacks {
         if (sides.length < 2 || sides[1].isBlank()) {
             throw new IllegalArgumentException("'" + text + "' names no fallback");
         }
-        String pattern = sides[0].strip().toLowerCase(Locale.ROOT);
-        if (!pattern.equals("*")) {
-            namespace(pattern.endsWith("*") ? pattern.substring(0, pattern.length() - 1) : pattern);
-        }
+        NamespacePattern pattern = NamespacePattern.parse(sides[0]);
         List<Namespace> lenders = Stream.of(sides[1].strip().split("[\\s,]+", -1))
                 .map(Fallbacks::namespace)
                 .distinct()
                 .toList();
-        if (lenders.stream().anyMatch(lender -> lender.name().equals(pattern))) {
+        if (lenders.stream().anyMatch(lender -> lender.name().equals(pattern.text()))) {
             throw new IllegalArgumentException(pattern + " cannot be its own fallback");
         }
         return new Rule(pattern, lenders);
@@ -101,7 +87,7 @@ public final class Fallbacks {
     /** The fallbacks of a namespace, in order. A pattern does not apply to the fallbacks that it names. */
     public List<Namespace> of(Namespace borrower) {
         for (Rule rule : rules) {
-            if (rule.matches(borrower.name()) && !rule.lenders.contains(borrower)) {
+            if (rule.pattern.matches(borrower.name()) && !rule.lenders.contains(borrower)) {
                 return rule.lenders;
             }
         }

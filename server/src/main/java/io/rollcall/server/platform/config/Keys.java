@@ -6,6 +6,7 @@ import io.rollcall.raft.model.Member;
 import io.rollcall.replication.ReplicatorSettings;
 import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.server.platform.config.checks.CheckRules;
+import io.rollcall.server.platform.config.rules.AddressRules;
 import io.rollcall.server.platform.discovery.AddressForm;
 import io.rollcall.server.platform.discovery.PeerSource;
 import io.rollcall.server.platform.network.AllowList;
@@ -150,6 +151,14 @@ public final class Keys {
             "Applications that are never borrowed from a fallback, such as databases.",
             Fallbacks::patterns,
             Key.Kind.COMMAS));
+    public static final Key<AddressRules> ADDRESSES_ALLOW = add(Key.parts(
+            "addresses.allow",
+            "",
+            "rules such as `prod=10.0.0.0/16` or `test-*=10.8.0.0/16, loopback`, separated by semicolons",
+            "The networks in which the ephemeral instances of a namespace must be; others are answered 403. See docs/addresses.md.",
+            Key.Kind.ENTRIES,
+            AddressRules::parse));
+
     public static final Key<List<Member>> RAFT_MEMBERS = add(Key.parts(
             "raft.members",
             "",

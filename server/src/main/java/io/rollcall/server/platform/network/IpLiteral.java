@@ -5,6 +5,7 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Parses and formats literal IP addresses. It never resolves a name: otherwise a client that registers an entry could
@@ -12,11 +13,22 @@ import java.util.Optional;
  * 0177.0.0.1}).
  */
 public final class IpLiteral {
+    private static final Pattern BRACKETS_AND_ZONE = Pattern.compile("^\\[|]$|%.*");
+
     private IpLiteral() {}
 
     /** Parses an address. An IPv4-mapped IPv6 address ({@code ::ffff:a.b.c.d}) becomes the IPv4 address. */
     public static Optional<InetAddress> read(String text) {
         return HostAndPort.ipAddress(text).map(IpLiteral::plain);
+    }
+
+    /** Parses a registered host. It may also be {@code localhost}, or an IPv6 address with brackets or a zone. */
+    public static Optional<InetAddress> ofHost(String host) {
+        if (host.equalsIgnoreCase("localhost")) {
+            return Optional.of(InetAddress.getLoopbackAddress());
+        }
+        return read(
+                host.indexOf(':') < 0 ? host : BRACKETS_AND_ZONE.matcher(host).replaceAll(""));
     }
 
     /** Removes host name and zone, and converts an IPv4-mapped IPv6 address to IPv4. */

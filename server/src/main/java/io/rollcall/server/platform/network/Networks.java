@@ -4,6 +4,8 @@ import io.rollcall.client.wire.Excerpt;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A list of networks that clients may come from. Immutable. */
 public record Networks(boolean hasLoopback, List<AddressRange> ranges) {
@@ -48,5 +50,15 @@ public record Networks(boolean hasLoopback, List<AddressRange> ranges) {
     /** Whether the list admits every address of IPv4 or of IPv6. */
     public boolean isEverybody() {
         return ranges.stream().anyMatch(range -> range.bits() == 0);
+    }
+
+    /** The same text for every order and spelling of the same networks. */
+    @Override
+    public String toString() {
+        return Stream.concat(
+                        ranges.stream().map(AddressRange::toString), Stream.ofNullable(hasLoopback ? "loopback" : null))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
     }
 }

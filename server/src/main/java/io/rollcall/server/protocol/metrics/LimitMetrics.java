@@ -41,6 +41,8 @@ record LimitMetrics(NodeContext node) implements MetricGroup {
                 hits.add(hits(limit), limit.name().substring(PREFIX.length()));
             }
         }
+        page.counter("registry_address_refusals_total", "Registrations that addresses.allow refused")
+                .add(node.registry().addresses().refusals());
         page.counter("registry_tls_handshakes_failed_total", "TLS handshakes with clients that failed")
                 .add(node.http().connections().counters().getOrDefault("tlsHandshakesFailed", 0L));
         AccessControl access = node.access();

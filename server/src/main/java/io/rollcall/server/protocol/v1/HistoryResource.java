@@ -9,11 +9,13 @@ import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.route.InstanceRequest;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.v1.document.AddressesDocument;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
+import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.history.InstanceEvent;
-import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.history.InstanceHistory.EventOf;
+import io.rollcall.server.registry.history.RegistrationSource;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
@@ -29,13 +31,11 @@ import org.glassfish.grizzly.http.server.Request;
  * secret of a reader, and the names and addresses of operators would help to guess theirs.
  */
 @Path(NativeApiFeature.BASE + "/instances/{app}/{id}/history")
-public record HistoryResource(InstanceHistory history, String node) {
+public record HistoryResource(Registry registry, String node) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
     public Response events(@Context InstanceRequest asked) {
-        InstanceKey key = asked.key();
-        return response(
-                history.of(key).stream().map(event -> new EventOf(key, event)).toList(), asked.request());
+        return Documents.response(document(asked.key(), showsAuthors(asked.request())));
     }
 
     Response response(List<EventOf> events, Request request) {
@@ -48,14 +48,32 @@ public record HistoryResource(InstanceHistory history, String node) {
         return sender == null || sender.has(Role.OPERATE);
     }
 
+    /** The events and the sources of one instance. */
+    public HistoryDocument document(InstanceKey key, boolean showsAuthors) {
+        List<RegistrationSource> sources =
+                showsAuthors ? registry.addresses().sources().of(key) : List.of();
+        return document(
+                registry.history().of(key).stream()
+                        .map(event -> new EventOf(key, event))
+                        .toList(),
+                sources.stream().map(AddressesDocument.Source::of).toList(),
+                showsAuthors);
+    }
+
     public HistoryDocument document(List<EventOf> events, boolean showsAuthors) {
+        return document(events, List.of(), showsAuthors);
+    }
+
+    private HistoryDocument document(
+            List<EventOf> events, List<AddressesDocument.Source> sources, boolean showsAuthors) {
         return new HistoryDocument(
                 node,
-                Instant.ofEpochMilli(history.startedAt()).toString(),
+                Instant.ofEpochMilli(registry.history().startedAt()).toString(),
                 showsAuthors,
                 events.stream()
                         .map(each -> event(each.key(), each.event(), showsAuthors))
-                        .toList());
+                        .toList(),
+                sources);
     }
 
     private HistoryDocument.Event event(InstanceKey key, InstanceEvent event, boolean showsAuthor) {

@@ -15,6 +15,7 @@ import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.registry.Mode;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.health.CheckState;
+import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.read.RegistryReader;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
@@ -64,7 +65,20 @@ public record InstanceResponses(Registry registry, RegistryReader reader) {
                         .name(),
                 health == null ? null : health.name(),
                 registry.check(held.key()).map(InstanceResponses::check).orElse(null),
+                hiddenBy(held),
+                registry.addresses().violation(held).orElse(null),
                 new POJONode(new RawValue(new String(reader.eureka().entity(held), StandardCharsets.UTF_8))));
+    }
+
+    /** The fallback that serves the application in place of an own instance. */
+    private @Nullable String hiddenBy(LiveInstance held) {
+        Namespace namespace = Namespace.of(held.key());
+        CallerList list = reader.list(namespace);
+        Namespace origin =
+                list.isDerived() ? list.origin(Namespace.shown(held.key().app())) : null;
+        return origin == null || origin.equals(namespace) || registry.registered(held.key()) == null
+                ? null
+                : origin.name();
     }
 
     private static InstanceDocument.HealthCheck check(CheckState check) {

@@ -22,12 +22,15 @@ public final class NativeApiFeature implements Feature {
         InstantSource wall = node.environment().wall();
         AccessControl access = node.access();
         String name = node.config().get(Keys.NAME);
-        HistoryResource history = new HistoryResource(registry.history(), name);
+        HistoryResource history = new HistoryResource(registry, name);
+        PeerHistoryResource peerHistory = new PeerHistoryResource(node, history);
         CallersResource callers = new CallersResource(node);
         List<?> routes = List.of(
                 new NativeInstanceResource(
                         registry, new InstanceResponses(registry, reader), wall, node.deliveries(), node),
                 history,
+                peerHistory,
+                new AddressesResource(node),
                 new RenewalsResource(registry),
                 new WatchResource(node.core().watches(), node.http().workers().executor(WorkerPool.LONG_POLLS)),
                 new OverviewResource(registry, reader, history),
@@ -52,6 +55,7 @@ public final class NativeApiFeature implements Feature {
             @Override
             public void start() {
                 node.peers().onInquiry(callers::answer);
+                node.peers().onInquiry(peerHistory::answer);
             }
         };
     }

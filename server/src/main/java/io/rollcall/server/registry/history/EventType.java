@@ -27,6 +27,8 @@ public enum EventType {
     MODE_CHANGED,
     /** The registry was full, so it could not register. */
     REFUSED,
+    /** The setting {@code addresses.allow} does not permit its address, so it could not register. */
+    ADDRESS_REFUSED,
     CANCELLED,
     /** It did not renew in time. */
     EXPIRED,
@@ -38,7 +40,7 @@ public enum EventType {
     /** Whether the instance is not registered after the event. */
     boolean isEnd() {
         return switch (this) {
-            case REFUSED, CANCELLED, EXPIRED, ORPHANED, DROPPED -> true;
+            case REFUSED, ADDRESS_REFUSED, CANCELLED, EXPIRED, ORPHANED, DROPPED -> true;
             default -> false;
         };
     }
@@ -52,6 +54,14 @@ public enum EventType {
     boolean isDecision() {
         return switch (this) {
             case STATUS_SET, STATUS_CLEARED, VALUE_SET, CANCELLED -> true;
+            default -> false;
+        };
+    }
+
+    /** Whether clients repeat the request without end, so that equal events count as one. */
+    boolean isRepeated() {
+        return switch (this) {
+            case CONFLICT, STATUS_IGNORED, REFUSED, ADDRESS_REFUSED -> true;
             default -> false;
         };
     }

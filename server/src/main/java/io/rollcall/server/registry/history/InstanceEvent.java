@@ -21,10 +21,7 @@ public record InstanceEvent(long atMillis, EventType type, String says, String b
     }
 
     boolean isRepetitionOf(InstanceEvent other) {
-        return (type == EventType.CONFLICT || type == EventType.STATUS_IGNORED)
-                && other.type == type
-                && says.equals(other.says)
-                && by.equals(other.by);
+        return type.isRepeated() && other.type == type && says.equals(other.says) && by.equals(other.by);
     }
 
     InstanceEvent by(String author) {

@@ -28,13 +28,19 @@ public final class ReplicaHistory implements InstanceEventListener {
     private static final Duration USUAL_DELAY = Duration.ofSeconds(5);
 
     private final InstanceHistory history;
+    private final RegistrationSources sources;
     private final Replica replica;
     private final Predicate<InstanceKey> isPersistent;
     /** The reason for the next write, as the replica counted it. */
     private @Nullable ReplicationCounter cause;
 
-    public ReplicaHistory(InstanceHistory history, Replica replica, Predicate<InstanceKey> isPersistent) {
+    public ReplicaHistory(
+            InstanceHistory history,
+            RegistrationSources sources,
+            Replica replica,
+            Predicate<InstanceKey> isPersistent) {
         this.history = history;
+        this.sources = sources;
         this.replica = replica;
         this.isPersistent = isPersistent;
     }
@@ -66,6 +72,9 @@ public final class ReplicaHistory implements InstanceEventListener {
     public void replaced(@Nullable RegistryRecord before, @Nullable RegistryRecord now) {
         ReplicationCounter why = cause;
         cause = null;
+        if (before instanceof InstanceRecord ended && !(now instanceof InstanceRecord next && next.isLive())) {
+            sources.forget(ended.key());
+        }
         if (now == null) {
             if (before instanceof InstanceRecord gone && gone.isLive()) {
                 add(gone.key(), EventType.DROPPED, "was removed, because another node had removed it before");
@@ -129,7 +138,7 @@ public final class ReplicaHistory implements InstanceEventListener {
 
     private static String reason(@Nullable ReplicationCounter why, InstanceRecord before) {
         String old = "node " + before.version().home().name();
-        if (why == null) {
+        if (why == null || why == ReplicationCounter.TAKEOVER_REGISTERED) {
             return "it registered there";
         }
         return switch (why) {

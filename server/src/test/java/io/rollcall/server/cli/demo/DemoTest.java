@@ -14,12 +14,15 @@ import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.server.node.VirtualTime;
+import io.rollcall.server.platform.config.rules.AddressRules;
 import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.registry.AddressGuard;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.ConsistencyRules;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.history.InstanceHistory;
+import io.rollcall.server.registry.history.RegistrationSources;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.view.ViewFixtures;
 import io.rollcall.testkit.ManualLoop;
@@ -50,6 +53,7 @@ class DemoTest {
             new ConsistencyRules(List.of()),
             caller -> true,
             history,
+            new AddressGuard(AddressRules.NONE, replica, history, new RegistrationSources(wall, 0)),
             new HeapBudget(1L << 30));
     private final Demo demo =
             new Demo(registry, loop, new SplittableRandom(14), wall, Demo.Share.ALL, OptionalInt.empty());

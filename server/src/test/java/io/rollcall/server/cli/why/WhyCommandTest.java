@@ -53,9 +53,16 @@ class WhyCommandTest {
             assertThat(run.code()).isZero();
             assertThat(lines(run))
                     .containsExactly(
-                            "SHOP Bob's is listed, but most clients leave it out, because it is out of service:"
+                            "SHOP Bob's gets no calls from most clients, because it is out of service:"
                                     + " 127.0.0.1 set out of service Ns ago, and the instance says up.",
                             "Remove the override: rollcall override SHOP 'Bob'\\''s' none",
+                            "How callers reach it:",
+                            "- Spring with Eureka's client or Rollcall's starter calls Bob's.example:8080.",
+                            "- Nacos, DNS and the Consul catalog give 10.0.0.1:8080.",
+                            "- No node that answered knows where it registered from.",
+                            "- If calls fail, set eureka.instance.ip-address to an address that callers reach, and"
+                                    + " eureka.instance.prefer-ip-address=true. The starter also has both below"
+                                    + " spring.cloud.rollcall.instance.",
                             "At node a now:",
                             "- It was registered Ns ago and renewed Ns ago. Without another renewal, it expires in Ns.",
                             "What happened:",
@@ -182,9 +189,11 @@ class WhyCommandTest {
                         findings("a", listed.formatted(0, "\"b\"", false)),
                         findings("b", listed.formatted(300, null, true))),
                 List.of(),
+                List.of(),
                 Instant.EPOCH);
 
-        assertThat(report.diagnosis().cause()).isEqualTo("is still listed, although it has not renewed for 5 min");
+        assertThat(report.explanation().diagnosis().cause())
+                .isEqualTo("is still listed, although it has not renewed for 5 min");
     }
 
     private static NodeFindings findings(String node, String listed) {

@@ -28,9 +28,11 @@ class RouteAccessTest {
             anyone   GET /health/live
             anyone   GET /health/ready
             read     GET
+            read     GET /api/v1/addresses
             read     GET /api/v1/applications
             read     GET /api/v1/applications/{app}
             read     GET /api/v1/applications/{app}/history
+            read     GET /api/v1/applications/{app}/peer-history
             read     GET /api/v1/applications/{app}/ranking
             read     GET /api/v1/cluster
             read     GET /api/v1/identity

@@ -94,6 +94,21 @@ class GrpcNamingTest {
     }
 
     @Test
+    void a_batch_with_a_refused_address_changes_nothing_and_a_listed_address_may_reconnect() {
+        try (NacosNode strict = new NacosNode("addresses.allow=*=10.0.1.0/24")) {
+            GrpcClient connected = strict.connect();
+            String batch = "'instances':[{'ip':'10.0.1.1','port':1}," + instance(2, "") + "]";
+
+            assertRefused(connected.tryRegister("strict", 2, ""), 403, "addresses.allow");
+            assertRefused(connected.ask("BatchInstanceRequest", "strict", batch), 403, "not 10.0.0.1");
+            assertThat(strict.ids("strict")).isEmpty();
+
+            strict.local.register(Instance.of("strict", "10.0.0.1:2", "10.0.0.1", "10.0.0.1", new Port(2, true)));
+            succeeded(connected.ask("BatchInstanceRequest", "strict", batch));
+        }
+    }
+
+    @Test
     void a_batch_with_a_wrong_instance_changes_nothing() {
         client.register("whole", 1, "");
 

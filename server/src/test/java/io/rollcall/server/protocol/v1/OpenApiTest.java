@@ -82,6 +82,15 @@ class OpenApiTest {
             new Call("GET", "/api/v1/applications/{app}", "/api/v1/applications/none", "", 404),
             new Call("GET", "/api/v1/protection", "/api/v1/protection", "", 200),
             new Call("DELETE", "/api/v1/protection", "/api/v1/protection", "", 204),
+            new Call("GET", "/api/v1/addresses", "/api/v1/addresses", "", 200),
+            new Call(
+                    "GET",
+                    "/api/v1/applications/{app}/peer-history",
+                    "/api/v1/applications/HELD/peer-history?id=1",
+                    "",
+                    200),
+            new Call(
+                    "GET", "/api/v1/applications/{app}/peer-history", "/api/v1/applications/%20/peer-history", "", 400),
             new Call("GET", "/api/v1/cluster", "/api/v1/cluster", "", 200),
             new Call("GET", "/api/v1/namespaces", "/api/v1/namespaces", "", 200),
             new Call("GET", "/api/v1/identity", "/api/v1/identity", "", 200),

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
@@ -70,14 +71,25 @@ public final class RealNacosClient implements AutoCloseable {
      * @param instance JSON with single quotes
      */
     JsonNode call(String action, String service, String instance) {
+        return await("result", action, service, instance);
+    }
+
+    /** Repeats a command until the client fails with these words, and returns its exception as text. */
+    String failure(String action, String service, String instance, String words) {
+        return Eventually.present(words, () -> Optional.of(
+                        await("error", action, service, instance).asText())
+                .filter(error -> error.contains(words)));
+    }
+
+    private JsonNode await(String field, String action, String service, String instance) {
         String command =
                 "{'do':'%s','service':'%s','group':'%s','instance':%s}".formatted(action, service, group, instance);
         AtomicReference<JsonNode> result = new AtomicReference<>();
         Eventually.asserted(() -> {
             process.say(command.replace('\'', '"'));
             JsonNode answer = JsonText.read(answers.take());
-            assertThat(answer.has("result")).as("%s: %s", command, answer).isTrue();
-            result.set(answer.path("result"));
+            assertThat(answer.has(field)).as("%s: %s", command, answer).isTrue();
+            result.set(answer.path(field));
         });
         return Objects.requireNonNull(result.get());
     }

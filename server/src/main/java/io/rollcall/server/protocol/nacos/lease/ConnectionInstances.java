@@ -73,6 +73,11 @@ public final class ConnectionInstances {
             Instance instance = Naming.stored(service, each).withLease(LEASE);
             next.put(instance.key(), instance);
         }
+        if (next.size() > 1) {
+            // A caller without the right must leave no event.
+            leases.naming.requireRightToChange(caller, service);
+            next.values().forEach(instance -> leases.naming.requireAllowedAddress(instance, caller));
+        }
         List<Held> before =
                 List.copyOf(services.getOrDefault(service.stored(), Map.of()).values());
         // New instances come first, so that subscribers never see an empty service in between.

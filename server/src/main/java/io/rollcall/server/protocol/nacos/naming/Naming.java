@@ -57,6 +57,11 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
         }
     }
 
+    /** Refuses an ephemeral instance that {@code addresses.allow} does not permit. */
+    public void requireAllowedAddress(Instance instance, Caller caller) {
+        registry.addresses().refusal(instance, caller).ifPresent(Naming::require);
+    }
+
     /**
      * Registers a persistent instance, or one that sends beats. It replaces those at its address in other clusters. A
      * repetition changes nothing.

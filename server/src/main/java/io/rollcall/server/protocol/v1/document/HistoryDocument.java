@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1.document;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -8,9 +9,16 @@ import org.jspecify.annotations.Nullable;
  * The events that a node remembers of an instance or an application.
  *
  * @param since when the node started
+ * @param sources of an instance that has registered at this node, the newer one first; empty unless {@code showsAuthors}
  */
 public record HistoryDocument(
-        String node, @JsonProperty(required = true) String since, boolean showsAuthors, List<Event> events) {
+        String node,
+        @JsonProperty(required = true) String since,
+        boolean showsAuthors,
+        List<Event> events,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AddressesDocument.Source> sources) {
+    /** The answer to {@code GET applications/APP/peer-history}. */
+    public record OfPeers(List<HistoryDocument> peers, List<String> notAsked) {}
 
     /**
      * One event.

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version null for an ephemeral instance
  * @param stated the status that the instance itself registered
+ * @param hiddenBy the fallback whose instances callers get in place of this one
+ * @param addressProblem why {@code addresses.allow} would refuse it, if it were not listed
  * @param instance in Eureka's format
  */
 public record InstanceDocument(
@@ -22,10 +24,13 @@ public record InstanceDocument(
         String stated,
         @Nullable String health,
         @Nullable HealthCheck check,
+        @JsonInclude(NON_NULL) @Nullable String hiddenBy,
+        @JsonInclude(NON_NULL) @Nullable String addressProblem,
         JsonNode instance) {
 
     public InstanceDocument with(HealthCheck other) {
-        return new InstanceDocument(mode, version, status, overriddenStatus, stated, health, other, instance);
+        return new InstanceDocument(
+                mode, version, status, overriddenStatus, stated, health, other, hiddenBy, addressProblem, instance);
     }
 
     /** The numbers are missing unless this node runs the check. */

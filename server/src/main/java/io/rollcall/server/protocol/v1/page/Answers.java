@@ -6,6 +6,7 @@ import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.protocol.v1.findings.HoldRules;
 import io.rollcall.server.protocol.v1.why.Diagnosis;
+import io.rollcall.server.protocol.v1.why.Explanation;
 import io.rollcall.server.protocol.v1.why.NodeFindings;
 import io.rollcall.server.protocol.v1.why.PastEvent;
 import io.rollcall.server.registry.health.CheckState;
@@ -90,10 +91,12 @@ record Answers(List<NodeAnswer> nodes, List<String> notAsked) {
     PageDocuments.Story story(InstanceKey key, List<String> elsewhere, Instant now) {
         List<NodeFindings> findings =
                 nodes.stream().map(node -> node.findings(key, elsewhere)).toList();
-        List<PastEvent> past = PastEvent.merged(findings.stream().map(NodeFindings::history));
-        Diagnosis diagnosis = Diagnosis.of(key, findings, past, now);
+        Explanation explanation = Explanation.of(key, findings, List.of(), now);
+        Diagnosis diagnosis = explanation.diagnosis();
         List<PageDocuments.Happening> events = new ArrayList<>();
-        past.forEach(event -> events.add(0, PageDocuments.Happening.of(Namespace.shown(key.app()), event)));
+        explanation
+                .past()
+                .forEach(event -> events.add(0, PageDocuments.Happening.of(Namespace.shown(key.app()), event)));
         InstanceDocument.HealthCheck check = findings.stream()
                 .flatMap(node -> node.facts().stream())
                 .map(facts -> facts.document().check())
@@ -104,6 +107,14 @@ record Answers(List<NodeAnswer> nodes, List<String> notAsked) {
         List<PageDocuments.AtNode> atNodes = findings.stream()
                 .map(node -> new PageDocuments.AtNode(node.node(), node.facts().isPresent(), node.story()))
                 .toList();
-        return new PageDocuments.Story(diagnosis.cause(), diagnosis.next(), check, atNodes, events, notAsked);
+        return new PageDocuments.Story(
+                diagnosis.cause(),
+                diagnosis.next(),
+                explanation.doubtsAddress(),
+                explanation.address(),
+                check,
+                atNodes,
+                events,
+                notAsked);
     }
 }

@@ -69,7 +69,7 @@ final class LocalAnswers {
         this.node = node;
         registry = node.registry();
         name = node.config().get(Keys.NAME);
-        histories = new HistoryResource(registry.history(), name);
+        histories = new HistoryResource(registry, name);
     }
 
     void markAsDemo(Supplier<Optional<String>> outage) {
@@ -107,11 +107,12 @@ final class LocalAnswers {
                         .toList());
     }
 
-    /** Returns the last events of the instances that went lately without a cancellation. */
+    /** Returns the last events of the instances that went lately without a cancellation. A refused address is no loss. */
     private Stream<EventOf> lost() {
         long since = node.environment().wall().millis() - LOST_FOR.toMillis();
         return registry.history().gone().stream()
                 .filter(each -> each.event().type() != EventType.CANCELLED
+                        && each.event().type() != EventType.ADDRESS_REFUSED
                         && each.event().atMillis() >= since);
     }
 
@@ -267,11 +268,7 @@ final class LocalAnswers {
     private NodeAnswer.Findings findings(Question question) {
         InstanceKey key = question.keys().get(0);
         Instant now = node.environment().wall().instant();
-        HistoryDocument history = histories.document(
-                registry.history().of(key).stream()
-                        .map(event -> new EventOf(key, event))
-                        .toList(),
-                question.showsAuthors());
+        HistoryDocument history = histories.document(key, question.showsAuthors());
         List<String> memory = InstanceStory.ofMemory(history, now);
         InstanceResponses responses = new InstanceResponses(registry, node.reader());
         LiveInstance instance = responses.find(key);

@@ -151,6 +151,8 @@ final class PageDocuments {
     record Story(
             String cause,
             String next,
+            boolean doubtsAddress,
+            List<String> address,
             InstanceDocument.@Nullable HealthCheck check,
             List<AtNode> nodes,
             List<Happening> events,

@@ -13,11 +13,13 @@ import io.rollcall.server.platform.http.route.Scope;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.protocol.NodeContext;
+import io.rollcall.server.protocol.v1.AddressesResource;
 import io.rollcall.server.protocol.v1.ClusterResource;
 import io.rollcall.server.protocol.v1.HistoryResource;
 import io.rollcall.server.protocol.v1.RaftResource;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.findings.AddressFindings;
 import io.rollcall.server.protocol.v1.findings.NodeRules;
 import io.rollcall.server.protocol.v1.findings.RaftRules;
 import jakarta.ws.rs.DefaultValue;
@@ -88,10 +90,16 @@ public final class PageResource {
     @Path("page/findings")
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
     public Response findings(@Context Request request) {
-        ClusterDocument cluster = new ClusterResource(node).document(Admission.identity(request.getRequest()));
+        Identity sender = Admission.identity(request.getRequest());
+        ClusterDocument cluster = new ClusterResource(node).document(sender);
+        List<Finding> addresses = HistoryResource.showsAuthors(request)
+                ? AddressFindings.ofSources(
+                        new AddressesResource(node).notable(sender),
+                        node.environment().wall().instant())
+                : List.of();
         PersistentStore store = node.core().entries().store();
         return Documents.response(new PageDocuments.Findings(
-                NodeRules.of(cluster).stream()
+                Stream.concat(NodeRules.of(cluster).stream(), addresses.stream())
                         .filter(finding -> finding.result() != Finding.Result.OK)
                         .toList(),
                 store == null ? List.of() : RaftRules.of(RaftResource.document(store.status()))));

@@ -10,19 +10,15 @@ import io.rollcall.server.protocol.v1.document.Documents;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Puts a {@link Question} to all nodes, and answers those of the others. Thread-safe. */
 record PeerQueries(NodeContext node, LocalAnswers local) {
-    private static final Logger log = LoggerFactory.getLogger(PeerQueries.class);
     private static final JsonFactory JSON = new JsonFactory();
 
     /** Completes on a worker thread, once each node has answered or its time is over. */
@@ -37,14 +33,14 @@ record PeerQueries(NodeContext node, LocalAnswers local) {
     private static Answers collect(NodeAnswer own, Map<String, Optional<PeerAnswer.Insight>> insights) {
         List<NodeAnswer> answers = new ArrayList<>(List.of(own));
         List<String> notAsked = new ArrayList<>();
-        insights.forEach((name, insight) -> insight.flatMap(given -> parse(given.answer(), NodeAnswer.class))
+        insights.forEach((name, insight) -> insight.flatMap(given -> Documents.ofPeer(given.answer(), NodeAnswer.class))
                 .ifPresentOrElse(answers::add, () -> notAsked.add(name)));
         return new Answers(answers, notAsked);
     }
 
     /** Returns an empty text for a question that only a later release knows. */
     String answer(String question) {
-        return parse(question, Question.class)
+        return Documents.ofPeer(question, Question.class)
                 .map(local::answer)
                 .map(PeerQueries::text)
                 .orElse("");
@@ -58,14 +54,5 @@ record PeerQueries(NodeContext node, LocalAnswers local) {
             throw new UncheckedIOException("writing to memory failed", impossible);
         }
         return text.toString();
-    }
-
-    private static <T extends Record> Optional<T> parse(String text, Class<T> type) {
-        try {
-            return Optional.of(Documents.read(Documents.parse(text.getBytes(StandardCharsets.UTF_8)), type));
-        } catch (IOException unknown) {
-            log.debug("a peer sent a {} of another release", type.getSimpleName(), unknown);
-            return Optional.empty();
-        }
     }
 }

@@ -56,22 +56,33 @@ public record Diagnosis(String cause, String next) {
                         "See what is wrong between the nodes: rollcall cluster");
     }
 
+    /** Adds why calls to an instance that is up may fail. */
+    Diagnosis withDoubt(Diagnosis doubt) {
+        // The page takes the end of the advice for a command.
+        return new Diagnosis(cause + ". But calls may fail: " + doubt.cause, (doubt.next + " " + next).strip());
+    }
+
     /** Explains the status of an instance that a node lists. {@code past} names the author of a set status. */
     public static Diagnosis ofListed(InstanceKey key, InstanceFacts facts, List<PastEvent> past, Instant now) {
         Namespace namespace = Namespace.of(key);
         String command = (namespace.isPublic() ? " " : " --namespace " + namespace + " ")
                 + Words.argument(Namespace.shown(key.app())) + " " + Words.argument(key.id());
+        Optional<String> hidden = Optional.ofNullable(facts.document().hiddenBy())
+                .map(origin -> "is hidden, and callers get the instances of " + Words.printable(origin) + " instead");
         if (facts.listed().held()) {
             return new Diagnosis(
-                    "is still listed, although it has not renewed for "
+                    hidden.map(words -> words + ", because").orElse("is still listed, although")
+                            + " it has not renewed for "
                             + Words.time(facts.listed().sinceRenewal()),
                     "See whether its process runs. If it does not: rollcall cancel" + command);
         }
         String own = Words.words(facts.document().stated());
-        String seen = facts.document().status().equals("UP")
-                ? "is listed, and callers see it as up"
-                : "is listed, but most clients leave it out, because it is "
-                        + Words.words(facts.document().status());
+        String status = Words.words(facts.document().status());
+        String seen = hidden.map(words -> words + ". It is " + status)
+                .orElse(
+                        facts.getsCalls()
+                                ? "is listed, and callers see it as up"
+                                : "gets no calls from most clients, because it is " + status);
         Optional<String> origin = Borrowed.origin(facts.listed());
         if (origin.isPresent()) {
             return new Diagnosis(seen + ". It comes from " + origin.get(), "");
@@ -183,6 +194,10 @@ public record Diagnosis(String cause, String next) {
                         "Clients cancel their instance when they stop. It is listed again when its client registers.";
                     case "REFUSED" ->
                         "Raise limits.instances at every node, or find the application with too many instances: rollcall ls";
+                    case "ADDRESS_REFUSED" ->
+                        "Give its client an address in these networks, with eureka.instance.ip-address and"
+                                + " prefer-ip-address, or spring.cloud.nacos.discovery.ip. If the address is right, add its"
+                                + " network to addresses.allow at every node.";
                     case "HIDDEN", "ORPHANED" ->
                         "See which node is gone: rollcall cluster. Give its client the URLs of several nodes.";
                     default -> PROCESS_STOPPED;
@@ -191,6 +206,7 @@ public record Diagnosis(String cause, String next) {
         String namesake = elsewhere.isEmpty()
                 ? ""
                 : ". An instance with this id is " + OtherPlaces.describe(key.app(), elsewhere);
-        return new Diagnosis("is not registered. " + ago(last, now) + ", it " + last.withAuthor() + namesake, next);
+        String state = last.event().equals("HIDDEN") ? "is hidden. " : "is not registered. ";
+        return new Diagnosis(state + ago(last, now) + ", it " + last.withAuthor() + namesake, next);
     }
 }

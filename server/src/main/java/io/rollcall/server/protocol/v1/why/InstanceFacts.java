@@ -51,6 +51,11 @@ public record InstanceFacts(InstanceDocument document, ListedInstance listed) {
         return document.check() != null && document.check().standing().equals(standing.name());
     }
 
+    /** Whether callers choose the instance. */
+    boolean getsCalls() {
+        return document.status().equals("UP") && document.hiddenBy() == null;
+    }
+
     boolean isFromNacos() {
         return "nacos".equals(listed.metadata().get("rollcall.protocol"));
     }

@@ -40,7 +40,9 @@ public final class InstanceStory {
             story.add("It is " + facts.whyRemembered() + ".");
         } else if (facts.listed().held()) {
             story.add("It has not renewed for " + Words.time(facts.listed().sinceRenewal())
-                    + ", and its lease has expired. It is still listed: " + holder(key, protection) + ".");
+                    + ", and its lease has expired. It is still "
+                    + (facts.document().hiddenBy() == null ? "listed" : "stored") + ": " + holder(key, protection)
+                    + ".");
         } else if (facts.vouchedBy().isPresent()) {
             story.add("It was " + registered + ". Node " + facts.vouchedBy().get() + " keeps its lease, and listed it "
                     + Words.time(facts.listed().sinceRenewal()) + " ago.");

@@ -39,7 +39,7 @@ public record PastEvent(String id, Instant at, String node, String event, String
      * Merges what several nodes remember, in the order of time. Of a write that all of them learned, the node that made it
      * knows the author and the exact time.
      */
-    public static List<PastEvent> merged(Stream<@Nullable HistoryDocument> histories) {
+    public static List<PastEvent> merged(Stream<? extends @Nullable HistoryDocument> histories) {
         Map<String, PastEvent> events = new LinkedHashMap<>();
         for (HistoryDocument history : histories.filter(Objects::nonNull).toList()) {
             String node = history.node();
@@ -57,7 +57,8 @@ public record PastEvent(String id, Instant at, String node, String event, String
 
     /** Returns the end of a sentence about the instance, with the author. */
     String withAuthor() {
-        return says + by.map(author -> ", by " + author).orElse("");
+        String link = event.equals("ADDRESS_REFUSED") ? ". The request came from " : ", by ";
+        return says + by.map(author -> link + author).orElse("");
     }
 
     /** Returns a line with the same time as in the logs of the nodes. */

@@ -7,6 +7,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.cli.why.Machines;
 import io.rollcall.server.cli.why.RestartedNodes;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.protocol.v1.ClusterReports;
@@ -39,6 +40,22 @@ class CausesBrowserTest extends HeadlessBrowserTest {
 
         read("#verdict", "It is not registered.", "it expired, because it had not renewed for 90 s");
         see("#history td.event", "Expired", "Joined");
+    }
+
+    @Test
+    void a_wrong_address_is_named_with_its_source_and_a_long_name_stays_in_its_card() {
+        Machines.register(node, "10.0.3.7", Machines.shop("s", "long".repeat(60), "127.0.0.1"));
+        visit("");
+
+        press("SHOP");
+        press("s");
+
+        read("#verdict.warn", "But calls may fail: it registered 127.0.0.1", "eureka.instance.ip-address");
+        read("#address", "Nacos, DNS and the Consul catalog give 127.0.0.1:8080", "It registered from 10.0.3.7.");
+        assertThat(
+                        number(
+                                "document.querySelector('#address').scrollWidth - document.querySelector('#address').clientWidth"))
+                .isZero();
     }
 
     @Test

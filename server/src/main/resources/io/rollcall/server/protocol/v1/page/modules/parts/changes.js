@@ -18,6 +18,7 @@ const EVENTS = {
   DROPPED: ["Lost", "bad", "went"],
   HIDDEN: ["Hidden", "bad", "went"],
   REFUSED: ["Refused", "bad", "went"],
+  ADDRESS_REFUSED: ["Refused", "bad", "went"],
   STATUS_SET: ["Override set", "warn", "changed"],
   STATUS_CLEARED: ["Override ended", "good", "changed"],
   VALUE_SET: ["Edited", "info", "changed"],

@@ -87,6 +87,10 @@ const healthCheck = (check) => card("check", "Health check", null, facts([
   ["Checked by", check.node && check.what && ["node ", foreign(check.node)]],
 ]));
 
+/** @param {string[]} sentences */
+const howCallersReachIt = (sentences) => sentences.length > 0 && card("address", "How callers reach it", null,
+  h("ul", { class: "sentences" }, sentences.map((text) => h("li", null, foreign(text)))));
+
 /** @param {Story} story @param {number} now */
 const atEachNode = ({ nodes, notAsked }, now) => card("nodes", "At each node", null, facts([
   ...nodes.map(({ node, known: isListed, story }) => /** @type {[Child, Child]} */ (
@@ -96,10 +100,10 @@ const atEachNode = ({ nodes, notAsked }, now) => card("nodes", "At each node", n
 ]));
 
 /** @param {Story} story @param {Instance | undefined} instance @param {World} world */
-function verdict({ cause, next }, instance, world) {
+function verdict({ cause, next, doubtsAddress }, instance, world) {
   const progress = instance?.override === "OUT_OF_SERVICE" ? drainProgress(instance) : null;
   const tone = !instance || world.marks.checkProblems.has(keyOf(instance)) ? "bad"
-    : isUnconfirmed(instance, world.marks) || instance.override ? "warn" : toneOf(instance.status);
+    : isUnconfirmed(instance, world.marks) || instance.override || doubtsAddress ? "warn" : toneOf(instance.status);
   // The advice ends with a command if there is one.
   const [advice, command] = next.split(/: (rollcall .*)/s, 2);
   return h("section", { id: "verdict", class: `notice ${tone}`, "aria-label": "Cause" },
@@ -130,6 +134,7 @@ export function InstanceView({ world }) {
       instance && h("div", null, details(instance, lease, traffic, world),
         setByOperators(lease?.values ?? [], world.now)),
       h("div", null,
+        story && howCallersReachIt(story.address),
         story?.check && healthCheck(story.check),
         story && atEachNode(story, world.now),
         metadata && metadata.length > 0 && card("metadata", "Metadata", null, facts(metadata)))),

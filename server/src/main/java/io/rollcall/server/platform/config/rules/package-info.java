@@ -1,0 +1,5 @@
+/** Settings whose rules apply to namespaces. */
+@NullMarked
+package io.rollcall.server.platform.config.rules;
+
+import org.jspecify.annotations.NullMarked;

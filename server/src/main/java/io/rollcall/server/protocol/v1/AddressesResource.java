@@ -1,0 +1,100 @@
+package io.rollcall.server.protocol.v1;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.http.guard.Admission;
+import io.rollcall.server.platform.http.route.RoutePolicy;
+import io.rollcall.server.platform.http.route.Scope;
+import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.NodeContext;
+import io.rollcall.server.protocol.v1.document.AddressesDocument;
+import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.registry.AddressGuard;
+import io.rollcall.server.registry.history.RegistrationSource;
+import io.rollcall.server.registry.history.RegistrationSources;
+import io.rollcall.server.registry.read.OwnInstances;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import java.util.ArrayList;
+import java.util.List;
+import org.glassfish.grizzly.http.server.Request;
+import org.jspecify.annotations.Nullable;
+
+/** Reports the addresses that callers may not reach, in the namespaces that the sender may read. */
+@Path(NativeApiFeature.BASE + "/addresses")
+public record AddressesResource(NodeContext node) {
+    private static final int MAX_OUTSIDE = 100;
+    private static final int MAX_NOTABLE = 500;
+
+    @GET
+    @RoutePolicy(role = Role.READ, scope = Scope.ANY, pool = WorkerPool.READS)
+    public Response addresses(@Context Request request) {
+        Identity sender = Admission.identity(request.getRequest());
+        AddressGuard guard = node.registry().addresses();
+        OwnInstances own = node.reader().own();
+        List<Namespace> namespaces = own.namespaces().keySet().stream()
+                .filter(namespace -> own.exists(namespace) && mayRead(sender, namespace))
+                .toList();
+        List<AddressesDocument.Listed> outside = new ArrayList<>();
+        int count = 0;
+        for (Namespace namespace : namespaces) {
+            for (String app : guard.rules().of(namespace).isEmpty() ? List.<String>of() : own.applications(namespace)) {
+                for (LiveInstance instance : own.instances(namespace.stored(app))) {
+                    if (guard.violation(instance).isPresent() && count++ < MAX_OUTSIDE) {
+                        outside.add(listed(instance, List.of()));
+                    }
+                }
+            }
+        }
+        boolean readsAll = sender == null || sender.mayReadAll();
+        boolean showsSources = HistoryResource.showsAuthors(request);
+        List<AddressesDocument.Listed> notable = notable(sender);
+        return Documents.response(new AddressesDocument(
+                node.config().get(Keys.NAME),
+                node.environment().wall().instant().toString(),
+                readsAll ? guard.rules().toString() : null,
+                readsAll ? guard.rules().unmatched(namespaces) : List.of(),
+                outside,
+                count,
+                showsSources ? notable : List.of(),
+                showsSources ? 0 : notable.size()));
+    }
+
+    /** The newest listed instances with a notable source. Unlike the whole document, this visits no other instances. */
+    public List<AddressesDocument.Listed> notable(@Nullable Identity sender) {
+        RegistrationSources sources = node.registry().addresses().sources();
+        List<InstanceKey> keys = sources.notable();
+        List<AddressesDocument.Listed> newest = new ArrayList<>();
+        for (int i = keys.size() - 1; i >= 0 && newest.size() < MAX_NOTABLE; i--) {
+            InstanceKey key = keys.get(i);
+            LiveInstance instance =
+                    mayRead(sender, Namespace.of(key)) ? node.registry().registered(key) : null;
+            if (instance != null) {
+                newest.add(listed(instance, sources.of(key)));
+            }
+        }
+        return newest;
+    }
+
+    private static boolean mayRead(@Nullable Identity sender, Namespace namespace) {
+        return sender == null || sender.mayRead(namespace);
+    }
+
+    private static AddressesDocument.Listed listed(LiveInstance shown, List<RegistrationSource> sources) {
+        Instance instance = shown.encoded().instance();
+        return new AddressesDocument.Listed(
+                Namespace.of(shown.key()).name(),
+                Namespace.shown(shown.key().app()),
+                shown.key().id(),
+                AddressesDocument.Source.host(instance.hostName()),
+                AddressesDocument.Source.host(instance.ipAddr()),
+                sources.stream().map(AddressesDocument.Source::of).toList());
+    }
+}
