@@ -9,7 +9,7 @@ import java.util.Locale;
  * @param text a namespace in lower case, or the start of one and an asterisk
  */
 public record NamespacePattern(String text) {
-    /** @throws IllegalArgumentException if no namespace can match */
+    /** Throws IllegalArgumentException if no namespace can match. */
     public static NamespacePattern parse(String written) {
         String text = written.strip().toLowerCase(Locale.ROOT);
         String start = text.endsWith("*") ? text.substring(0, text.length() - 1) : text;
@@ -23,7 +23,7 @@ public record NamespacePattern(String text) {
         return text.endsWith("*") ? name.regionMatches(0, text, 0, text.length() - 1) : name.equals(text);
     }
 
-    /** @throws IllegalArgumentException if the pattern of an earlier rule matches all that this one does */
+    /** Throws IllegalArgumentException if the pattern of an earlier rule matches all that this one does. */
     public void requireNotCoveredBy(NamespacePattern earlier) {
         if (earlier.matches(text)) {
             throw new IllegalArgumentException(

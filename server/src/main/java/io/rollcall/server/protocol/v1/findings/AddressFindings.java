@@ -21,7 +21,7 @@ public final class AddressFindings {
 
     private AddressFindings() {}
 
-    /** @param earlier the names of the nodes whose release does not know the setting */
+    /** Applies all rules. {@code earlier} names the nodes whose release does not know the setting. */
     public static List<Finding> of(List<AddressesDocument> nodes, List<String> earlier) {
         if (nodes.isEmpty()) {
             return List.of();
@@ -43,7 +43,7 @@ public final class AddressFindings {
         return found;
     }
 
-    /** @param notable may have an instance once for each node */
+    /** Applies the rules about sources. The list may have an instance once for each node. */
     public static List<Finding> ofSources(List<Listed> notable, Instant now) {
         Map<String, List<Listed>> byName = notable.stream()
                 .collect(Collectors.groupingBy(AddressFindings::name, TreeMap::new, Collectors.toList()));

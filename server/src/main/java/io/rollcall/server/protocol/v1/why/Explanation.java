@@ -15,6 +15,8 @@ import java.util.stream.Stream;
  */
 public record Explanation(Diagnosis diagnosis, boolean doubtsAddress, List<String> address, List<PastEvent> past) {
     /**
+     * Draws the conclusions from what the nodes know.
+     *
      * @param key with the namespace
      * @param nodes at least one
      * @param others what further nodes remember
