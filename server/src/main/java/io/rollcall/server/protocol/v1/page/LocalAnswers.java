@@ -7,6 +7,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.values.Marks;
 import io.rollcall.server.platform.config.Commit;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.config.Release;
@@ -55,9 +56,6 @@ final class LocalAnswers {
     private static final int MOST_REMEMBERED = 20_000;
 
     private static final Duration LOST_FOR = Duration.ofHours(1);
-
-    /** Nacos clients get this metadata. */
-    private static final String PROTOCOL = "rollcall.protocol";
 
     private final NodeContext node;
     private final Registry registry;
@@ -243,9 +241,8 @@ final class LocalAnswers {
 
     private PageDocuments.LeaseFacts lease(InstanceKey key, ListedInstance listed, boolean showsAuthors) {
         boolean isHome = listed.vouchedBy() == null;
-        String protocol = "nacos".equals(listed.metadata().get(PROTOCOL))
-                ? "Nacos"
-                : listed.onlyThroughEureka() ? "Eureka server" : "HTTP";
+        String protocol =
+                Marks.isOfNacos(listed.metadata()) ? "Nacos" : listed.onlyThroughEureka() ? "Eureka server" : "HTTP";
         return new PageDocuments.LeaseFacts(
                 listed.id(),
                 !listed.hasLease() || listed.remembered() ? null : Objects.requireNonNullElse(listed.vouchedBy(), name),

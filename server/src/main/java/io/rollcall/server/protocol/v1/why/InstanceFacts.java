@@ -1,6 +1,7 @@
 package io.rollcall.server.protocol.v1.why;
 
 import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.replication.replica.values.Marks;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
@@ -57,7 +58,7 @@ public record InstanceFacts(InstanceDocument document, ListedInstance listed) {
     }
 
     boolean isFromNacos() {
-        return "nacos".equals(listed.metadata().get("rollcall.protocol"));
+        return Marks.isOfNacos(listed.metadata());
     }
 
     /** Says why the node lists a remembered instance, and for how long. */
