@@ -55,7 +55,7 @@ class WhyCommandTest {
                     .containsExactly(
                             "SHOP Bob's gets no calls from most clients, because it is out of service:"
                                     + " 127.0.0.1 set out of service Ns ago, and the instance says up.",
-                            "Remove the override: rollcall override SHOP 'Bob'\\''s' none",
+                            "End the drain: rollcall undrain SHOP 'Bob'\\''s'",
                             "How callers reach it:",
                             "- Spring with Eureka's client or Rollcall's starter calls Bob's.example:8080.",
                             "- Nacos, DNS and the Consul catalog give 10.0.0.1:8080.",

@@ -80,8 +80,7 @@ class FailoverReportsTest {
     void commands_reach_an_own_instance_that_the_fallback_hides() {
         east.override(own, InstanceStatus.OUT_OF_SERVICE);
 
-        assertThat(CommandRun.at(east, "why", "orders", "in-east").out())
-                .contains("Remove the override", "served from west");
+        assertThat(CommandRun.at(east, "why", "orders", "in-east").out()).contains("End the drain", "served from west");
         assertThat(CommandRun.at(east, "override", "orders", "in-east", "none").code())
                 .isZero();
         assertThat(east.held(own).status()).isEqualTo(InstanceStatus.UP);

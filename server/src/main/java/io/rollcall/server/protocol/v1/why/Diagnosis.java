@@ -95,7 +95,9 @@ public record Diagnosis(String cause, String next) {
                             + Words.words(facts.override().get())
                             + set.map(event -> " " + ago(event, now)).orElse("") + ", and the instance says " + own
                             + remembered,
-                    "Remove the override: rollcall override" + command + " none");
+                    facts.override().get().equals("OUT_OF_SERVICE")
+                            ? "End the drain: rollcall undrain" + command
+                            : "Remove the override: rollcall override" + command + " none");
         }
         if (facts.listed().remembered()) {
             return new Diagnosis(

@@ -167,7 +167,7 @@ class ApplicationsBrowserTest extends HeadlessBrowserTest {
         press("Drain");
         read("dialog pre", "rollcall drain TRIAL t-1 --namespace dev --at " + node.url());
         confirm();
-        read("#verdict", "rollcall override --namespace dev TRIAL t-1 none");
+        read("#verdict", "rollcall undrain --namespace dev TRIAL t-1");
     }
 
     @Test

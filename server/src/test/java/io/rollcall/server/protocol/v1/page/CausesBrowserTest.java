@@ -71,7 +71,7 @@ class CausesBrowserTest extends HeadlessBrowserTest {
         press("o-1");
 
         read("#verdict", "127.0.0.1 set out of service 40 s ago, and the instance says up");
-        see("#verdict code", "rollcall override ORDERS o-1 none");
+        see("#verdict code", "rollcall undrain ORDERS o-1");
     }
 
     @Test
