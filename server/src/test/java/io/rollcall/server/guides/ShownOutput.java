@@ -3,16 +3,19 @@ package io.rollcall.server.guides;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * The output that a page shows below a command. The real output must have each of its lines, and may have more. Three
- * dots stand for any text. Times, and numbers that are a word of their own, may differ.
+ * dots stand for any text. Times, and numbers that are a word of their own, may differ. So may the plural after a number.
  */
 record ShownOutput(String text) {
     private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\S+");
     private static final Pattern NUMBER = Pattern.compile("\\d+");
+    private static final Pattern NOUN = Pattern.compile("([a-z]+?)s?([.,]?)");
 
     void assertIsIn(String real) {
         assertThat(text.lines()).isNotEmpty();
@@ -21,9 +24,17 @@ record ShownOutput(String text) {
     }
 
     private static String pattern(String line) {
-        return Arrays.stream(line.strip().split(" +", -1))
-                .map(ShownOutput::wordPattern)
-                .collect(Collectors.joining(" +", "(?m)^ *", " *$"));
+        StringJoiner pattern = new StringJoiner(" +", "(?m)^ *", " *$");
+        String before = "";
+        for (String word : line.strip().split(" +", -1)) {
+            Matcher noun = NOUN.matcher(word);
+            pattern.add(
+                    NUMBER.matcher(before).matches() && noun.matches()
+                            ? noun.group(1) + "s?" + Pattern.quote(noun.group(2))
+                            : wordPattern(word));
+            before = word;
+        }
+        return pattern.toString();
     }
 
     private static String wordPattern(String word) {
