@@ -53,7 +53,7 @@ class ExplainedAddressesTest {
     }
 
     @Test
-    void a_container_id_is_named_with_what_each_caller_uses_and_the_setting() {
+    void why_names_a_container_id_the_address_of_each_caller_and_the_setting() {
         register(node, "10.0.3.7", shop("s", "3f2a9c1b7d4e", "172.17.0.2").withSecurePort(new Port(8_443, true)));
 
         assertThat(why(node).lines())
