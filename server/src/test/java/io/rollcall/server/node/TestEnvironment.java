@@ -168,33 +168,61 @@ final class TestEnvironment extends PatientEnvironment {
 
     @Override
     public ExecutorService threads(String name, int count) {
-        boolean stopsClock = SENDING_POOLS.matcher(name).matches();
-        ThreadFactory daemons = task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        };
-        ExecutorService pool =
-                new ThreadPoolExecutor(count, count, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemons) {
-                    @Override
-                    public void execute(Runnable task) {
-                        Consumer<Runnable> runner = stopsClock ? holding(name, this::run) : this::run;
-                        super.execute(() -> runner.accept(task));
-                    }
-
-                    private void run(Runnable task) {
-                        try {
-                            task.run();
-                        } catch (RuntimeException | Error failure) {
-                            // After the node's stop, the JDK's HTTP client still tries to submit further tasks.
-                            if (!(isShutdown() && failure instanceof RejectedExecutionException)) {
-                                time.taskFailed(name, failure);
-                            }
-                        }
-                    }
-                };
+        ExecutorService pool = new Pool(this, name, count);
         endings.add(pool::shutdown);
         return pool;
+    }
+
+    /**
+     * Reports failed tasks, and forgets its environment when it ends. The thread of an HTTP client refers to the pool, and
+     * runs until nothing refers to that client. A path from the pool to the node would keep both in the heap.
+     */
+    private static final class Pool extends ThreadPoolExecutor {
+        private final String name;
+        private final boolean stopsClock;
+        private volatile @Nullable TestEnvironment environment;
+
+        Pool(TestEnvironment environment, String name, int count) {
+            super(count, count, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemons(name));
+            this.environment = environment;
+            this.name = name;
+            this.stopsClock = SENDING_POOLS.matcher(name).matches();
+        }
+
+        private static ThreadFactory daemons(String name) {
+            return task -> {
+                Thread thread = new Thread(task, name);
+                thread.setDaemon(true);
+                return thread;
+            };
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            TestEnvironment owner = environment;
+            if (owner == null) {
+                throw new RejectedExecutionException(name + " has ended");
+            }
+            Consumer<Runnable> reporting = each -> run(each, owner.time);
+            Consumer<Runnable> runner = stopsClock ? owner.holding(name, reporting) : reporting;
+            super.execute(() -> runner.accept(task));
+        }
+
+        private void run(Runnable task, VirtualTime time) {
+            try {
+                task.run();
+            } catch (RuntimeException | Error failure) {
+                // After the node's stop, the JDK's HTTP client still tries to submit further tasks.
+                if (!(isShutdown() && failure instanceof RejectedExecutionException)) {
+                    time.taskFailed(name, failure);
+                }
+            }
+        }
+
+        @Override
+        protected void terminated() {
+            environment = null;
+        }
     }
 
     @Override
