@@ -138,9 +138,15 @@ public final class WatchHub implements Audience {
     }
 
     public Watcher watch(WatchRequest request, WatcherConnection connection) {
-        Watcher watcher = new Watcher(request, connection, loop.nanos() + REPLICATION_WAIT.toNanos());
+        Watcher watcher = new Watcher(request, connection, loop.nanos() + replicationWaitNanos(request));
         loop.execute(() -> start(watcher));
         return watcher;
+    }
+
+    /** Ends before a poll does. The writes may be lost, and each poll would then return the same token without news. */
+    private static long replicationWaitNanos(WatchRequest request) {
+        Duration patience = request.patience();
+        return Math.min(REPLICATION_WAIT.toNanos(), patience == null ? Long.MAX_VALUE : patience.toNanos() / 2);
     }
 
     private void start(Watcher watcher) {

@@ -64,6 +64,9 @@ public final class FixedSequences {
                 restart-all order=bac gap=13; wait seconds=10
                 """);
         all.put(
+                "a short poll has the token of writes that a restart has lost",
+                "1 public; register 1; restart-all seconds=5; register 2");
+        all.put(
                 "a failed health check",
                 """
                 1 public dev
