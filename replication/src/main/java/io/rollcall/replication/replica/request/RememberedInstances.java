@@ -124,7 +124,8 @@ public final class RememberedInstances {
             return false;
         }
         register(instance, Reports.statement(instance.encoded().instance(), Reports.of(instance, state.table())));
-        return sinceLeaseEndNanos(instance) >= 0;
+        // A beat of Nacos has no timestamp, so only a registration corrects an outdated last list.
+        return sinceLeaseEndNanos(instance) >= (Marks.isOfNacos(instance.encoded()) ? Lifetimes.LINGER_NANOS : 0);
     }
 
     /** Gives a remembered instance a record and a lease, with this node as its home. */

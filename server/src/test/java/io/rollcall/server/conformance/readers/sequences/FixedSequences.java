@@ -67,6 +67,16 @@ public final class FixedSequences {
                 "a short poll has the token of writes that a restart has lost",
                 "1 public; register 1; restart-all seconds=5; register 2");
         all.put(
+                "a node misses a registration of a drained Nacos client, and starts first",
+                """
+                2 public
+                register 1 by=NACOS_HTTP; drain 1; register 2 by=NACOS_HTTP; drain 2; register 3 by=NACOS_HTTP; drain 3
+                register 4 by=NACOS_HTTP; drain 4; register 5 by=NACOS_HTTP; drain 5; register 6 by=NACOS_HTTP; drain 6
+                stop at=b; register 1 version=2; register 2 version=2; register 3 version=2
+                register 4 version=2; register 5 version=2; register 6 version=2
+                restart-all seconds=45 order=ba; wait seconds=10
+                """);
+        all.put(
                 "a failed health check",
                 """
                 1 public dev
