@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <i>lingers</i>. Guarded by the replica's lock.
  */
 public final class Lifetimes {
-    static final long LINGER_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final long LINGER_NANOS = Duration.ofMinutes(1).toNanos();
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(2);
     private static final long NOT_GONE = -1;
 

@@ -1,6 +1,7 @@
 package io.rollcall.replication.replica.request;
 
 import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.lease.Lease;
@@ -123,9 +124,12 @@ public final class RememberedInstances {
                         && state.values().all(key).isEmpty())) {
             return false;
         }
-        register(instance, Reports.statement(instance.encoded().instance(), Reports.of(instance, state.table())));
-        // A beat of Nacos has no timestamp, so only a registration corrects an outdated last list.
-        return sinceLeaseEndNanos(instance) >= (Marks.isOfNacos(instance.encoded()) ? Lifetimes.LINGER_NANOS : 0);
+        Instance saved = instance.encoded().instance();
+        // The last list may be outdated, and a Nacos beat has no timestamp to compare. The timestamp 0 makes the next
+        // beat ask for a registration.
+        Instance stated = Marks.isOfNacos(instance.encoded()) ? saved.withLastDirtyTimestamp(0) : saved;
+        register(instance, Reports.statement(stated, Reports.of(instance, state.table())));
+        return sinceLeaseEndNanos(instance) >= 0;
     }
 
     /** Gives a remembered instance a record and a lease, with this node as its home. */

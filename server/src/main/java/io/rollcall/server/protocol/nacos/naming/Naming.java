@@ -4,6 +4,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.request.RegistrationKind;
+import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.access.AuditLog;
 import io.rollcall.server.platform.access.Identity;
@@ -126,9 +127,11 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
     /** Renews the lease of the instance at an address, and returns the instance. Empty if it has to register again. */
     public Optional<LiveInstance> beat(Service service, NacosInstance nacos, Caller caller) {
         InstanceKey key = locate(service, nacos, true);
-        LiveInstance held = renew(key, caller) ? registry.registered(key) : null;
-        // An imported instance has no version, and a longer lease than its client asks for.
-        return version(held) == 0 ? Optional.empty() : Optional.ofNullable(held);
+        LiveInstance held = registry.registered(key);
+        // The version 0 marks an instance that came from an import or a last list, and not from its client.
+        boolean goesOn =
+                renew(key, caller) && held != null && (version(held) != 0 || held.kind() == InstanceKind.REMEMBERED);
+        return goesOn ? Optional.of(held) : Optional.empty();
     }
 
     /** Returns false if the instance has to register again. */

@@ -66,16 +66,19 @@ public final class FixedSequences {
         all.put(
                 "a short poll has the token of writes that a restart has lost",
                 "1 public; register 1; restart-all seconds=5; register 2");
-        all.put(
-                "a node misses a registration of a drained Nacos client, and starts first",
-                """
-                2 public
-                register 1 by=NACOS_HTTP; drain 1; register 2 by=NACOS_HTTP; drain 2; register 3 by=NACOS_HTTP; drain 3
-                register 4 by=NACOS_HTTP; drain 4; register 5 by=NACOS_HTTP; drain 5; register 6 by=NACOS_HTTP; drain 6
-                stop at=b; register 1 version=2; register 2 version=2; register 3 version=2
-                register 4 version=2; register 5 version=2; register 6 version=2
-                restart-all seconds=45 order=ba; wait seconds=10
-                """);
+        for (int seconds : new int[] {45, 120}) {
+            all.put(
+                    "a node misses a registration of a drained Nacos client, and starts first after " + seconds + " s",
+                    """
+                    2 public
+                    register 1 by=NACOS_HTTP; drain 1; register 2 by=NACOS_HTTP; drain 2; register 3 by=NACOS_HTTP; drain 3
+                    register 4 by=NACOS_HTTP; drain 4; register 5 by=NACOS_HTTP; drain 5; register 6 by=NACOS_HTTP; drain 6
+                    stop at=b; register 1 version=2; register 2 version=2; register 3 version=2
+                    register 4 version=2; register 5 version=2; register 6 version=2
+                    restart-all seconds=%d order=ba; wait seconds=30
+                    """
+                            .formatted(seconds));
+        }
         all.put(
                 "a failed health check",
                 """
