@@ -12,7 +12,7 @@ public record ReplicatorSettings(
                         min = "100ms",
                         max = "10m",
                         meaning =
-                                "How long a starting node looks for a peer to copy the registry from before it continues alone. Each part that a peer sends starts this time anew.")
+                                "How long a starting node waits for a peer's copy of the registry before it continues alone.")
                 Duration syncTimeout,
         @Setting(value = "1s", meaning = "Interval of the summaries to each peer.") Duration summaryInterval,
         @Setting(value = "5s", meaning = "Interval of the digest comparisons, each with one random peer.")

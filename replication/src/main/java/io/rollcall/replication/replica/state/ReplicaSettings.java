@@ -11,7 +11,7 @@ public record ReplicaSettings(
                         value = "24h",
                         min = "1s",
                         max = "24h",
-                        meaning = "Longest lease; an instance that asks for more gets this, and the log says so.")
+                        meaning = "Longest lease that an instance can get.")
                 Duration longestLease,
         @Setting(
                         key = "lease.eureka-double",
@@ -22,7 +22,7 @@ public record ReplicaSettings(
                         key = "self-preservation.enabled",
                         value = "true",
                         meaning =
-                                "Whether evictions are held back when more than 15 % (and more than 5) would go within a minute.")
+                                "Whether the node holds instances when many leases end at once. See docs/concepts.md#self-preservation.")
                 boolean selfPreservation,
         @Setting(
                         key = "self-preservation.silent-home",
@@ -30,7 +30,7 @@ public record ReplicaSettings(
                         min = "1s",
                         max = "1h",
                         meaning =
-                                "How long the instances of a node that stopped answering without refusing connections stay listed, unless they renew at another node.")
+                                "Longest time for which the instances of a silent node stay listed without a renewal.")
                 Duration silentHome,
         @Setting(
                         key = "self-preservation.longest-hold",
@@ -38,7 +38,7 @@ public record ReplicaSettings(
                         min = "0s",
                         max = "720h",
                         meaning =
-                                "How long self-preservation holds an instance after its lease, if its application has another that is UP and renews; 0s for no limit.")
+                                "Longest time for which an instance is held while another instance of its application is UP and renews. 0s means no limit.")
                 Duration longestHold,
         @Setting(
                         key = "clock.max-skew",
@@ -46,7 +46,7 @@ public record ReplicaSettings(
                         min = "0s",
                         max = "24h",
                         meaning =
-                                "How far ahead of this node's clock a client's timestamp may be and still be trusted.")
+                                "How far a client's timestamp may be ahead of this node's clock.")
                 Duration maxClockSkew,
         @Setting(value = "15m", meaning = "How long tombstones are kept, in addition to a long lease.")
                 Duration tombstoneTtl,

@@ -38,7 +38,7 @@ public final class Keys {
             "bind",
             "127.0.0.1",
             "an address of this machine, or 0.0.0.0 for all",
-            "Address to listen on. Any other than a loopback address needs `access.file` and `tls.*`, or `insecure`.",
+            "Address to listen on. Beyond loopback, the node needs `access.file` and `tls.*`, or `insecure`.",
             text -> !text.isBlank()));
     public static final Key<Integer> PORT =
             add(Key.number("port", 8761, 0, 65_535, "Port to listen on; 0 picks a free one and prints it."));
@@ -46,47 +46,47 @@ public final class Keys {
             "http.context-path",
             "",
             "a path such as /registry, of letters, digits, dots, dashes, underscores and tildes",
-            "Path prefix below which the node serves all routes, as with `server.servlet.context-path`. They also stay at the root. See docs/proxy.md.",
+            "Path prefix of all routes. The routes also stay at the root. See docs/proxy.md.",
             Keys::contextPath));
     public static final Key<Boolean> INSECURE = add(
             Key.flag(
                     "insecure",
                     false,
-                    "Permits an address that others can reach without `access.file` or `tls.*`. Configured protection still applies."));
+                    "Lets the node listen beyond loopback without `access.file` or `tls.*`. Configured protection still applies."));
     public static final Key<Optional<Path>> ACCESS_FILE = file(
             "access.file",
-            "File that lists who may do what, one `NAME ROLE SECRET` a line. With it, every request except `/health` needs credentials. Read again every second.");
+            "File with the logins, which clients then need. See docs/security.md.");
     public static final Key<String> ACCESS_ANONYMOUS = add(Key.word(
             "access.anonymous",
             "none",
             "none or all",
-            "`all`: callers without known credentials may do everything, as without `access.file`. For the time in which clients get their credentials.",
+            "With `all`, clients without a valid login may do everything. Use it only while you introduce logins.",
             "none",
             "all"));
     public static final Key<Boolean> ACCESS_STRICT_VIPS = add(
             Key.flag(
                     "access.strict-vips",
                     false,
-                    "Each virtual address (`vipAddress`, `secureVipAddress`) must fit the patterns of its caller's role `register`. Otherwise only names that belong to others are refused. `init` turns it on."));
+                    "Whether a login with the role `register` may use only virtual addresses that match its patterns."));
     public static final Key<Optional<Path>> TLS_KEY_FILE = file(
             "tls.key-file",
-            "This node's private key (PEM, without a password). With it and its certificate, `port` speaks TLS 1.2 and 1.3. The files of `tls.*` are read again when they change.");
+            "This node's private key (PEM, unencrypted). Turns TLS on.");
     public static final Key<Optional<Path>> TLS_CERTIFICATES_FILE = file(
             "tls.certificates-file",
-            "Its certificate (PEM), followed by those that lead up to the CA. It must contain every name and address by which others call this node.");
+            "This node's certificate chain (PEM). The certificate must name every host at which clients call the node.");
     public static final Key<Boolean> TLS_REQUIRED = add(
             Key.flag(
                     "tls.required",
                     true,
-                    "Whether a port that speaks TLS answers plain HTTP with 403, except for `/health`. `false` is for the time in which clients move to https."));
+                    "Whether a node with TLS answers plain HTTP with 403, except for `/health`."));
     public static final Key<Optional<Path>> TLS_TRUSTED_FILE = file(
             "tls.trusted-file",
-            "Certificate (PEM) of the CA that signs the certificates of the other nodes, in place of those of Java. With it, peers found by `dns:` and `srv:` are called with https.");
+            "CA certificate (PEM) for the peers, in place of Java's trust store. Turns https on for `dns:` and `srv:` peers.");
     public static final Key<List<String>> BROWSER_ORIGINS = add(Key.parts(
             "browser.origins",
             "",
             "http://host, https://host or either with a port, separated by commas",
-            "Origins, beside the node's own, whose pages may change the registry: the address that browsers use when a proxy or a host name stands in front of the node.",
+            "Further origins whose web pages may change the registry, such as the address of a proxy.",
             Key.Kind.COMMAS,
             Keys::origins));
     public static final Key<String> NAME = add(Key.text(
@@ -98,31 +98,31 @@ public final class Keys {
     public static final Key<List<PeerSource>> PEERS = peers(
             "peers",
             AddressForm.NODE,
-            "The nodes of the cluster; this one may be among them. Needs `cluster-secret-file`. Names and files are read again regularly.");
+            "The nodes of the cluster. The list may include this node. Needs `cluster-secret-file`.");
     public static final Key<Optional<Path>> CLUSTER_SECRET_FILE = file(
             "cluster-secret-file",
-            "File with the secret that all nodes of the cluster share, 32 characters or more; further lines are secrets that are accepted as well.");
+            "File with the cluster secret, of at least 32 characters. The node also accepts secrets on further lines.");
     public static final Key<List<PeerSource>> EUREKA_PEERS = peers(
             "eureka-peers",
             AddressForm.EUREKA,
-            "Eureka servers to replicate with, in both directions. `http://user:password@host...` if they ask for credentials.");
+            "Eureka servers to replicate with, in both directions. A URL may contain `NAME:PASSWORD@`.");
     public static final Key<Optional<Path>> EUREKA_PEERS_CREDENTIALS = file(
             "eureka-peers-credentials-file",
-            "File with one line `user:password`: sent to Eureka servers whose address has none, and accepted from them.");
+            "File with the line `NAME:PASSWORD`. The node sends this login to Eureka servers, and accepts it from them.");
     public static final Key<Optional<Path>> EUREKA_PEERS_CERTIFICATES = file(
             "eureka-peers-certificates-file",
-            "File with certificates (PEM) to trust for Eureka servers at https addresses, in place of those of Java.");
+            "Certificates (PEM) to trust for Eureka servers, in place of Java's trust store.");
     public static final Key<Duration> EUREKA_PEERS_DELAY = add(Key.duration(
             "eureka-peers-delay",
             "500ms",
             "10ms",
             "5s",
-            "How long a change waits for others, to share a batch to a Eureka server with them."));
+            "How long the node collects changes into one batch for a Eureka server."));
     public static final Key<Path> DATA_DIR = add(new Key<>(
             "data-dir",
             "rollcall-data",
             "the path of a directory",
-            "Directory for persistent entries and the last list. The first entry creates a directory with the node's name in it.",
+            "Directory for persistent entries and the last list.",
             text -> {
                 if (text.isBlank()) {
                     throw new IllegalArgumentException("blank");
@@ -141,21 +141,21 @@ public final class Keys {
             "fallback",
             "",
             "rules such as `public=west north` or `dev-*=dev`, separated by semicolons",
-            "Where a namespace borrows each application that has no own instance that is UP and not held.",
+            "The fallbacks from which a namespace borrows the applications that it lacks. See docs/regions.md.",
             Key.Kind.ENTRIES,
             Fallbacks::parse));
     public static final Key<List<String>> FALLBACK_EXCEPT = add(new Key<>(
             "fallback-except",
             "",
             PERSISTENT_APPLICATIONS.allowed(),
-            "Applications that are never borrowed from a fallback, such as databases.",
+            "Applications that no namespace borrows, such as databases.",
             Fallbacks::patterns,
             Key.Kind.COMMAS));
     public static final Key<AddressRules> ADDRESSES_ALLOW = add(Key.parts(
             "addresses.allow",
             "",
             "rules such as `prod=10.0.0.0/16` or `test-*=10.8.0.0/16, loopback`, separated by semicolons",
-            "The networks in which the ephemeral instances of a namespace must be; others are answered 403. See docs/addresses.md.",
+            "The networks in which a namespace's ephemeral instances must be. See docs/addresses.md.",
             Key.Kind.ENTRIES,
             AddressRules::parse));
 
@@ -163,25 +163,25 @@ public final class Keys {
             "raft.members",
             "",
             "name@host:port for each, separated by commas",
-            "The nodes that hold the persistent entries, this one among them: the permanent name of each, and the address of its Raft port. If there are none, a node without `peers` holds them alone.",
+            "The members of the Raft group, including this node, with their Raft ports. A single node needs no list.",
             Key.Kind.COMMAS,
             Keys::members));
     public static final Key<String> RAFT_CLUSTER = add(Key.text(
             "raft.cluster",
             "rollcall",
             "1 to 255 characters",
-            "Name of the Raft group, the same at all of `raft.members`; members that use another name are refused.",
+            "Name of the Raft group. All members must use the same name.",
             text -> !text.isBlank() && text.length() <= 255));
     public static final Key<Optional<String>> RAFT_BIND = add(new Key<>(
             "raft.bind",
             "",
             "an address of this machine, or 0.0.0.0 for all",
-            "Address on which this member's Raft port listens, where its address in `raft.members` belongs to another machine, such as a container's host.",
+            "Address on which the Raft port listens, if it differs from the address in `raft.members`.",
             text -> text.isBlank() ? Optional.empty() : Optional.of(text.strip())));
     public static final Key<Optional<Path>> RAFT_KEY_FILE =
-            file("raft.tls-key-file", "This member's private key (PKCS#8, PEM), for TLS between members.");
+            file("raft.tls-key-file", "This member's private key (PEM, unencrypted), for TLS between members.");
     public static final Key<Optional<Path>> RAFT_CERTIFICATES_FILE = file(
-            "raft.tls-certificates-file", "Its certificate (PEM), followed by those that lead up to the trusted one.");
+            "raft.tls-certificates-file", "This member's certificate chain (PEM).");
     public static final Key<Optional<Path>> RAFT_TRUSTED_FILE =
             file("raft.tls-trusted-file", "Certificate (PEM) of the CA that signs only the members' certificates.");
     public static final Key<Duration> RAFT_ELECTION = add(
@@ -190,27 +190,27 @@ public final class Keys {
                     "300ms",
                     "50ms",
                     "30s",
-                    "A member that hears of no leader for this time, up to twice as long, starts an election. Use more between distant sites."));
+                    "A member starts an election when it has heard no leader for one to two times this duration."));
     public static final Key<Integer> RAFT_LEAST_DISK = add(Key.number(
             "raft.least-disk-mib",
             256,
             0,
             1_048_576,
-            "With less free space than this on the disk of `data-dir`, persistent writes are answered 507."));
+            "Persistent writes get 507 while the disk of `data-dir` has less free space than this."));
     public static final Key<Integer> RAFT_SNAPSHOT_ENTRIES = add(
             Key.number(
                     "raft.snapshot-entries",
                     20_000,
                     100,
                     10_000_000,
-                    "A snapshot is taken after this many entries of the log, after 16 MiB of them or half the size of the last snapshot if that is more, and every hour."));
+                    "Number of log entries after which a member takes a snapshot, at the latest."));
     public static final Key<Duration> WARM_UP = add(
             Key.duration(
                     "start.warm-up",
                     "2s",
                     "0s",
                     "30s",
-                    "The longest time for which a starting node exercises its code, at a temporary second node in the same process, before it reports ready; 0s turns it off. Up to the default, the node is ready as soon as that code is loaded. With a longer time, it waits for the whole warm-up."));
+                    "Longest time for which a starting node warms up its code before it is ready. Above the default, the node waits for the whole warm-up."));
 
     public static final Key<Duration> RESTART_GRACE = add(
             Key.duration(
@@ -218,12 +218,12 @@ public final class Keys {
                     "90s",
                     "0s",
                     "1h",
-                    "The least time for which a restarted node serves the instances of its last list. Without that list and without a peer that has the registry, DNS, the Consul catalog and Nacos answer with an error in place of an empty list for this long."));
+                    "Shortest time for which a restarted node serves its last list. See docs/restarts.md."));
 
     public static final Key<Optional<Boolean>> REMEMBER = add(
             Key.autoFlag(
                     "remember",
-                    "Whether the node keeps its last list in `data-dir`, and serves it after a restart if no peer has the registry. `auto` is true with peers, with a `bind` beyond loopback, and with DNS, the Consul catalog or Nacos."));
+                    "Whether the node saves its last list for a restart. `auto` means true with peers, DNS, the catalog, Nacos, or a `bind` beyond loopback."));
 
     static {
         addAll(ReplicatorSettings.class);
@@ -231,104 +231,104 @@ public final class Keys {
     }
 
     public static final Key<Boolean> DELTA_ENABLED =
-            add(Key.flag("delta.enabled", true, "Whether `apps/delta` is answered; otherwise it gets 403."));
+            add(Key.flag("delta.enabled", true, "Whether the node serves `apps/delta`. If not, that route answers 403."));
     public static final Key<Duration> DELTA_RETENTION = add(Key.duration(
-            "delta.retention", "3m", "1s", "1h", "How long a change stays in the deltas. Clients poll every 30 s."));
+            "delta.retention", "3m", "1s", "1h", "How long a change stays in the deltas."));
     public static final Key<Integer> LIMIT_INSTANCES = add(
             Key.number(
                     "limits.instances",
                     1_000_000,
                     1,
                     10_000_000,
-                    "Instances and persistent entries beyond which new ones are answered 503. The heap budget (docs/production.md) may allow fewer."));
+                    "Most instances, including persistent entries. Further registrations get 503. The heap budget (docs/production.md) may allow fewer."));
     public static final Key<Integer> LIMIT_NAMESPACE_INSTANCES = add(
             Key.number(
                     "limits.instances-per-namespace",
                     0,
                     0,
                     10_000_000,
-                    "Instances and persistent entries in each namespace except public, beyond which new ones are answered 503; 0 for no limit. With a limit, no namespace takes the last tenth of the registry's heap."));
+                    "Most instances in each namespace except `public`. Further registrations get 503. 0 means no limit."));
     public static final Key<Integer> LIMIT_DOCUMENT = add(
             Key.number(
                     "limits.document-kib",
                     1_024,
                     1,
                     65_536,
-                    "Largest body of a request, uncompressed, in KiB; larger ones are answered 413. Added metadata cannot grow an instance beyond it."));
+                    "Largest uncompressed request body, and largest instance. A larger body gets 413."));
     public static final Key<Integer> LIMIT_BATCH = add(
             Key.number(
                     "limits.batch-kib",
                     8_192,
                     1,
                     65_536,
-                    "The same for a batch of a Eureka server, of `/api/v1/renewals` and of a restore. Other nodes may always send 8 MiB."));
+                    "Largest body of a Eureka server's batch, of `/api/v1/renewals` and of a restore."));
     public static final Key<Duration> LIMIT_BODY_TIME = add(
             Key.duration(
                     "limits.body-time",
                     "10s",
                     "100ms",
                     "5m",
-                    "How long the head of a request, and then its body, may take to arrive; slower ones are cut off, a body with 408."));
+                    "How long the head of a request may take to arrive. The body gets the same time."));
     public static final Key<Integer> LIMIT_CONNECTIONS = add(
             Key.number(
                     "limits.connections",
                     100_000,
                     10,
                     10_000_000,
-                    "Open connections beyond which new ones are closed at once. One that sends nothing for 10 s is closed too, and one that has sent a request after 75 s."));
+                    "Most open connections. The node closes further connections at once. It closes an idle connection after 75 s, or after 10 s without a first request."));
     public static final Key<Integer> LIMIT_CONNECTIONS_PER_ADDRESS = add(Key.number(
             "limits.connections-per-address",
             50_000,
             1,
             10_000_000,
-            "The same for the connections from one address, which may be a proxy of many clients."));
+            "Most open connections from one IP address."));
     public static final Key<Integer> LIMIT_QUEUE = add(Key.number(
             "limits.queue",
             1_000,
             1,
             100_000,
-            "Requests of one kind that may wait for a worker; further ones are answered 503."));
+            "Most requests of one kind that wait for a worker. Further requests get 503."));
     public static final Key<Integer> LIMIT_WATCHERS = add(Key.number(
-            "limits.watchers", 20_000, 0, 1_000_000, "Watchers of this node beyond which new ones are answered 503."));
+            "limits.watchers", 20_000, 0, 1_000_000, "Most watchers of this node. Further watchers get 503."));
     public static final Key<Integer> LIMIT_WATCHERS_PER_ADDRESS = add(Key.number(
-            "limits.watchers-per-address", 10_000, 1, 1_000_000, "The same for the watchers from one address."));
+            "limits.watchers-per-address", 10_000, 1, 1_000_000, "Most watchers from one IP address."));
     public static final Key<Duration> LIMIT_WATCHER_LAG = add(Key.duration(
             "limits.watcher-lag",
             "30s",
             "1s",
             "5m",
-            "A watcher that does not accept the data waiting for it for this long is disconnected."));
+            "The node disconnects a watcher that leaves its data unread for this long."));
     public static final Key<Integer> WORKERS = add(Key.number(
             "workers",
             0,
             0,
             1_000,
-            "Threads that render reads, and as many for registrations; 0 is twice the CPUs, at least 4."));
+            "Number of threads for reads. Registrations get as many. 0 means twice the CPUs, and at least 4."));
     public static final Key<Integer> CACHE = add(
             Key.number(
                     "cache-mib",
                     0,
                     0,
                     1_048_576,
-                    "Most memory for rendered answers in MiB, as far as the heap budget has room; 0 is a quarter of the heap."));
+                    "Most memory for cached answers, within the heap budget. 0 means a quarter of the heap."));
     public static final Key<Boolean> HEALTH_ENABLED =
             add(Key.flag("health.enabled", true, "Whether the nodes check persistent entries over the network."));
     public static final Key<CheckRules> HEALTH_CHECKS = add(Key.parts(
             "health.checks",
             "",
             CheckRules.FORM,
-            "Which persistent entries are checked, and how, by application; an entry's metadata overrides it. See docs/persistent-entries.md#health-checks.",
+            "The health checks of persistent entries, by application. See docs/persistent-entries.md#health-checks.",
             Key.Kind.SEMICOLONS,
             CheckRules::parse));
     public static final Key<AllowList> HEALTH_ALLOW = add(Key.parts(
             "health.allow",
             "loopback, registrar",
             AllowList.FORMS,
-            "What checks may connect to: `loopback` only for entries registered from loopback, `registrar` is the address that registered the entry.",
+            "The addresses that health checks may connect to. See docs/persistent-entries.md#permitted-targets.",
             Key.Kind.COMMAS,
             AllowList::parse));
     public static final Key<Integer> HEALTH_PARALLEL = add(
-            Key.number("health.parallel", 64, 1, 1_000, "Persistent entries that are checked at once; others wait."));
+            Key.number("health.parallel", 64, 1, 1_000, "Most health checks that run at once."));
     public static final Key<Duration> SHUTDOWN_GRACE = add(Key.duration(
             "shutdown.grace",
             "10s",
@@ -339,7 +339,7 @@ public final class Keys {
             "log.level",
             "info",
             "one of error, warn, info, debug, trace",
-            "How much is logged.",
+            "How much the node logs.",
             "error",
             "warn",
             "info",
@@ -349,11 +349,11 @@ public final class Keys {
             "log.format",
             "text",
             "text or json",
-            "How each line of the log is written; `json` is one JSON object a line.",
+            "Format of the log. `json` writes one object a line.",
             "text",
             "json"));
     public static final Key<Boolean> LOG_REQUESTS =
-            add(Key.flag("log.requests", false, "Whether each request is logged, see docs/monitoring.md#requests."));
+            add(Key.flag("log.requests", false, "Whether the node logs each request. See docs/monitoring.md#requests."));
 
     private Keys() {}
 

@@ -15,7 +15,7 @@ public record ConsulFeature() implements Feature {
     private static final Key<Boolean> ENABLED = Key.flag(
             "consul.enabled",
             false,
-            "Whether the node serves a read-only Consul catalog, for Traefik and Prometheus. See docs/dns-and-catalog.md.");
+            "Whether the node serves a read-only Consul catalog. See docs/dns-and-catalog.md.");
 
     @Override
     public List<Key<?>> keys() {

@@ -27,20 +27,20 @@ public record DnsFeature() implements Feature {
 
     public static final Key<Optional<Integer>> PORT = Key.optionalPort(
             "dns.port",
-            "Turns DNS on, at this port of UDP and TCP, such as 8600; 0 picks a free one and logs it. See docs/dns-and-catalog.md.");
+            "Turns DNS on at this UDP and TCP port. 0 picks a free port. See docs/dns-and-catalog.md.");
 
     public static final Key<String> BIND = Key.text(
             "dns.bind",
             "127.0.0.1",
             "an address of this machine, or 0.0.0.0 for all",
-            "Address on which DNS listens. It does not follow `bind`. Any other than a loopback address needs `dns.allow`.",
+            "Address on which DNS listens, regardless of `bind`. Beyond loopback, the node needs `dns.allow`.",
             text -> !text.isBlank());
 
     static final Key<Networks> ALLOW = Key.parts(
             "dns.allow",
             "loopback",
             Networks.FORMS,
-            "The clients that DNS answers. They need no login, also with `access.file`.",
+            "The networks whose clients may query DNS. DNS never asks for a login.",
             Key.Kind.COMMAS,
             Networks::parse);
 
@@ -48,7 +48,7 @@ public record DnsFeature() implements Feature {
             "dns.namespaces",
             "",
             "names of namespaces separated by commas, or * for all",
-            "The namespaces that DNS shows. Without it: only `public` on a node with `access.file`, and otherwise all.",
+            "The namespaces that DNS shows. By default DNS shows all, or only `public` on a node with `access.file`.",
             Key.Kind.COMMAS,
             DnsFeature::namespaces);
 
@@ -65,19 +65,19 @@ public record DnsFeature() implements Feature {
             "1s",
             "0s",
             "1h",
-            "How long resolvers may keep an answer, also a negative one, in whole seconds.");
+            "How long resolvers may cache an answer, in whole seconds.");
 
     static final Key<Boolean> RESOLVE_HOSTS = Key.flag(
             "dns.resolve-hosts",
             true,
-            "Whether the node looks up the host names of instances without an IP address. If not, DNS gives a CNAME.");
+            "Whether the node resolves the host name of an instance without an IP address. If not, DNS answers with a CNAME.");
 
     static final Key<Integer> CONNECTIONS = Key.number(
             "dns.connections",
             1_000,
             1,
             100_000,
-            "TCP connections of DNS clients beyond which a new one replaces the one that has been idle longest.");
+            "Most TCP connections of DNS clients. A further connection replaces the longest idle connection.");
 
     private static Set<String> namespaces(String text) {
         return text.isBlank()

@@ -18,12 +18,12 @@ import java.util.stream.IntStream;
 public final class NacosFeature implements Feature {
     public static final Key<Optional<Integer>> PORT = Key.optionalPort(
             "nacos.port",
-            "Port for Nacos clients, usually 8848; gRPC listens 1000 above it. None by default. See docs/nacos.md.");
+            "Port for Nacos clients, usually 8848. gRPC uses this port plus 1000. See docs/nacos.md.");
 
     public static final Key<Boolean> REFUSE_CONFIG_READS = Key.flag(
             "nacos.refuse-config-reads",
             true,
-            "Whether Nacos clients that read configuration get error 403. With false, they start without it.");
+            "Whether Nacos clients that read configuration get error 403. If not, they start without their configuration.");
 
     /** Clients add this to the port that they are configured with. */
     static final int GRPC_OFFSET = 1_000;

@@ -20,15 +20,15 @@ public record RemotesFeature(ServerReader.Factory nacos) implements Feature {
             "remotes",
             "",
             RemoteSyntax.FORM,
-            "Rollcall clusters, Eureka servers and Nacos servers that appear here as read-only namespaces. See docs/regions.md.",
+            "Other registries that the node shows as read-only namespaces. See docs/regions.md.",
             Key.Kind.ENTRIES,
             RemoteSyntax::parse);
 
     static final Key<Duration> KEEP = Key.duration(
-            "remotes-keep", "15m", "30s", "168h", "How long the last copy of a remote stays while it cannot be read.");
+            "remotes-keep", "15m", "30s", "168h", "How long the node keeps its copy of a remote that it cannot read.");
 
     static final Key<Duration> POLL = Key.duration(
-            "remotes-poll", "5s", "100ms", "1m", "Time between two readings of a remote that cannot be watched.");
+            "remotes-poll", "5s", "100ms", "1m", "Time between two polls of a remote that the node cannot watch.");
 
     @Override
     public List<Key<?>> keys() {
