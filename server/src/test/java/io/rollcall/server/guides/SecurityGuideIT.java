@@ -84,7 +84,7 @@ public class SecurityGuideIT {
 
             assertThat(run("access")).contains("orders      register=ORDERS*", "Removed 1 of 1");
 
-            Files.writeString(folder.resolve("ops"), "ops:" + ops + "\n");
+            Files.writeString(folder.resolve("secured/ops.credentials"), "ops:" + ops + "\n");
             assertThat(run("operate")).contains("\"state\"");
 
             String second = SecuredSetup.secrets(run("second-secret")).get(0);
