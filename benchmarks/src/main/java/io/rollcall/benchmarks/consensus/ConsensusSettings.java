@@ -18,7 +18,7 @@ import java.util.List;
  * @param etcd the etcd program
  * @param sides what is measured
  * @param writers numbers of concurrent writers, measured in turn
- * @param warmUp seconds before the measurement; a JVM that still compiles is several times slower
+ * @param warmUp seconds of load between the two measurements; a JVM that still compiles is several times slower
  * @param fault for {@code failover}: what happens to the leader, {@code kill} or {@code freeze}
  */
 public record ConsensusSettings(
@@ -31,7 +31,7 @@ public record ConsensusSettings(
         @Default("etcd") String etcd,
         @Default("rollcall,grpc,gateway") List<String> sides,
         @Default("1,16,64") List<Integer> writers,
-        @Default("60") int warmUp,
+        @Default("600") int warmUp,
         @Default("5") int seconds,
         @Default("5") int rounds,
         @Default("20") int tries,

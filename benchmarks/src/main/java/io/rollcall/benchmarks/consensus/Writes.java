@@ -21,7 +21,10 @@ import org.HdrHistogram.Histogram;
  * other. Rollcall and etcd run at the same time and get the load in turns, so that other work on the machine affects
  * both. The ratio of neighbouring rounds is therefore more reliable than either figure.
  *
- * <p>etcd is measured twice: over its native protocol, gRPC, and through its JSON gateway. The gateway uses HTTP, like
+ * <p>The first measurement has new nodes. Rollcall then gets load until its JIT compiler is done, and the second one
+ * follows. etcd has no such compiler, and the load would only enlarge its history.
+ *
+ * <p>etcd has two sides: its native protocol, gRPC, and its JSON gateway. The gateway uses HTTP, like
  * Rollcall, and forwards each request over gRPC within the process.
  */
 final class Writes {
@@ -55,7 +58,14 @@ final class Writes {
                 sides.add(Contender.gateway(etcd));
             }
             sides.removeIf(side -> !settings.sides().contains(side.flag()));
-            new Writes(settings).measure(sides, report);
+            Writes writes = new Writes(settings);
+            writes.measure(sides, report, "of new nodes");
+            for (Contender side : sides) {
+                if (side.group() instanceof RollcallGroup) {
+                    writes.warmUp(side, Collections.max(settings.writers()));
+                }
+            }
+            writes.measure(sides, report, "after " + settings.warmUp() + " s of load");
         } finally {
             for (Group group : groups) {
                 group.close();
@@ -70,13 +80,11 @@ final class Writes {
         return started;
     }
 
-    private void measure(List<Contender> sides, TableReport report) throws IOException, InterruptedException {
-        for (Contender side : sides) {
-            warmUp(side, Collections.max(settings.writers()));
-        }
-        Table figures =
-                report.table("writes", "writers", "side", "writes/s", "p50 ms", "p99 ms", "CPU µs a write", "load");
-        Table ratios = report.table("ratios", "writers", "ratio of", "rate", "from", "to", "p50", "p99", "CPU");
+    private void measure(List<Contender> sides, TableReport report, String when)
+            throws IOException, InterruptedException {
+        Table figures = report.table(
+                "writes " + when, "writers", "side", "writes/s", "p50 ms", "p99 ms", "CPU µs a write", "load");
+        Table ratios = report.table("ratios " + when, "writers", "ratio of", "rate", "from", "to", "p50", "p99", "CPU");
         for (int writers : settings.writers()) {
             // The first window of each side does not count.
             List<List<WriteWindow>> seen = Turns.measure(

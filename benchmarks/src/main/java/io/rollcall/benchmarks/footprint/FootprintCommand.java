@@ -67,8 +67,14 @@ public final class FootprintCommand {
                 RunningCluster theirs = new RunningCluster(new Product.Consul(settings.consul()), NODES)) {
             FootprintCommand command = new FootprintCommand(settings, table, ours, theirs);
             command.starts(folder, cache);
-            command.idle();
+            long started = System.nanoTime();
+            Pace.pause(Duration.ofSeconds(settings.idle()));
+            command.idle(settings.idle());
             command.loads(cache);
+            // The JIT compiler takes much of a new node's CPU time.
+            Pace.pause(Duration.ofSeconds(settings.age()).minusNanos(System.nanoTime() - started));
+            command.idle(settings.age());
+            command.cpuRow("a durable registration after " + settings.age() + " s", command::register);
         } finally {
             table.print();
             Disk.remove(folder);
@@ -90,15 +96,13 @@ public final class FootprintCommand {
         row("three nodes are ready, s", cluster -> cluster.start(folder));
     }
 
-    private void idle() throws IOException {
-        Duration time = Duration.ofSeconds(settings.idle());
-        Pace.pause(time);
+    private void idle(int ageSeconds) throws IOException {
         Map<RunningCluster, Long> before = Map.of(ours, ours.cpuMillis(), theirs, theirs.cpuMillis());
-        Pace.pause(time);
+        Pace.pause(Duration.ofSeconds(settings.idle()));
         row(
-                "CPU time of an idle node after " + settings.idle() + " s, ms a second",
+                "CPU time of an idle node after " + ageSeconds + " s, ms a second",
                 cluster -> (cluster.cpuMillis() - before.getOrDefault(cluster, 0L)) / (double) NODES / settings.idle());
-        row("resident memory of a new node, MiB", RunningCluster::residentMib);
+        row("resident memory after " + ageSeconds + " s, MiB", RunningCluster::residentMib);
     }
 
     private void loads(Path cache) throws IOException {
@@ -113,8 +117,6 @@ public final class FootprintCommand {
         cpuRow("a catalog read of one service", FootprintCommand::readCatalog);
         cpuRow("a DNS query", FootprintCommand::query);
         row("resident memory after these loads, MiB", RunningCluster::residentMib);
-        Pace.pause(Duration.ofSeconds(settings.rest()));
-        row("the same after " + settings.rest() + " idle seconds, MiB", RunningCluster::residentMib);
     }
 
     private void commands(Path cache) throws IOException {

@@ -8,12 +8,12 @@ import java.nio.file.Path;
  *
  * @param idle how long the new nodes rest before their CPU time counts, and how long it counts
  * @param seconds of each load, after a warm-up of the same length
- * @param rest after the loads
+ * @param age of the nodes when their idle CPU time and their durable writes are measured again
  */
 public record FootprintSettings(
         @Default("60") int idle,
         @Default("6") int seconds,
-        @Default("300") int rest,
+        @Default("600") int age,
         @Default("server/bin/rollcall") Path script,
         @Default("consul") String consul,
         @Default("benchmarks/results") Path out) {}
