@@ -76,6 +76,15 @@ class SpringBootPageTest {
     }
 
     @Test
+    void the_dependency_is_that_of_the_sample() throws IOException {
+        String dependency = Files.readString(PAGE).split("```xml\n", 2)[1].split("  <version>", 2)[0];
+
+        assertThat(Files.readString(Path.of("sample", "pom.xml")))
+                .contains("rollcall-spring-boot-starter")
+                .containsIgnoringWhitespaces(dependency + "</dependency>");
+    }
+
+    @Test
     void the_balanced_builder_is_that_of_the_sample() throws IOException {
         Path sample = Path.of("sample", "orders", "src", "main", "java", "sample", "OrdersApplication.java");
         String builder = Pattern.compile("    @Bean\n.*?\n    }\n", Pattern.DOTALL)

@@ -95,6 +95,21 @@ class ReleaseArchiveIT {
     }
 
     @Test
+    void the_first_commands_of_the_install_page_start_a_node() throws IOException {
+        Path archive = ReleaseArchive.newest();
+        Files.copy(
+                archive,
+                Files.createDirectories(folder.resolve("server/target")).resolve(archive.getFileName()));
+        shell.environment.put("PATH", System.getenv("PATH"));
+        shell.environment.put("ROLLCALL_PORT", String.valueOf(ports.get(0)));
+
+        shell.start(new Guide("docs/install.md").text("unpack").replace("mvn -Prelease -Dmaven.test.skip\n", ""));
+
+        Eventually.asserted(
+                () -> assertThat(shell.outputs()).contains("http://localhost:" + ports.get(0) + "/eureka/"));
+    }
+
+    @Test
     void an_alert_after_the_death_of_a_node_leads_to_the_cause() throws IOException {
         Needs.program("prometheus", "apt-get install prometheus");
         Path release = unpack();

@@ -35,7 +35,7 @@ final class ProxyPrograms implements AutoCloseable {
 
     /** Returns the one code block of the manual that contains a text. */
     static String documented(String text) throws IOException {
-        List<String> blocks = Pattern.compile("(?s)```\\w*\n(.*?)```")
+        List<String> blocks = Pattern.compile("(?s)```[^\n]*\n(.*?)```")
                 .matcher(Files.readString(PAGE).replace("\r", ""))
                 .results()
                 .map(block -> block.group(1))

@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.system.clients.InstanceShapes;
 import io.rollcall.testkit.Eventually;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Properties;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 
@@ -31,6 +38,23 @@ class SpringSettingsIT {
     void start() {
         Stream.of(one, other).forEach(RollcallProcess::start);
         Stream.of(one, other).forEach(RollcallProcess::awaitReady);
+    }
+
+    @Test
+    void the_first_settings_of_the_page_register_the_application() throws IOException {
+        Properties settings = new Properties();
+        settings.load(new StringReader(Files.readString(Path.of("../docs/eureka-clients.md"))
+                .split("```(properties)?", 3)[1]
+                .replace("http://localhost:8761", one.url())));
+
+        try (var application = new SpringApplicationBuilder(SpringClient.Application.class)
+                .properties(settings)
+                .properties("eureka.client.jersey.enabled=false")
+                .web(WebApplicationType.NONE)
+                .run()) {
+            Eventually.until(() -> one.get("/eureka/apps/SHOP").status() == 200);
+            assertThat(application.isActive()).isTrue();
+        }
     }
 
     @ParameterizedTest
