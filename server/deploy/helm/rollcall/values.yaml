@@ -71,7 +71,7 @@ dns:
 # Needs the Prometheus Operator.
 serviceMonitor:
   enabled: false
-  # A Secret with the username and password of a caller with the role read.
+  # A Secret with the username and password of a login with the role read.
   secret: rollcall-metrics
   labels: {}
 # The alerts of prometheus-rules.yml, for the Prometheus Operator.
@@ -84,7 +84,7 @@ networkPolicy:
   clients:
     - namespaceSelector: {}
 service:
-  # Callers from outside also need an ipBlock in networkPolicy.clients.
+  # Clients from outside also need an ipBlock in networkPolicy.clients.
   type: ClusterIP
   port: 8761
   annotations: {}

@@ -15,7 +15,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The properties of the starter.
  *
  * @param enabled whether this application uses the registry
- * @param servers base URLs of the registry's servers; a name and a secret may stand before the host
+ * @param servers base URLs of the registry's servers; a name and a password may stand before the host
  * @param trustedFile certificates (PEM) of the authorities behind https servers; those of Java by default
  * @param zone the zone of this application, whose servers and instances it prefers; also its metadata entry zone
  * @param order place of this registry among several discovery clients; the lowest is asked first

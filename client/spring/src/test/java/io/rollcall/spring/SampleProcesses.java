@@ -40,7 +40,7 @@ final class SampleProcesses implements AutoCloseable {
         return new SampleProcesses(jdk, applications, node, "http://localhost:" + port + "/eureka/", null);
     }
 
-    /** Starts a node that {@code rollcall init} has set up in a new folder, with TLS, a name and a secret. */
+    /** Starts a node that {@code rollcall init} has set up in a new folder, with TLS, a name and a password. */
     static SampleProcesses secured(Path jdk, Path applications, Path rollcall, Path folder) {
         List<String> init =
                 List.of("-jar", "" + rollcall, "init", "--folder", "" + folder, "a=127.0.0.1:" + Ports.free());

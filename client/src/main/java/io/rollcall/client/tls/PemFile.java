@@ -128,7 +128,7 @@ public final class PemFile {
                 }
             }
         }
-        throw unusableKey("has no private key in PKCS#8 and PEM");
+        throw unusableKey("has no private key in PEM");
     }
 
     private UnusableFileException unusableKey(String why) {

@@ -110,7 +110,7 @@ class ServerUrlsTest {
             delimiter = '|',
             textBlock =
                     """
-            401 | ''                            | it answered 401; check the name and secret
+            401 | ''                            | it answered 401; check the name and password
             404 | ''                            | it answered 404; check the port and path
             503 | {"detail":"the node is full"} | it answered 503 (the node is full)
             """)

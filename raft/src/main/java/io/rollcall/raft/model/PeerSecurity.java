@@ -19,7 +19,7 @@ public sealed interface PeerSecurity {
     /**
      * TLS 1.3 with certificates on both sides, all in PEM.
      *
-     * @param privateKey in PKCS#8, without a password
+     * @param privateKey in PEM, without a password
      * @param certificates this member's own first; it must contain the member's host
      * @param trusted authorities that sign only certificates of members
      */

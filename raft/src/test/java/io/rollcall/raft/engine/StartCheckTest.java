@@ -87,7 +87,7 @@ class StartCheckTest {
                 "raft.tls-trusted-file: " + text + " has no certificates in PEM");
         assertTlsRefused(
                 new PeerSecurity.MutualTls(text, good.certificates(), good.trusted()),
-                "raft.tls-key-file: " + text + " has no private key in PKCS#8",
+                "raft.tls-key-file: " + text + " has no private key in PEM",
                 "openssl pkcs8 -topk8 -nocrypt -in " + text);
     }
 

@@ -61,7 +61,7 @@ public final class Commands {
             Nodes:
               serve                    runs a node; the same as rollcall alone
               demo                     runs a node with sample services, or a cluster
-              init                     writes certificates and secrets for nodes
+              init                     writes certificates and passwords for nodes
               access                   lists and changes who may use a node
               config                   prints the settings in force and their sources
               doctor                   finds what keeps a node or cluster from working

@@ -116,7 +116,7 @@ public final class Permissions {
 
     private @Nullable String anonymous() {
         AccessControl control = access;
-        return control == null || control.admitsAnonymous() ? null : "this registry needs a name and a secret";
+        return control == null || control.admitsAnonymous() ? null : "this registry needs a name and a password";
     }
 
     /** Checks the virtual addresses of an instance. */

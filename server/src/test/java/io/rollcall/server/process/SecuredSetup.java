@@ -56,12 +56,12 @@ public record SecuredSetup(Path folder, String printed) {
         return SECRET.matcher(output).results().map(MatchResult::group).toList();
     }
 
-    /** Returns {@code NAME:SECRET} of the operator. */
+    /** Returns {@code NAME:PASSWORD} of the operator. */
     public String operator() {
         return "ops:" + secrets(printed).get(0);
     }
 
-    /** Returns {@code NAME:SECRET} of the applications, from the service URL that the command printed. */
+    /** Returns {@code NAME:PASSWORD} of the applications, from the service URL that the command printed. */
     public String clients() {
         return springLines().get(0).replaceFirst(".*?https://([^@]*)@.*", "$1");
     }
@@ -78,7 +78,7 @@ public record SecuredSetup(Path folder, String printed) {
                 .toList();
     }
 
-    /** Adds a name to an access file, and returns {@code NAME:SECRET}. */
+    /** Adds a name to an access file, and returns {@code NAME:PASSWORD}. */
     public static String addName(String name, String role, Path file) {
         String printed = RollcallProcess.run("access", "add", name, role, "--file", file.toString());
         return name + ":" + printed.lines().reduce((first, last) -> last).orElseThrow();

@@ -57,7 +57,7 @@ public abstract class ServerProcess implements ShowsInstances, AutoCloseable {
         return "http://" + address();
     }
 
-    /** Returns the URL for Eureka clients, with a name and a secret if the server needs them. */
+    /** Returns the URL for Eureka clients, with a name and a password if the server needs them. */
     public String serviceUrl() {
         return url() + "/eureka/";
     }

@@ -19,7 +19,7 @@ final class IgnoredSettings {
     private static final List<Reason> REASONS = List.of(
             new Reason(
                     "the starter sends no client certificate, and reads CA certificates in PEM format; set"
-                            + " spring.cloud.rollcall.trusted-file, and put a name and a secret into the server's URL",
+                            + " spring.cloud.rollcall.trusted-file, and put a name and a password into the server's URL",
                     "client.tls.enabled=false",
                     "client.tls.key-password",
                     "client.tls.key-store",

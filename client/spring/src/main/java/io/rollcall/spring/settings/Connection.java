@@ -97,7 +97,7 @@ public final class Connection {
         } catch (IllegalArgumentException invalid) {
             throw new IllegalArgumentException(
                     SettingsReader.PREFIX + ".servers or eureka.client.service-url: " + invalid.getMessage()
-                            + ". Write odd characters of a secret as %xx",
+                            + ". Write odd characters of a password as %xx",
                     invalid);
         }
     }

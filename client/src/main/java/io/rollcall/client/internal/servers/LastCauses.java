@@ -54,8 +54,8 @@ final class LastCauses {
     private static String advice(ServerAddress server, RegistryRequest request, int status) {
         if (status == 401) {
             return server.authorization() == null
-                    ? "; put a name and secret into its URL"
-                    : "; check the name and secret in its URL";
+                    ? "; put a name and password into its URL"
+                    : "; check the name and password in its URL";
         }
         if (status == 404 && Replies.isAlwaysFound(request)) {
             return "; check the port and path of its URL, which usually ends with /eureka/";

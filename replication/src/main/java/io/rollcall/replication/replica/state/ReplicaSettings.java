@@ -45,8 +45,7 @@ public record ReplicaSettings(
                         value = "5m",
                         min = "0s",
                         max = "24h",
-                        meaning =
-                                "How far a client's timestamp may be ahead of this node's clock.")
+                        meaning = "How far a client's timestamp may be ahead of this node's clock.")
                 Duration maxClockSkew,
         @Setting(value = "15m", meaning = "How long tombstones are kept, in addition to a long lease.")
                 Duration tombstoneTtl,

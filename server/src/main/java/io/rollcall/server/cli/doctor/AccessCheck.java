@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds nodes whose access files differ, so that a secret that was removed at one node still works at another. */
+/** Finds nodes whose access files differ, so that a password that was removed at one node still works at another. */
 record AccessCheck(List<RunningNode> nodes) implements Check {
     @Override
     public List<Finding> run() {
@@ -23,7 +23,7 @@ record AccessCheck(List<RunningNode> nodes) implements Check {
         if (other.cluster().access() == null) {
             return Optional.of(Finding.problem(
                     "Node " + one.name() + " has an access file, and node " + other.name()
-                            + " has none, so it admits every caller.",
+                            + " has none, so it admits every client.",
                     "Copy the file to node " + other.name() + ", and name it in the setting 'access.file'."));
         }
         // Digests under different cluster secrets say nothing about the files.
@@ -33,7 +33,7 @@ record AccessCheck(List<RunningNode> nodes) implements Check {
         return differs
                 ? Optional.of(Finding.problem(
                         "The access files of nodes " + one.name() + " and " + other.name()
-                                + " differ, so a secret that was removed from one still works at the other node.",
+                                + " differ, so a password that was removed from one still works at the other node.",
                         "Copy the right file to every node. rollcall access list shows the names in a file."))
                 : Optional.empty();
     }

@@ -51,7 +51,7 @@ public final class DrainCommand extends InstanceCommand {
             return 0;
         }
         console.out()
-                .println(instance.name() + " is out of service. Clients that watch, and know it: " + report.watchers()
+                .println(instance.name() + " is out of service. Watchers that know of the drain: " + report.watchers()
                         + ".");
         if (report.pollers() > 0) {
             console.out()

@@ -65,7 +65,7 @@ public record KnownNames(NodeClient node) {
                 .toList();
     }
 
-    /** Returns the namespaces that have instances and that the caller may read. */
+    /** Returns the namespaces that have instances and that the client may read. */
     public List<Namespace> namespaces() {
         try {
             return node.get("namespaces", NamespacesDocument.class).namespaces().stream()

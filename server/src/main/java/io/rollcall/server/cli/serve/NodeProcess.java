@@ -104,11 +104,11 @@ public final class NodeProcess {
             return "WARNING (--insecure): " + String.join("; ", gaps) + ".";
         }
         if (config.get(Keys.ACCESS_FILE).isPresent()) {
-            return "Every caller needs a name and a secret."
+            return "Every client needs a name and a password."
                     + (config.isLoopback() ? " Only this machine can reach the node." : "");
         }
         String node =
                 config.get(Keys.PEERS).isEmpty() ? "One node" : "Node " + config.get(Keys.NAME) + " of a cluster,";
-        return node + " in development mode: only this machine can reach it, and callers need no login.";
+        return node + " in development mode: only this machine can reach it, and clients need no login.";
     }
 }

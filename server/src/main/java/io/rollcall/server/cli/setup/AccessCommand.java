@@ -63,7 +63,7 @@ public final class AccessCommand {
         }
     }
 
-    @Command(name = "add", description = "Adds a name, or another secret for it, and prints the new secret.")
+    @Command(name = "add", description = "Adds a name, or another password for it, and prints the new password.")
     static final class Add extends OnFile {
         @Parameters(index = "0", paramLabel = "NAME", description = "Name of a person or a program.")
         private String name = "";
@@ -77,7 +77,8 @@ public final class AccessCommand {
 
         @Option(
                 names = "--password",
-                description = "Asks for a password, or reads it from the standard input, instead of creating a secret.")
+                description =
+                        "Asks for a password, or reads it from the standard input, instead of creating a random one.")
         private boolean hasPassword;
 
         @Option(
@@ -98,7 +99,7 @@ public final class AccessCommand {
                 } else {
                     String secret = GeneratedSecret.generate(random);
                     add(new AccessFile.Entry(identity, GeneratedSecret.of(secret)), console);
-                    console.err().println("The secret of " + identity.name() + ", which no file contains:");
+                    console.err().println("The password of " + identity.name() + ", which no file contains:");
                     console.out().println(secret);
                 }
                 return 0;
@@ -126,13 +127,13 @@ public final class AccessCommand {
 
     @Command(
             name = "remove",
-            description = "Removes a name with all of its secrets.",
+            description = "Removes a name with all of its passwords.",
             exitCodeList = {"0:done", "1:the file does not have the name", "2:failed; the message says why"})
     static final class Remove extends OnFile {
         @Parameters(index = "0", paramLabel = "NAME", description = "The name.")
         private String name = "";
 
-        @Option(names = "--old", description = "Keeps the newest secret of the name, and removes the others.")
+        @Option(names = "--old", description = "Keeps the newest password of the name, and removes the others.")
         private boolean keepsNewest;
 
         @Override
@@ -147,7 +148,7 @@ public final class AccessCommand {
                 return read.without(found.subList(0, found.size() - kept)::contains);
             });
             int found = entries(before, name).size();
-            console.err().println("Removed " + (found - kept) + " of " + found + " secrets of " + name + ".");
+            console.err().println("Removed " + (found - kept) + " of " + found + " passwords of " + name + ".");
             return 0;
         }
     }

@@ -40,7 +40,7 @@ public record Instructions(Path folder, Launcher launcher) {
         lines.add("spring.cloud.rollcall.servers=" + servers);
         lines.add("spring.cloud.rollcall.trusted-file=" + NodeConfig.TRUSTED);
         lines.add("");
-        lines.add("No file contains these two secrets. If one is lost, the command access add makes another.");
+        lines.add("No file contains these two passwords. If one is lost, the command access add makes another.");
         lines.add("");
         lines.add("For commands, store the password in a file, and set three variables:");
         lines.add("  (umask 077 && echo " + Setup.Secrets.ADMIN_NAME + ":" + secrets.admin() + " > " + path(CREDENTIALS)
@@ -70,7 +70,7 @@ public record Instructions(Path folder, Launcher launcher) {
         lines.add("3. " + start.get(0));
         lines.addAll(start.subList(1, start.size()));
         lines.add("");
-        lines.add("4. Add it to the Raft group. " + CREDENTIALS + " has the line NAME:SECRET of an admin:");
+        lines.add("4. Add it to the Raft group. " + CREDENTIALS + " has the line NAME:PASSWORD of an admin:");
         lines.addAll(variables(addition.before()));
         for (PlannedNode node : addition.added()) {
             lines.add("  " + launcher.words() + " raft add " + Launcher.quoted(node.raftMember()));

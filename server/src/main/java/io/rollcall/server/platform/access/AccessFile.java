@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file that lists who may do what. Each line has a name, a role and a secret, with spaces between; a {@code #}
+ * The file that lists who may do what. Each line has a name, a role and a password, with spaces between; a {@code #}
  * begins a comment. A name may have several lines, for example while its secret is changed. Immutable.
  */
 public final class AccessFile {
@@ -26,7 +26,7 @@ public final class AccessFile {
 
     /** A file without names. Its comment explains the columns. */
     public static final AccessFile EMPTY =
-            new AccessFile(List.of(new Line(String.format(FORMAT, "# name", "role", "secret"), null)));
+            new AccessFile(List.of(new Line(String.format(FORMAT, "# name", "role", "password hash"), null)));
 
     private final List<Line> lines;
 
@@ -71,7 +71,7 @@ public final class AccessFile {
                 if (entry != null) {
                     Identity other = owners.putIfAbsent(entry.secret, entry.identity);
                     if (other != null && !other.equals(entry.identity)) {
-                        throw new IllegalArgumentException("'" + other.name() + "' has the same secret with the role "
+                        throw new IllegalArgumentException("'" + other.name() + "' has the same password with the role "
                                 + other.roleText() + "; each line needs its own");
                     }
                 }
@@ -98,7 +98,7 @@ public final class AccessFile {
         }
         int last = columns.size() - 1;
         if (last < 2) {
-            throw new IllegalArgumentException("a line has a name, a role and a secret, with spaces between");
+            throw new IllegalArgumentException("a line has a name, a role and a password, with spaces between");
         }
         // The secret comes first, so that no message repeats one that stands in the column of the role.
         Secret secret = Secret.parse(columns.get(last));

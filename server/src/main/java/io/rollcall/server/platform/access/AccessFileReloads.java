@@ -79,13 +79,13 @@ final class AccessFileReloads {
             changed.accept(next);
             warning = Optional.empty();
             log.info(
-                    "access.file: {} was read again; it has {} secrets",
+                    "access.file: {} was read again; it has {} passwords",
                     file,
                     next.entries().size());
         } catch (InvalidConfigException wrong) {
             log.error("access.file: {}. The last good version stays in use", wrong.getMessage());
             warning = Optional.of("access.file: " + place(wrong) + ": this version was refused, and the log has the"
-                    + " cause. The last good version stays in use, with all its secrets");
+                    + " cause. The last good version stays in use, with all its passwords");
         }
     }
 

@@ -34,8 +34,8 @@ public final class AuditLog {
         public String toString() {
             String shown =
                     switch (name) {
-                        case "" -> "an anonymous caller";
-                        case Credentials.HIDDEN_NAME -> "a caller with an unknown name";
+                        case "" -> "an anonymous client";
+                        case Credentials.HIDDEN_NAME -> "a client with an unknown name";
                         default -> "'" + Excerpt.of(name) + "'";
                     };
             return shown + " at " + address.getHostAddress();

@@ -126,7 +126,7 @@ public final class Credentials {
         fileDigests = AccessFileDigests.of(file, secrets);
     }
 
-    /** Whether the name and secret of a line may still read a namespace. */
+    /** Whether the name and password of a line may still read a namespace. */
     public boolean mayStillRead(AccessFile.Entry entry, Namespace namespace) {
         AccessFile.Entry current = known.current(entry);
         return current != null && current.identity().mayRead(namespace);

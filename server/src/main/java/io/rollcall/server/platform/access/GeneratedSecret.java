@@ -40,7 +40,7 @@ public record GeneratedSecret(String sha256) implements Secret {
     static GeneratedSecret parse(String hash) {
         String lower = hash.toLowerCase(Locale.ROOT);
         if (!lower.matches("[0-9a-f]{64}")) {
-            throw new IllegalArgumentException("the hash of the secret does not have 64 hexadecimal digits");
+            throw new IllegalArgumentException("the hash of the password does not have 64 hexadecimal digits");
         }
         return new GeneratedSecret(lower);
     }

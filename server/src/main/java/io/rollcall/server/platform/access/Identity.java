@@ -146,7 +146,7 @@ public record Identity(String name, Role role, List<String> patterns, List<Strin
         return false;
     }
 
-    /** Explains why this caller may not read a namespace; null if it may. */
+    /** Explains why this login may not read a namespace; null if it may. */
     public @Nullable String refusalToRead(Namespace namespace) {
         return mayRead(namespace)
                 ? null

@@ -87,7 +87,7 @@ final class KnownCallers {
                 .toList();
     }
 
-    /** The line that now has the name and secret of {@code entry}; null if there is none. */
+    /** The line that now has the name and password of {@code entry}; null if there is none. */
     AccessFile.@Nullable Entry current(AccessFile.Entry entry) {
         for (AccessFile.Entry line : lines(entry.identity().name())) {
             if (line.secret().equals(entry.secret())) {

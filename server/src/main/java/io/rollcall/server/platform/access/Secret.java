@@ -16,7 +16,7 @@ public sealed interface Secret permits GeneratedSecret, ChosenSecret {
             return ChosenSecret.parse(parts[1], parts[2], parts[3]);
         }
         throw new IllegalArgumentException(
-                "the secret is neither sha256:HASH nor pbkdf2:ROUNDS:SALT:HASH; 'rollcall access add' writes both");
+                "the password is neither sha256:HASH nor pbkdf2:ROUNDS:SALT:HASH; 'rollcall access add' writes both");
     }
 
     /** Whether this is the secret that a caller has sent. */

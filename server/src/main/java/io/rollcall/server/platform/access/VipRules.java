@@ -43,7 +43,7 @@ public record VipRules(boolean isStrict, Credentials credentials, Predicate<Stri
             return "the virtual address " + Excerpt.of(vips.get(0)) + more
                     + ". This line in the access file would permit it: " + caller.name() + " " + caller.scopedRole()
                     + "="
-                    + caller.patternText() + "," + added + " SECRET";
+                    + caller.patternText() + "," + added + " HASH";
         }
     }
 

@@ -15,12 +15,12 @@ public final class Exposure {
         if (config.get(Keys.ACCESS_FILE).isEmpty()) {
             gaps.add("anyone may change the registry (no access.file)");
         } else if (config.get(Keys.ACCESS_ANONYMOUS).equals("all")) {
-            gaps.add("callers without credentials may do everything (access.anonymous: all)");
+            gaps.add("clients without a login may do everything (access.anonymous: all)");
         }
         if (config.get(Keys.TLS_KEY_FILE).isEmpty()) {
-            gaps.add("others in the network can read secrets and data (no tls.key-file)");
+            gaps.add("others in the network can read passwords and data (no tls.key-file)");
         } else if (!config.get(Keys.TLS_REQUIRED)) {
-            gaps.add("clients may send secrets over plain HTTP (tls.required: false)");
+            gaps.add("clients may send passwords over plain HTTP (tls.required: false)");
         }
         List<Member> members = config.get(Keys.RAFT_MEMBERS);
         boolean raft = members.size() > 1 && !members.stream().allMatch(Member::isLoopback);
@@ -44,6 +44,6 @@ public final class Exposure {
         }
         String host = bind.isAnyLocalAddress() ? "HOST" : config.get(Keys.BIND);
         throw new InvalidConfigException(reached + "; 'rollcall init a=" + host
-                + "' writes certificates and secrets, or --insecure admits all callers");
+                + "' writes certificates and passwords, or --insecure admits all clients");
     }
 }

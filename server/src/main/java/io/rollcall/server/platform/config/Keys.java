@@ -53,9 +53,8 @@ public final class Keys {
                     "insecure",
                     false,
                     "Lets the node listen beyond loopback without `access.file` or `tls.*`. Configured protection still applies."));
-    public static final Key<Optional<Path>> ACCESS_FILE = file(
-            "access.file",
-            "File with the logins, which clients then need. See docs/security.md.");
+    public static final Key<Optional<Path>> ACCESS_FILE =
+            file("access.file", "File with the logins, which clients then need. See docs/security.md.");
     public static final Key<String> ACCESS_ANONYMOUS = add(Key.word(
             "access.anonymous",
             "none",
@@ -63,22 +62,17 @@ public final class Keys {
             "With `all`, clients without a valid login may do everything. Use it only while you introduce logins.",
             "none",
             "all"));
-    public static final Key<Boolean> ACCESS_STRICT_VIPS = add(
-            Key.flag(
-                    "access.strict-vips",
-                    false,
-                    "Whether a login with the role `register` may use only virtual addresses that match its patterns."));
-    public static final Key<Optional<Path>> TLS_KEY_FILE = file(
-            "tls.key-file",
-            "This node's private key (PEM, unencrypted). Turns TLS on.");
+    public static final Key<Boolean> ACCESS_STRICT_VIPS = add(Key.flag(
+            "access.strict-vips",
+            false,
+            "Whether a login with the role `register` may use only virtual addresses that match its patterns."));
+    public static final Key<Optional<Path>> TLS_KEY_FILE =
+            file("tls.key-file", "This node's private key (PEM, unencrypted). Turns TLS on.");
     public static final Key<Optional<Path>> TLS_CERTIFICATES_FILE = file(
             "tls.certificates-file",
             "This node's certificate chain (PEM). The certificate must name every host at which clients call the node.");
-    public static final Key<Boolean> TLS_REQUIRED = add(
-            Key.flag(
-                    "tls.required",
-                    true,
-                    "Whether a node with TLS answers plain HTTP with 403, except for `/health`."));
+    public static final Key<Boolean> TLS_REQUIRED = add(Key.flag(
+            "tls.required", true, "Whether a node with TLS answers plain HTTP with 403, except for `/health`."));
     public static final Key<Optional<Path>> TLS_TRUSTED_FILE = file(
             "tls.trusted-file",
             "CA certificate (PEM) for the peers, in place of Java's trust store. Turns https on for `dns:` and `srv:` peers.");
@@ -180,30 +174,28 @@ public final class Keys {
             text -> text.isBlank() ? Optional.empty() : Optional.of(text.strip())));
     public static final Key<Optional<Path>> RAFT_KEY_FILE =
             file("raft.tls-key-file", "This member's private key (PEM, unencrypted), for TLS between members.");
-    public static final Key<Optional<Path>> RAFT_CERTIFICATES_FILE = file(
-            "raft.tls-certificates-file", "This member's certificate chain (PEM).");
+    public static final Key<Optional<Path>> RAFT_CERTIFICATES_FILE =
+            file("raft.tls-certificates-file", "This member's certificate chain (PEM).");
     public static final Key<Optional<Path>> RAFT_TRUSTED_FILE =
             file("raft.tls-trusted-file", "Certificate (PEM) of the CA that signs only the members' certificates.");
-    public static final Key<Duration> RAFT_ELECTION = add(
-            Key.duration(
-                    "raft.election-timeout",
-                    "300ms",
-                    "50ms",
-                    "30s",
-                    "A member starts an election when it has heard no leader for one to two times this duration."));
+    public static final Key<Duration> RAFT_ELECTION = add(Key.duration(
+            "raft.election-timeout",
+            "300ms",
+            "50ms",
+            "30s",
+            "A member starts an election when it has heard no leader for one to two times this duration."));
     public static final Key<Integer> RAFT_LEAST_DISK = add(Key.number(
             "raft.least-disk-mib",
             256,
             0,
             1_048_576,
             "Persistent writes get 507 while the disk of `data-dir` has less free space than this."));
-    public static final Key<Integer> RAFT_SNAPSHOT_ENTRIES = add(
-            Key.number(
-                    "raft.snapshot-entries",
-                    20_000,
-                    100,
-                    10_000_000,
-                    "Number of log entries after which a member takes a snapshot, at the latest."));
+    public static final Key<Integer> RAFT_SNAPSHOT_ENTRIES = add(Key.number(
+            "raft.snapshot-entries",
+            20_000,
+            100,
+            10_000_000,
+            "Number of log entries after which a member takes a snapshot, at the latest."));
     public static final Key<Duration> WARM_UP = add(
             Key.duration(
                     "start.warm-up",
@@ -212,13 +204,12 @@ public final class Keys {
                     "30s",
                     "Longest time for which a starting node warms up its code before it is ready. Above the default, the node waits for the whole warm-up."));
 
-    public static final Key<Duration> RESTART_GRACE = add(
-            Key.duration(
-                    "proxies.restart-grace",
-                    "90s",
-                    "0s",
-                    "1h",
-                    "Shortest time for which a restarted node serves its last list. See docs/restarts.md."));
+    public static final Key<Duration> RESTART_GRACE = add(Key.duration(
+            "proxies.restart-grace",
+            "90s",
+            "0s",
+            "1h",
+            "Shortest time for which a restarted node serves its last list. See docs/restarts.md."));
 
     public static final Key<Optional<Boolean>> REMEMBER = add(
             Key.autoFlag(
@@ -230,10 +221,10 @@ public final class Keys {
         addAll(ReplicaSettings.class);
     }
 
-    public static final Key<Boolean> DELTA_ENABLED =
-            add(Key.flag("delta.enabled", true, "Whether the node serves `apps/delta`. If not, that route answers 403."));
-    public static final Key<Duration> DELTA_RETENTION = add(Key.duration(
-            "delta.retention", "3m", "1s", "1h", "How long a change stays in the deltas."));
+    public static final Key<Boolean> DELTA_ENABLED = add(
+            Key.flag("delta.enabled", true, "Whether the node serves `apps/delta`. If not, that route answers 403."));
+    public static final Key<Duration> DELTA_RETENTION =
+            add(Key.duration("delta.retention", "3m", "1s", "1h", "How long a change stays in the deltas."));
     public static final Key<Integer> LIMIT_INSTANCES = add(
             Key.number(
                     "limits.instances",
@@ -241,34 +232,30 @@ public final class Keys {
                     1,
                     10_000_000,
                     "Most instances, including persistent entries. Further registrations get 503. The heap budget (docs/production.md) may allow fewer."));
-    public static final Key<Integer> LIMIT_NAMESPACE_INSTANCES = add(
-            Key.number(
-                    "limits.instances-per-namespace",
-                    0,
-                    0,
-                    10_000_000,
-                    "Most instances in each namespace except `public`. Further registrations get 503. 0 means no limit."));
-    public static final Key<Integer> LIMIT_DOCUMENT = add(
-            Key.number(
-                    "limits.document-kib",
-                    1_024,
-                    1,
-                    65_536,
-                    "Largest uncompressed request body, and largest instance. A larger body gets 413."));
-    public static final Key<Integer> LIMIT_BATCH = add(
-            Key.number(
-                    "limits.batch-kib",
-                    8_192,
-                    1,
-                    65_536,
-                    "Largest body of a Eureka server's batch, of `/api/v1/renewals` and of a restore."));
-    public static final Key<Duration> LIMIT_BODY_TIME = add(
-            Key.duration(
-                    "limits.body-time",
-                    "10s",
-                    "100ms",
-                    "5m",
-                    "How long the head of a request may take to arrive. The body gets the same time."));
+    public static final Key<Integer> LIMIT_NAMESPACE_INSTANCES = add(Key.number(
+            "limits.instances-per-namespace",
+            0,
+            0,
+            10_000_000,
+            "Most instances in each namespace except `public`. Further registrations get 503. 0 means no limit."));
+    public static final Key<Integer> LIMIT_DOCUMENT = add(Key.number(
+            "limits.document-kib",
+            1_024,
+            1,
+            65_536,
+            "Largest uncompressed request body, and largest instance. A larger body gets 413."));
+    public static final Key<Integer> LIMIT_BATCH = add(Key.number(
+            "limits.batch-kib",
+            8_192,
+            1,
+            65_536,
+            "Largest body of a Eureka server's batch, of `/api/v1/renewals` and of a restore."));
+    public static final Key<Duration> LIMIT_BODY_TIME = add(Key.duration(
+            "limits.body-time",
+            "10s",
+            "100ms",
+            "5m",
+            "How long the head of a request may take to arrive. The body gets the same time."));
     public static final Key<Integer> LIMIT_CONNECTIONS = add(
             Key.number(
                     "limits.connections",
@@ -277,11 +264,7 @@ public final class Keys {
                     10_000_000,
                     "Most open connections. The node closes further connections at once. It closes an idle connection after 75 s, or after 10 s without a first request."));
     public static final Key<Integer> LIMIT_CONNECTIONS_PER_ADDRESS = add(Key.number(
-            "limits.connections-per-address",
-            50_000,
-            1,
-            10_000_000,
-            "Most open connections from one IP address."));
+            "limits.connections-per-address", 50_000, 1, 10_000_000, "Most open connections from one IP address."));
     public static final Key<Integer> LIMIT_QUEUE = add(Key.number(
             "limits.queue",
             1_000,
@@ -290,8 +273,8 @@ public final class Keys {
             "Most requests of one kind that wait for a worker. Further requests get 503."));
     public static final Key<Integer> LIMIT_WATCHERS = add(Key.number(
             "limits.watchers", 20_000, 0, 1_000_000, "Most watchers of this node. Further watchers get 503."));
-    public static final Key<Integer> LIMIT_WATCHERS_PER_ADDRESS = add(Key.number(
-            "limits.watchers-per-address", 10_000, 1, 1_000_000, "Most watchers from one IP address."));
+    public static final Key<Integer> LIMIT_WATCHERS_PER_ADDRESS =
+            add(Key.number("limits.watchers-per-address", 10_000, 1, 1_000_000, "Most watchers from one IP address."));
     public static final Key<Duration> LIMIT_WATCHER_LAG = add(Key.duration(
             "limits.watcher-lag",
             "30s",
@@ -304,13 +287,12 @@ public final class Keys {
             0,
             1_000,
             "Number of threads for reads. Registrations get as many. 0 means twice the CPUs, and at least 4."));
-    public static final Key<Integer> CACHE = add(
-            Key.number(
-                    "cache-mib",
-                    0,
-                    0,
-                    1_048_576,
-                    "Most memory for cached answers, within the heap budget. 0 means a quarter of the heap."));
+    public static final Key<Integer> CACHE = add(Key.number(
+            "cache-mib",
+            0,
+            0,
+            1_048_576,
+            "Most memory for cached answers, within the heap budget. 0 means a quarter of the heap."));
     public static final Key<Boolean> HEALTH_ENABLED =
             add(Key.flag("health.enabled", true, "Whether the nodes check persistent entries over the network."));
     public static final Key<CheckRules> HEALTH_CHECKS = add(Key.parts(
@@ -327,8 +309,8 @@ public final class Keys {
             "The addresses that health checks may connect to. See docs/persistent-entries.md#permitted-targets.",
             Key.Kind.COMMAS,
             AllowList::parse));
-    public static final Key<Integer> HEALTH_PARALLEL = add(
-            Key.number("health.parallel", 64, 1, 1_000, "Most health checks that run at once."));
+    public static final Key<Integer> HEALTH_PARALLEL =
+            add(Key.number("health.parallel", 64, 1, 1_000, "Most health checks that run at once."));
     public static final Key<Duration> SHUTDOWN_GRACE = add(Key.duration(
             "shutdown.grace",
             "10s",
@@ -352,8 +334,8 @@ public final class Keys {
             "Format of the log. `json` writes one object a line.",
             "text",
             "json"));
-    public static final Key<Boolean> LOG_REQUESTS =
-            add(Key.flag("log.requests", false, "Whether the node logs each request. See docs/monitoring.md#requests."));
+    public static final Key<Boolean> LOG_REQUESTS = add(
+            Key.flag("log.requests", false, "Whether the node logs each request. See docs/monitoring.md#requests."));
 
     private Keys() {}
 

@@ -242,7 +242,7 @@ public record CatalogResource(NodeContext node, Catalog catalog, BlockingQueries
     }
 
     private static Reply accessEnded() {
-        return new Problem(401, "Unknown credentials", "this secret was removed while the request waited")
+        return new Problem(401, "Unknown credentials", "this password was removed while the request waited")
                 .reply(Map.of(LoginChallenge.HEADER, LoginChallenge.PASSWORD));
     }
 }

@@ -26,8 +26,7 @@ public record DnsFeature() implements Feature {
     private static final String ALL_NAMESPACES = "*";
 
     public static final Key<Optional<Integer>> PORT = Key.optionalPort(
-            "dns.port",
-            "Turns DNS on at this UDP and TCP port. 0 picks a free port. See docs/dns-and-catalog.md.");
+            "dns.port", "Turns DNS on at this UDP and TCP port. 0 picks a free port. See docs/dns-and-catalog.md.");
 
     public static final Key<String> BIND = Key.text(
             "dns.bind",
@@ -60,12 +59,8 @@ public record DnsFeature() implements Feature {
             DnsFeature::domain,
             Key.Kind.TEXT);
 
-    static final Key<Duration> TTL = Key.duration(
-            "dns.ttl",
-            "1s",
-            "0s",
-            "1h",
-            "How long resolvers may cache an answer, in whole seconds.");
+    static final Key<Duration> TTL =
+            Key.duration("dns.ttl", "1s", "0s", "1h", "How long resolvers may cache an answer, in whole seconds.");
 
     static final Key<Boolean> RESOLVE_HOSTS = Key.flag(
             "dns.resolve-hosts",

@@ -69,7 +69,7 @@ public record ApplicationListResource(RegistryReader reader, Pollers pollers, Ca
                 : Reply.empty(403);
     }
 
-    /** Adds the named remotes that the caller may read or borrow from. Like Eureka, it ignores other names. */
+    /** Adds the named remotes that the client may read or borrow from. Like Eureka, it ignores other names. */
     private Query withRegions(Query list, Request request) {
         List<String> names = parameter(request, "regions");
         Namespace read = list.namespace();

@@ -72,7 +72,7 @@ record NodeMetrics(NodeContext node) implements MetricGroup {
     }
 
     private static void readHeap(MetricPage page, HeapBudget budget) {
-        page.gauge("registry_heap_budget_bytes", "Heap for all that callers can make the node keep; follows from -Xmx")
+        page.gauge("registry_heap_budget_bytes", "Heap for all that clients can make the node keep; follows from -Xmx")
                 .add(budget.limitBytes());
         Metric used =
                 page.gauge("registry_heap_share_used_bytes", "Estimated heap that a share of the budget uses", "share");

@@ -17,8 +17,7 @@ import java.util.stream.IntStream;
 /** The naming service of Nacos. A node without {@code nacos.port} loads no other class of this package. */
 public final class NacosFeature implements Feature {
     public static final Key<Optional<Integer>> PORT = Key.optionalPort(
-            "nacos.port",
-            "Port for Nacos clients, usually 8848. gRPC uses this port plus 1000. See docs/nacos.md.");
+            "nacos.port", "Port for Nacos clients, usually 8848. gRPC uses this port plus 1000. See docs/nacos.md.");
 
     public static final Key<Boolean> REFUSE_CONFIG_READS = Key.flag(
             "nacos.refuse-config-reads",

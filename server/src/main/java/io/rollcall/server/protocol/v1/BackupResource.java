@@ -80,7 +80,7 @@ public record BackupResource(Registry registry, PersistentEntries entries, Pins 
             throw new ProblemException(
                     403,
                     "Not allowed",
-                    "a backup contains all namespaces, and this caller may not read all of them; use the role operate"
+                    "a backup contains all namespaces, and this login may not read all of them; use the role operate"
                             + " or read@*");
         }
         return new Saved(copy.seq(), pins.list(BackupWriter.sorted(copy), (entry, tally) -> {

@@ -15,7 +15,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import org.glassfish.grizzly.http.server.Request;
 
-/** Lists {@code public} and the namespaces that have instances, as far as the caller may read them. */
+/** Lists {@code public} and the namespaces that have instances, as far as the client may read them. */
 @Path(NativeApiFeature.BASE + "/namespaces")
 public record NamespacesResource(RegistryReader reader) {
 

@@ -34,7 +34,7 @@ class DrainCommandTest {
 
             assertThat(run.out().lines())
                     .containsExactly(
-                            "SHOP s-1 is out of service. Clients that watch, and know it: 0.",
+                            "SHOP s-1 is out of service. Watchers that know of the drain: 0.",
                             "Others ask from time to time. Wait another 30 s before you stop it.",
                             "To put it back: rollcall undrain SHOP s-1");
             assertThat(run.err()).isEmpty();
@@ -58,7 +58,7 @@ class DrainCommandTest {
         CommandRun run = CommandRun.of("drain", "SHOP", "s-1", "--at", mock.baseUrl());
 
         assertThat(run.err().strip()).isEqualTo("Waiting: 2 of 12 watching clients, node b does not answer");
-        assertThat(run.out()).startsWith("SHOP s-1 is out of service. Clients that watch, and know it: 12.");
+        assertThat(run.out()).startsWith("SHOP s-1 is out of service. Watchers that know of the drain: 12.");
     }
 
     @Test

@@ -54,11 +54,11 @@ class AccessFileTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "orders                   | a line has a name, a role and a secret, with spaces between",
-                "orders read              | a line has a name, a role and a secret, with spaces between",
-                "orders read hunter2      | the secret is neither sha256:HASH nor pbkdf2:ROUNDS:SALT:HASH",
-                "orders hunter2 read      | the secret is neither sha256:HASH nor pbkdf2:ROUNDS:SALT:HASH",
-                "orders read sha256:9b1c  | the hash of the secret does not have 64 hexadecimal digits",
+                "orders                   | a line has a name, a role and a password, with spaces between",
+                "orders read              | a line has a name, a role and a password, with spaces between",
+                "orders read hunter2      | the password is neither sha256:HASH nor pbkdf2:ROUNDS:SALT:HASH",
+                "orders hunter2 read      | the password is neither sha256:HASH nor pbkdf2:ROUNDS:SALT:HASH",
+                "orders read sha256:9b1c  | the hash of the password does not have 64 hexadecimal digits",
                 "orders read pbkdf2:0:5f:HASH        | the rounds of the password are not a number up to 10000000",
                 "orders read pbkdf2:99999999:5f:HASH | the rounds of the password are not a number up to 10000000",
                 "orders read pbkdf2:1000:5:HASH      | the salt or the hash of the password does not have the right",
@@ -66,8 +66,8 @@ class AccessFileTest {
                 "orders register sha256:HASH         | the role register needs names of applications",
                 "orders register=A,,B sha256:HASH    | the role register needs names of applications",
                 "or:ders read sha256:HASH            | 'or:ders' is no name",
-                "other operate sha256:9b9b           | the hash of the secret does not have 64 hexadecimal digits",
-                "other operate SAME                  | 'first' has the same secret with the role read",
+                "other operate sha256:9b9b           | the hash of the password does not have 64 hexadecimal digits",
+                "other operate SAME                  | 'first' has the same password with the role read",
             })
     void a_wrong_line_is_refused_with_its_number_and_cause(String line, String cause) throws IOException {
         String text = "# comment\r\nfirst read " + HASH + "\r\n"

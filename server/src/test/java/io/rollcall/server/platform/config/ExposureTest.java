@@ -33,13 +33,13 @@ class ExposureTest {
             delimiter = '|',
             value = {
                 "bind=192.0.2.5|bind: 192.0.2.5 can be reached by others; 'rollcall init a=192.0.2.5' writes"
-                        + " certificates and secrets, or --insecure admits all callers",
+                        + " certificates and passwords, or --insecure admits all clients",
                 "bind=0.0.0.0|'rollcall init a=HOST'",
-                "bind=0.0.0.0 access.file=access|others in the network can read secrets and data (no tls.key-file);"
+                "bind=0.0.0.0 access.file=access|others in the network can read passwords and data (no tls.key-file);"
                         + " close this, or permit it with --insecure",
                 "bind=0.0.0.0 tls.key-file=key|anyone may change the registry (no access.file)",
-                "bind=0.0.0.0 access.anonymous=all" + SECURED + "|callers without credentials may do everything",
-                "bind=0.0.0.0 tls.required=false" + SECURED + "|clients may send secrets over plain HTTP",
+                "bind=0.0.0.0 access.anonymous=all" + SECURED + "|clients without a login may do everything",
+                "bind=0.0.0.0 tls.required=false" + SECURED + "|clients may send passwords over plain HTTP",
                 "bind=0.0.0.0 raft.members=a@192.0.2.1:1,b@192.0.2.2:1" + SECURED + "|may write to the log"
             })
     void an_exposed_node_is_refused_with_the_missing_keys(String settings, String message) {
@@ -54,6 +54,6 @@ class ExposureTest {
         assertThat(Exposure.gaps(config("bind=0.0.0.0 insecure=true" + SECURED)))
                 .isEmpty();
         assertThat(Exposure.gaps(config("bind=0.0.0.0 insecure=true access.file=access")))
-                .containsExactly("others in the network can read secrets and data (no tls.key-file)");
+                .containsExactly("others in the network can read passwords and data (no tls.key-file)");
     }
 }

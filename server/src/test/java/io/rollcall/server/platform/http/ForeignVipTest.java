@@ -50,7 +50,7 @@ class ForeignVipTest {
                 assertThat(answers)
                         .extracting(answer -> answer.expect(403).detail())
                         .containsOnly("'orders' may not use the virtual address Payment. This line in the access file"
-                                + " would permit it: orders register=ORDERS*,PAYMENT SECRET");
+                                + " would permit it: orders register=ORDERS*,PAYMENT HASH");
             }
             assertThat(node.registry.size()).isZero();
 

@@ -10,9 +10,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * A node as its clients call it: with a name and a secret, and over TLS if the URL says so.
+ * A node as its clients call it: with a name and a password, and over TLS if the URL says so.
  *
- * @param credentials {@code NAME:SECRET}; empty for an anonymous client
+ * @param credentials {@code NAME:PASSWORD}; empty for an anonymous client
  */
 public record SecuredNode(String origin, HttpClient client, String credentials) implements ShowsInstances {
     /** Returns a client that trusts the nodes of {@code rollcall init}. */

@@ -38,19 +38,19 @@ final class AccessRules {
     /** Names no URL for plain HTTP: the caller may have used https, with a proxy that ends TLS. */
     private static String howToLogIn(Route route, HttpRequestPacket request) {
         if (!route.tokenHeader().isEmpty()) {
-            return "send a generated secret in the header " + route.tokenHeader() + " or as the parameter token";
+            return "send a generated password in the header " + route.tokenHeader() + " or as the parameter token";
         }
         return request.isSecure()
-                ? "use https://NAME:SECRET@" + request.getHeader(Header.Host) + ContextPath.root(request) + "eureka/"
-                : "put NAME:SECRET@ before the host in its URL";
+                ? "use https://NAME:PASSWORD@" + request.getHeader(Header.Host) + ContextPath.root(request) + "eureka/"
+                : "put NAME:PASSWORD@ before the host in its URL";
     }
 
     /** Explains why the credentials of a request were not accepted. */
     static Problem refusal(Verdict.Refused why, Route route, HttpRequestPacket request) {
         return switch (why) {
             case NOTHING_SENT ->
-                new Problem(401, "Credentials needed", "this registry asks who calls: " + howToLogIn(route, request));
-            case UNKNOWN -> new Problem(401, "Unknown credentials", "this name and secret are not known here");
+                new Problem(401, "Credentials needed", "this registry needs a login: " + howToLogIn(route, request));
+            case UNKNOWN -> new Problem(401, "Unknown credentials", "this name and password are not known here");
             case TOO_MANY_WRONG ->
                 new Problem(
                         429,

@@ -60,7 +60,7 @@ public record Admission(AccessControl access, AccessFile.@Nullable Entry entry, 
                 || admission.access.credentials().mayStillRead(admission.entry, namespace);
     }
 
-    /** Creates a token for the sender; empty unless it sent a name and a secret, so that no token prolongs itself. */
+    /** Creates a token for the sender; empty unless it sent a name and a password, so that no token prolongs itself. */
     public static Optional<String> loginToken(HttpRequestPacket request) {
         Admission admission = of(request);
         return admission == null

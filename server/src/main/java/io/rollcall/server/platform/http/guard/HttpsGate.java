@@ -32,7 +32,7 @@ public final class HttpsGate extends BaseFilter {
                 || refusals.routes().of(request).isForAnyone()) {
             return context.getInvokeAction();
         }
-        Problem why = new Problem(403, "TLS required", USE_HTTPS + ", and replace a secret that was sent without it");
+        Problem why = new Problem(403, "TLS required", USE_HTTPS + ", and replace a password that was sent without it");
         AccessJournal.refused(audit, request, AccessJournal.claimedName(request, access), why);
         return refusals.refuse(context, request, why.reply());
     }

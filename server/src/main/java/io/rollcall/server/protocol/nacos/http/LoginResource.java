@@ -12,7 +12,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.concurrent.CompletionStage;
 import org.glassfish.grizzly.http.server.Request;
 
-/** Exchanges a name and a secret of the access file for a token. gRPC clients log in here too. */
+/** Exchanges a name and a password of the access file for a token. gRPC clients log in here too. */
 @Path("nacos")
 public record LoginResource(Logins logins) {
     @POST

@@ -71,7 +71,7 @@ public record NamingCalls(Logins logins, Naming naming) {
                 : "";
     }
 
-    /** Answers a read, if the caller may read the namespace of the request. */
+    /** Answers a read, if the client may read the namespace of the request. */
     CompletionStage<Response> read(Request request, Function<Call, Response> action) {
         return answer(request, NO_BODY, call -> {
             naming.requireRightToRead(

@@ -140,7 +140,7 @@ public record ServiceListResource(NamingCalls calls, ServiceListings listings) {
         json.writeEndArray();
     }
 
-    /** Lists the namespaces that the caller may read. Version 1 has a result here too, with the code 200. */
+    /** Lists the namespaces that the client may read. Version 1 has a result here too, with the code 200. */
     @GET
     @Path("{list:v1/console/namespaces|v2/console/namespace/list|v3/admin/core/namespace/list}")
     @RoutePolicy(role = Role.ANYONE, pool = WorkerPool.READS, needsSync = true)

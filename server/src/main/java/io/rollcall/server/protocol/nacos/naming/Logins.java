@@ -96,7 +96,7 @@ public final class Logins {
                     origin,
                     claimedName,
                     Code.FORBIDDEN,
-                    "this port speaks TLS: turn it on in the client (docs/nacos.md), and replace a secret that was sent without it");
+                    "this port speaks TLS: turn it on in the client (docs/nacos.md), and replace a password that was sent without it");
         }
         if (verdict instanceof Verdict.Refused why && !admitsAnonymous()) {
             throw refuse(

@@ -25,7 +25,7 @@ public record HistoryDocument(
      *
      * @param id of the instance; null at nodes of earlier releases
      * @param says what happened, as the end of a sentence about the instance
-     * @param by who caused it; null if the registry did, or if the caller may not see it
+     * @param by who caused it; null if the registry did, or if the client may not see it
      * @param write the same at all nodes that learned of this write
      */
     public record Event(

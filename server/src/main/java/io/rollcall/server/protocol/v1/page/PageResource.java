@@ -61,14 +61,14 @@ public final class PageResource {
         return Documents.response(local.state(namespace(request)));
     }
 
-    /** Exchanges a name and a secret for a token. It changes nothing in the node, so it needs no trusted origin. */
+    /** Exchanges a name and a password for a token. It changes nothing in the node, so it needs no trusted origin. */
     @GET
     @Path("page/token")
     @RoutePolicy(role = Role.READ, scope = Scope.ANY, pool = WorkerPool.READS)
     public Response token(@Context Request request) {
         return Documents.response(new PageDocuments.Token(Admission.loginToken(request.getRequest())
                 .orElseThrow(() -> ProblemException.badRequest(
-                        "a token needs a name and a secret from the access file of this node"))));
+                        "a token needs a name and a password from the access file of this node"))));
     }
 
     @GET

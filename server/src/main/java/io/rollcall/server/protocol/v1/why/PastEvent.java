@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param node where it happened
  * @param event its name in the API
  * @param says what happened, as the end of a sentence about the instance
- * @param by who caused it; empty if the registry did, or if the caller may not see it
+ * @param by who caused it; empty if the registry did, or if the client may not see it
  */
 public record PastEvent(String id, Instant at, String node, String event, String says, Optional<String> by, int times) {
     private static PastEvent read(HistoryDocument.Event event) {

@@ -143,7 +143,7 @@ class TlsPortTest {
             assertThat(audit.lines())
                     .containsExactly(
                             "WARN refused GET /eureka/apps from 'orders' at 127.0.0.1 with 403: this port speaks"
-                                    + " TLS: use https, and replace a secret that was sent without it");
+                                    + " TLS: use https, and replace a password that was sent without it");
         }
     }
 

@@ -51,13 +51,13 @@ class AccessFilterTest {
                 assertThat(answer.header("WWW-Authenticate")).isEqualTo("Basic realm=\"rollcall\", charset=\"UTF-8\"");
                 assertThat(answer.header("Connection")).isEqualTo("close");
                 assertThat(answer.text())
-                        .endsWith(": this registry asks who calls: put NAME:SECRET@ before the host in its URL\n");
+                        .endsWith(": this registry needs a login: put NAME:PASSWORD@ before the host in its URL\n");
                 assertThat(connection.rest()).isEmpty();
             }
             assertThat(node.put(RENEWAL, "Authorization", AccessList.basic("orders", "old"))
                             .expect(401)
                             .detail())
-                    .isEqualTo("this name and secret are not known here");
+                    .isEqualTo("this name and password are not known here");
             assertThat(send(node, "PUT", "/eureka/apps/payment/p-1", "orders")
                             .expect(403)
                             .detail())
@@ -265,15 +265,15 @@ class AccessFilterTest {
         assertThat(audit.lines())
                 .containsExactly(
                         "INFO PUT /eureka/apps/ORDERS/o-1/status?value=DOWN by 'ops' at 127.0.0.1: answered 200",
-                        "WARN refused GET /eureka/apps from an anonymous caller at 127.0.0.1 with 401: this registry asks who calls: put"
-                                + " NAME:SECRET@ before the host in its URL",
+                        "WARN refused GET /eureka/apps from an anonymous client at 127.0.0.1 with 401: this registry needs a login: put"
+                                + " NAME:PASSWORD@ before the host in its URL",
                         "WARN refused PUT /eureka/apps/C%0AART/x from 'orders' at 127.0.0.1 with 403: 'orders' may write"
                                 + " ORDERS, not C?ART",
                         "DEBUG refused PUT /eureka/apps/CART/x from 'orders' at 127.0.0.1 with 403: 'orders' may write"
                                 + " ORDERS, not CART",
-                        "WARN refused GET /eureka/apps from a caller with an unknown name at 127.0.0.1 with 401: this name and secret are not"
+                        "WARN refused GET /eureka/apps from a client with an unknown name at 127.0.0.1 with 401: this name and password are not"
                                 + " known here",
-                        "WARN refused GET /eureka/apps from 'orders' at 127.0.0.1 with 401: this name and secret are not"
+                        "WARN refused GET /eureka/apps from 'orders' at 127.0.0.1 with 401: this name and password are not"
                                 + " known here");
     }
 
@@ -354,7 +354,7 @@ class AccessFilterTest {
     void a_wrong_access_file_stops_the_start() throws IOException {
         Path file = Files.writeString(folder.resolve("wrong"), "orders read secret");
         assertThatThrownBy(() -> LocalNode.of(Map.of("access.file", file.toString()), true))
-                .hasMessageStartingWith("access.file: " + file + ", line 1: the secret is neither");
+                .hasMessageStartingWith("access.file: " + file + ", line 1: the password is neither");
     }
 
     @Test

@@ -32,7 +32,7 @@ class LoginBrowserTest extends HeadlessBrowserTest {
     void a_wrong_secret_is_explained_and_the_right_one_is_not_kept() {
         load(secured.url() + "/#app=ORDERS");
         logIn("zoë", "wrong");
-        see("#login .failure", "The name or the secret is wrong.");
+        see("#login .failure", "The name or the password is wrong.");
         see("#instances");
 
         logIn("zoë", AccessList.secret("zoë"));
@@ -84,7 +84,7 @@ class LoginBrowserTest extends HeadlessBrowserTest {
         list.remove("ops");
         secured.pass(Duration.ofSeconds(10));
 
-        see("#login .failure", "Your login has ended, or its secret was removed. Log in again.");
+        see("#login .failure", "Your login has ended, or its password was removed. Log in again.");
 
         list.add("ops", "read");
         secured.time.passUntil(() -> secured.get("/page.json", "Authorization", AccessList.basic("ops"))

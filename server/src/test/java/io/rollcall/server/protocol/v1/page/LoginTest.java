@@ -60,7 +60,7 @@ class LoginTest {
 
         assertThat(identity(node, token).json().path("name").asText()).isEqualTo("shop");
         node.delete("/api/v1/protection", "Authorization", token).expect(403);
-        node.get("/page/token", "Authorization", token).expectProblem(400, "a name and a secret");
+        node.get("/page/token", "Authorization", token).expectProblem(400, "a name and a password");
     }
 
     @Test

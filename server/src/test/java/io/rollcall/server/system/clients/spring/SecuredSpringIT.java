@@ -59,7 +59,7 @@ class SecuredSpringIT {
                 assertThat(node.output().lines().filter(line -> line.contains("from 'orders'")))
                         .hasSizeBetween(1, 1 + (int) minutes)
                         .allMatch(line -> line.endsWith(
-                                "from 'orders' at 127.0.0.1 with 401: this name and secret are not known here"));
+                                "from 'orders' at 127.0.0.1 with 401: this name and password are not known here"));
 
                 Files.copy(next, access, StandardCopyOption.REPLACE_EXISTING);
 

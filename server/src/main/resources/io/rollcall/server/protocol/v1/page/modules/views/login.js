@@ -5,12 +5,12 @@ import { useLayoutEffect, useRef, useState } from "../lib/hooks.js";
 import { logIn, Refusal } from "../data/requests.js";
 import { sentence } from "../data/words.js";
 
-const ENDED = "Your login has ended, or its secret was removed. Log in again.";
+const ENDED = "Your login has ended, or its password was removed. Log in again.";
 
 /** @param {unknown} failure */
 function explain(failure) {
   if (!(failure instanceof Refusal)) return "The node does not answer. Try again, or open another node.";
-  return failure.status === 401 ? "The name or the secret is wrong." : sentence(failure.message);
+  return failure.status === 401 ? "The name or the password is wrong." : sentence(failure.message);
 }
 
 /** @param {{hasEnded: boolean, done: () => void}} props */
@@ -41,10 +41,10 @@ export function Login({ hasEnded, done }) {
   return h("main", { class: "login" }, h("form", { id: "login", class: "card", onSubmit: submit },
     h("img", { src: "icon.svg", alt: "" }),
     h("h1", null, "Log in to Rollcall"),
-    h("p", { class: "quiet" }, "This registry needs a name and a secret."),
+    h("p", { class: "quiet" }, "This registry needs a name and a password."),
     h("label", null, "Name",
       h("input", { ref: name, name: "name", required: true, autocomplete: "username", autocapitalize: "none" })),
-    h("label", null, "Secret",
+    h("label", null, "Password",
       h("input", { ref: secret, name: "secret", required: true, type: "password", autocomplete: "current-password" })),
     message && h("p", { class: "failure", role: "alert" }, message),
     h("button", { type: "submit", class: "primary", disabled: isRunning }, "Log in")));
