@@ -69,9 +69,11 @@ public final class Lifetimes {
         values.remove(key, value -> !value.lingers());
     }
 
-    /** An operator has set the override, perhaps to the status that it had. */
-    void overrideStopsLingering(InstanceKey key) {
+    /** An operator has set the override, perhaps to the status that it had. Returns whether it lingered. */
+    boolean overrideStopsLingering(InstanceKey key) {
+        boolean lingered = values.statusLingers(key);
         values.remove(key, value -> !value.isShown());
+        return lingered;
     }
 
     /** A persistent entry has taken the key, and has its own override and values. */

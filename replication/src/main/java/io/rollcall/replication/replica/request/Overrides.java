@@ -25,7 +25,10 @@ public record Overrides(
 
     public RequestOutcome set(InstanceKey key, InstanceStatus value, RequestOrigin origin) {
         return clients.change(ClientChange.Kind.STATUS_SET, key, origin, held -> {
-            clients.lifetimes().overrideStopsLingering(key);
+            if (clients.lifetimes().overrideStopsLingering(key)) {
+                // The status may stay the same, but the last list must learn the new lifetime.
+                publisher.valuesChanged(key);
+            }
             store(held, status -> status.overridden(value), OptionalLong.empty(), origin);
         });
     }

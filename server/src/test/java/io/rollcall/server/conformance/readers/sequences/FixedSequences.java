@@ -80,6 +80,9 @@ public final class FixedSequences {
                             .formatted(seconds));
         }
         all.put(
+                "a drain replaces the offline of a Nacos update, and a new process follows a restart",
+                "1 public; register 1 by=NATIVE; nacos-update 1 enabled=false; drain 1; crash 1; restart-all seconds=45; register 1");
+        all.put(
                 "a failed health check",
                 """
                 1 public dev
