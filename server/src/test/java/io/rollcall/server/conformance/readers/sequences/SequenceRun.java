@@ -235,6 +235,7 @@ final class SequenceRun implements Run {
     private void end(List<VirtualNode> nodes, boolean isKill) {
         if (isKill) {
             cluster.passSecond();
+            models().forEach(InstanceModel::tick);
         }
         nodes.forEach(isKill ? VirtualNode::kill : VirtualNode::stop);
     }
