@@ -193,7 +193,7 @@ public final class RememberedInstances {
         InstanceKey key = saved.key();
         List<OperatorValue> before = state.values().inForce(key);
         OverrideRecord override = state.table().override(key);
-        if (override == null ? adds && saved.overrideStamp() > 0 : saved.overrideStamp() > override.stamp()) {
+        if (override == null ? adds && saved.overrideStamp() > 0 : hasLaterOverride(saved, override)) {
             writer.restoreOverride(key, saved.override(), saved.overrideStamp());
             publisher.overrideChanged(key);
         }
@@ -208,6 +208,13 @@ public final class RememberedInstances {
         if (!before.equals(state.values().inForce(key))) {
             publisher.valuesChanged(key);
         }
+    }
+
+    /** With equal stamps a removal wins, as in {@link OverrideRecord#ORDER}. A change of mode writes such a removal. */
+    private static boolean hasLaterOverride(SavedInstance saved, OverrideRecord held) {
+        return saved.overrideStamp() == held.stamp()
+                ? saved.override() == null && held.isLive()
+                : saved.overrideStamp() > held.stamp();
     }
 
     /** Cancels an instance that has no live record. Its tombstone also removes it at the other nodes that remember it. */

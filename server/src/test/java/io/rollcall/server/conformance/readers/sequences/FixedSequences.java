@@ -83,6 +83,13 @@ public final class FixedSequences {
                 "a drain replaces the offline of a Nacos update, and a new process follows a restart",
                 "1 public; register 1 by=NATIVE; nacos-update 1 enabled=false; drain 1; crash 1; restart-all seconds=45; register 1");
         all.put(
+                "a node has a drain from before two changes of mode in its last list, and starts first",
+                """
+                3 public
+                register 1; set 1 weight=2; drain 1; change-mode 1; remove-override 1; stop at=c; change-mode 1
+                register 1 version=2; wait seconds=5; restart-all seconds=45 order=cba gap=15
+                """);
+        all.put(
                 "a failed health check",
                 """
                 1 public dev
