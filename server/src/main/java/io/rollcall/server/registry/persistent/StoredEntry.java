@@ -80,10 +80,16 @@ public record StoredEntry(Instance instance, @Nullable InstanceStatus override) 
                 instanceFirst.isUp() && !isUp() ? new StoredEntry(before.instance, override) : instanceFirst, this);
     }
 
-    /** {@link #state} reads the override from this instance alone, so a crash before the next command loses nothing. */
+    /**
+     * {@link #state} reads the override from this instance alone, so a crash before the next command loses nothing. An
+     * override that equals the report is the exception. If an operator's weight would then make the entry UP, the values wait
+     * for the last command.
+     */
     private Instance statingOverride(InstanceStatus value) {
         InstanceState state = state();
-        return of(state.with(new StatusState(state.status().reported(), value, value)), true).instance;
+        InstanceState stating = state.with(new StatusState(state.status().reported(), value, value));
+        Instance whole = of(stating, true).instance;
+        return new StoredEntry(whole, null).isUp() && !isUp() ? of(stating.with(List.of()), true).instance : whole;
     }
 
     private boolean isUp() {

@@ -90,6 +90,9 @@ public final class FixedSequences {
                 register 1 version=2; wait seconds=5; restart-all seconds=45 order=cba gap=15
                 """);
         all.put(
+                "a drained Nacos instance with the weight 0 and an operator's weight becomes persistent",
+                "1 public; register 1 by=NACOS_HTTP weight=0; set 1 weight=5; drain 1; wait seconds=2; wait seconds=2; change-mode 1");
+        all.put(
                 "a failed health check",
                 """
                 1 public dev
