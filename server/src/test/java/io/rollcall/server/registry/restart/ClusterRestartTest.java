@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.replication.replica.state.SavedInstance;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualTime;
@@ -29,6 +30,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -89,6 +91,19 @@ class ClusterRestartTest {
 
     private void startAndStopBoth() {
         stop(startBoth().toArray(LocalNode[]::new));
+    }
+
+    @Test
+    void a_saved_removal_of_a_drain_wins_against_a_drain_with_the_same_stamp() {
+        LocalNode a = startBoth().get(0);
+        SavedInstance drained = Objects.requireNonNull(a.replica.lastList().saved(ONE));
+
+        a.replica
+                .lastList()
+                .correct(new SavedInstance(
+                        ONE, drained.encoded(), null, drained.overrideStamp(), 0, 0, null, List.of(), List.of()));
+
+        assertThat(listed(a)).containsExactly("one UP", "two UP");
     }
 
     @Test
