@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("system")
 class FirstExamplesIT {
-    /** The other pages, each with the test that runs its first example, or with what the example needs. */
+    /** The pages that this test leaves out. Each value names the test that runs the example, or the reason. */
     private static final Map<String, String> OTHER_PAGES = Map.ofEntries(
             entry("backup.md", "BackupGuideTest"),
             entry("concepts.md", "no example"),
