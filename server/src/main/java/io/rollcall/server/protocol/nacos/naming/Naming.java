@@ -128,10 +128,13 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
     public Optional<LiveInstance> beat(Service service, NacosInstance nacos, Caller caller) {
         InstanceKey key = locate(service, nacos, true);
         LiveInstance held = registry.registered(key);
-        // The version 0 marks an instance that came from an import or a last list, and not from its client.
-        boolean goesOn =
-                renew(key, caller) && held != null && (version(held) != 0 || held.kind() == InstanceKind.REMEMBERED);
-        return goesOn ? Optional.of(held) : Optional.empty();
+        if (!renew(key, caller) || held == null) {
+            return Optional.empty();
+        }
+        // The version 0 marks an instance that came from an import or a last list, and not from its client. A
+        // remembered
+        // instance must not register before the other nodes know that its client still runs.
+        return version(held) == 0 && held.kind() != InstanceKind.REMEMBERED ? Optional.empty() : Optional.of(held);
     }
 
     /** Returns false if the instance has to register again. */
