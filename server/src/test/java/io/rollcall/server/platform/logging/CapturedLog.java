@@ -2,6 +2,7 @@ package io.rollcall.server.platform.logging;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import java.util.List;
@@ -16,9 +17,18 @@ public final class CapturedLog extends AppenderBase<ILoggingEvent> implements Au
 
     public CapturedLog(String loggerName) {
         logger = (Logger) LoggerFactory.getLogger(loggerName);
+        forgetRepeatedLines(logger.getLoggerContext());
         start();
         logger.addAppender(this);
         logger.setLevel(Level.DEBUG);
+    }
+
+    /** All tests of a JVM share that filter, so the warnings of earlier tests could use up its limit. */
+    private static void forgetRepeatedLines(LoggerContext context) {
+        context.getTurboFilterList()
+                .replaceAll(filter -> filter instanceof RepeatedLines
+                        ? new RepeatedLines(System::nanoTime, context.getLogger(RepeatedLines.class))
+                        : filter);
     }
 
     @Override
