@@ -131,9 +131,8 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
         if (!renew(key, caller) || held == null) {
             return Optional.empty();
         }
-        // The version 0 marks an instance that came from an import or a last list, and not from its client. A
-        // remembered
-        // instance must not register before the other nodes know that its client still runs.
+        // The version 0 marks an instance that came from an import or a last list, and not from its client.
+        // A remembered instance must not register before the other nodes know that its client still runs.
         return version(held) == 0 && held.kind() != InstanceKind.REMEMBERED ? Optional.empty() : Optional.of(held);
     }
 
