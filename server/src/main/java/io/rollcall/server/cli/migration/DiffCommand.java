@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 public final class DiffCommand implements Subcommand {
     private static final int DIFFERENT = 1;
     private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
-    private static final String URL = "URL of a registry; https://name:password@host/ where it asks who you are."
+    private static final String URL = "URL of a registry; https://name:password@host/ if it needs a login."
             + " That of a Nacos server ends with /nacos.";
 
     @Parameters(index = "0", paramLabel = "FIRST", description = URL)

@@ -219,8 +219,8 @@ public final class RegistryHttp {
                 switch (status) {
                     case 401, 403 ->
                         address.authorization().isPresent()
-                                ? "does not take this name and password (" + status + ")"
-                                : "asks who you are (" + status + "): put name and password into the URL, as in "
+                                ? "does not accept this name and password (" + status + ")"
+                                : "needs a login (" + status + "): put name and password into the URL, as in "
                                         + address.typed().getScheme()
                                         + "://name:password@host:8761/eureka/, or into a --credentials-file";
                     case 503, 429 -> "cannot answer now (" + status + "): is it starting? Try again in a while";

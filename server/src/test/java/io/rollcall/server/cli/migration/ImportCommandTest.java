@@ -261,7 +261,7 @@ class ImportCommandTest {
                 .expect(2);
 
         assertThat(run.err())
-                .contains("does not take this name and password (401)", "0 of 1 were imported")
+                .contains("does not accept this name and password (401)", "0 of 1 were imported")
                 .doesNotContain("geheim");
         old.mock.verify(1, postRequestedFor(anyUrl()).withHeader("Authorization", equalTo("Basic YW5uYTpnZWhlaW0=")));
     }

@@ -130,8 +130,8 @@ class ListingReaderTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "401|does not take this name and password",
-                "403|does not take this name and password",
+                "401|does not accept this name and password",
+                "403|does not accept this name and password",
                 "404|there is no registry|/eureka/apps",
                 "301|redirects (301), which is not followed",
                 "302|redirects (302), which is not followed",

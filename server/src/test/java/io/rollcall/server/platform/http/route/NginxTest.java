@@ -122,8 +122,8 @@ class NginxTest {
                                     .err(),
                             CommandRun.of("diff", url, url, "--trusted-file", trusted)
                                     .err()))
-                    .allSatisfy(
-                            message -> assertThat(message).contains("asks who").doesNotContain("http://"));
+                    .allSatisfy(message ->
+                            assertThat(message).contains("needs a login").doesNotContain("http://"));
         }
     }
 }
