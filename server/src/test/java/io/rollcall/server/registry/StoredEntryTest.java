@@ -45,10 +45,19 @@ class StoredEntryTest {
         }
         List<OperatorValue> values = new ValueEdit(Map.of("rollcall.weight", "0", "version", "\"2\""), Set.of(), true)
                 .applyTo(List.of(), "", 7);
-        return statuses.stream()
+        Stream<InstanceState> combinations = statuses.stream()
                 .flatMap(status ->
-                        Stream.of(new InstanceState(DB, status, List.of()), new InstanceState(DB, status, values)))
+                        Stream.of(new InstanceState(DB, status, List.of()), new InstanceState(DB, status, values)));
+        return Stream.concat(combinations, Stream.of(drainedWithReplacedWeightZero()))
                 .toList();
+    }
+
+    /** It reports OUT_OF_SERVICE, but would be UP without its drain. */
+    private static InstanceState drainedWithReplacedWeightZero() {
+        return new InstanceState(
+                DB.withMoreMetadata(Map.of("nacos.weight", "0")),
+                StatusState.of(OUT_OF_SERVICE).overridden(OUT_OF_SERVICE),
+                new ValueEdit(Map.of("rollcall.weight", "5"), Set.of(), false).applyTo(List.of(), "", 7));
     }
 
     private static boolean isUp(StoredEntry entry) {
@@ -69,6 +78,20 @@ class StoredEntryTest {
         assertThat(states()).map(state -> StoredEntry.of(state)).allSatisfy(entry -> assertThat(entry.stepsFrom(null))
                 .endsWith(entry)
                 .allMatch(step -> isUp(step) == isUp(entry)));
+    }
+
+    @Test
+    void a_crash_between_the_commands_of_a_new_entry_keeps_its_drain_and_values() {
+        assertThat(states())
+                .filteredOn(state -> state.status().override() == OUT_OF_SERVICE)
+                .isNotEmpty()
+                .allSatisfy(drained -> assertThat(StoredEntry.of(drained).stepsFrom(null))
+                        .map(StoredEntry::state)
+                        .allSatisfy(left -> {
+                            assertThat(left.status().override()).isEqualTo(OUT_OF_SERVICE);
+                            assertThat(left.values()).isEqualTo(drained.values());
+                            assertThat(left.registered()).isEqualTo(drained.registered());
+                        }));
     }
 
     @Test

@@ -50,10 +50,18 @@ public record StoredEntry(Instance instance, @Nullable InstanceStatus override) 
         InstanceState state = EntryValues.split(StatusState.unmarked(instance));
         InstanceStatus stated = state.registered().status();
         StatusState status = InstanceStatus.exact(instance.metadata().getOrDefault(StatusState.REPORTED, ""))
-                .map(reported ->
-                        new StatusState(reported, stated, override == null && stated != reported ? stated : override))
+                .map(reported -> new StatusState(
+                        reported, stated, override == null ? impliedOverride(reported, stated) : override))
                 .orElse(unmarked(stated, override));
         return new InstanceState(state.registered(), status, state.values());
+    }
+
+    /**
+     * The override of a marked instance while the log has none, as between two commands. Only an override replaces a report,
+     * and only a drain marks the report OUT_OF_SERVICE without replacing it.
+     */
+    private static @Nullable InstanceStatus impliedOverride(InstanceStatus reported, InstanceStatus stated) {
+        return stated != reported || stated == InstanceStatus.OUT_OF_SERVICE ? stated : null;
     }
 
     /**
@@ -80,16 +88,10 @@ public record StoredEntry(Instance instance, @Nullable InstanceStatus override) 
                 instanceFirst.isUp() && !isUp() ? new StoredEntry(before.instance, override) : instanceFirst, this);
     }
 
-    /**
-     * {@link #state} reads the override from this instance alone, so a crash before the next command loses nothing. An
-     * override that equals the report is the exception. If an operator's weight would then make the entry UP, the values wait
-     * for the last command.
-     */
+    /** The instance that {@linkplain #impliedOverride implies} the override, so that a drain survives a crash. */
     private Instance statingOverride(InstanceStatus value) {
         InstanceState state = state();
-        InstanceState stating = state.with(new StatusState(state.status().reported(), value, value));
-        Instance whole = of(stating, true).instance;
-        return new StoredEntry(whole, null).isUp() && !isUp() ? of(stating.with(List.of()), true).instance : whole;
+        return of(state.with(new StatusState(state.status().reported(), value, value)), true).instance;
     }
 
     private boolean isUp() {
