@@ -210,11 +210,9 @@ public final class RememberedInstances {
         }
     }
 
-    /** With equal stamps a removal wins, as in {@link OverrideRecord#ORDER}. A change of mode writes such a removal. */
+    /** The last list has no dots, so the held record wins where only the dot could decide. */
     private static boolean hasLaterOverride(SavedInstance saved, OverrideRecord held) {
-        return saved.overrideStamp() == held.stamp()
-                ? saved.override() == null && held.isLive()
-                : saved.overrideStamp() > held.stamp();
+        return new OverrideRecord(held.key(), saved.override(), saved.overrideStamp(), held.dot()).isNewerThan(held);
     }
 
     /** Cancels an instance that has no live record. Its tombstone also removes it at the other nodes that remember it. */

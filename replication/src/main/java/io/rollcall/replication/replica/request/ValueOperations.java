@@ -124,7 +124,7 @@ public final class ValueOperations {
         return override == null ? 0 : override.stamp();
     }
 
-    /** The caller publishes the instance. */
+    /** The caller publishes the instance. Publishing here could show a dead instance as UP when its weight 0 ends. */
     void remove(InstanceKey key, Predicate<OperatorValue> which) {
         for (OperatorValue value : table.all(key)) {
             if (which.test(value)) {
