@@ -3,6 +3,7 @@ package io.rollcall.server.registry.persistent;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.StatusCounts;
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.raft.entry.Applied;
@@ -44,7 +45,12 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
     private volatile long seq;
 
     /** What a change of an entry affects. None of it may block, because callers hold locks. */
-    private record Joined(Replica replica, PersistentStore store, CheckScheduler checks, DuplicateRemover duplicates) {}
+    private record Joined(
+            Replica replica,
+            PersistentStore store,
+            CheckScheduler checks,
+            BarrierQueue duplicates,
+            BarrierQueue removedVerdicts) {}
 
     /** @param loop runs work that must not run under the caller's lock */
     public PersistentEntries(ViewPublisher view, Loop loop, InstanceHistory history) {
@@ -60,7 +66,12 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
      * take them: the replica needs this object first, and the store opens only after the HTTP port.
      */
     public void join(Replica replica, PersistentStore store, CheckScheduler checks) {
-        joined = new Joined(replica, store, checks, new DuplicateRemover(replica, store, this::isPersistent, loop));
+        joined = new Joined(
+                replica,
+                store,
+                checks,
+                new BarrierQueue(store, loop, this::hasDuplicate, replica.entryKeys()::supersede),
+                new BarrierQueue(store, loop, this::showsRemovedVerdict, this::showStoredVerdict));
         store.listen(this);
     }
 
@@ -161,21 +172,65 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
     @Override
     public void noteChanged(InstanceKey key) {
         view.locked(() -> {
-            ShownEntry held = entries.get(key);
-            if (held != null) {
-                ShownEntry now =
-                        ShownEntry.of(held.entry(), joined().replica.entryKeys().noted(key), ActionType.MODIFIED);
-                if (now.instance().status() != held.instance().status()) {
-                    entries.put(key, now);
-                    view.show(now.instance());
-                }
+            if (isPersistent(key)) {
+                showVerdict(key, failsCheck(key));
+                joined().removedVerdicts.addIfDue(key);
             }
         });
     }
 
+    /**
+     * A failed check counts until a check succeeds, or until a barrier follows the removal of its verdict. A cancel removes
+     * the verdict too, and that removal can arrive before the log brings the cancel.
+     */
+    private boolean failsCheck(InstanceKey key) {
+        InstanceStatus verdict = verdict(key);
+        return verdict == InstanceStatus.DOWN || (verdict != InstanceStatus.UP && showsFailure(key));
+    }
+
+    private @Nullable InstanceStatus verdict(InstanceKey key) {
+        return joined().replica.entryKeys().noted(key);
+    }
+
+    private boolean showsFailure(InstanceKey key) {
+        ShownEntry shown = entries.get(key);
+        return shown != null && shown.failsCheck();
+    }
+
+    private boolean showsRemovedVerdict(InstanceKey key) {
+        return showsFailure(key) && verdict(key) != InstanceStatus.DOWN;
+    }
+
+    private void showStoredVerdict(InstanceKey key) {
+        view.locked(() -> showVerdict(key, verdict(key) == InstanceStatus.DOWN));
+    }
+
+    private void showVerdict(InstanceKey key, boolean failsCheck) {
+        ShownEntry held = entries.get(key);
+        if (held == null || held.failsCheck() == failsCheck) {
+            return;
+        }
+        ShownEntry now = ShownEntry.of(held.entry(), failsCheck, ActionType.MODIFIED);
+        if (now.instance().status() == held.instance().status()) {
+            entries.put(key, new ShownEntry(held.entry(), failsCheck, held.instance()));
+        } else {
+            entries.put(key, now);
+            view.show(now.instance());
+        }
+    }
+
     @Override
     public void duplicateHidden(InstanceKey key) {
-        joined().duplicates.check(key);
+        joined().duplicates.addIfDue(key);
+    }
+
+    /** Whether an entry's id is also ephemeral. Removing the duplicate needs a barrier, because it reaches every node. */
+    private boolean hasDuplicate(InstanceKey key) {
+        Replica replica = joined().replica;
+        return isPersistent(key)
+                && (replica.has(key)
+                        || replica.lastList().remembered(key) != null
+                        || replica.entryKeys().hasLeftovers(key));
     }
 
     // Changes from the log
@@ -217,8 +272,7 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         InstanceKey key = entry.key();
         PersistentEntry before = entry(key);
         boolean known = before != null || parts.replica.registered(key) != null;
-        ShownEntry now = ShownEntry.of(
-                entry, parts.replica.entryKeys().noted(key), known ? ActionType.MODIFIED : ActionType.ADDED);
+        ShownEntry now = ShownEntry.of(entry, failsCheck(key), known ? ActionType.MODIFIED : ActionType.ADDED);
         entries.put(key, now);
         bytes.add(key, EntryFootprint.of(entry) - EntryFootprint.of(before));
         view.show(now.instance());
@@ -226,7 +280,7 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         parts.checks.start();
         parts.checks.entryIs(key, entry.encoded().members(), entry::instance);
         // Called even if the replica shows no instance, because it may hold a hidden one.
-        parts.duplicates.check(key);
+        parts.duplicates.addIfDue(key);
     }
 
     /** @param last the entry if its instance may become ephemeral; null if it was cancelled */

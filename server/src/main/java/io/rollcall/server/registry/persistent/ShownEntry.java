@@ -16,9 +16,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A persistent entry, and the instance that clients see of it. */
-record ShownEntry(PersistentEntry entry, LiveInstance instance) {
-    /** @param health the verdict of the health check; null if there is none */
-    static ShownEntry of(PersistentEntry entry, @Nullable InstanceStatus health, ActionType action) {
+record ShownEntry(PersistentEntry entry, boolean failsCheck, LiveInstance instance) {
+    static ShownEntry of(PersistentEntry entry, boolean failsCheck, ActionType action) {
         EncodedInstance encoded = entry.encoded();
         InstanceStatus override = entry.override();
         if (needsCopy(encoded)) {
@@ -31,11 +30,12 @@ record ShownEntry(PersistentEntry entry, LiveInstance instance) {
         }
         return new ShownEntry(
                 entry,
+                failsCheck,
                 new LiveInstance(
                         entry.key(),
                         InstanceKind.PERSISTENT,
                         encoded,
-                        StatusRules.shown(encoded, override, health),
+                        StatusRules.shown(encoded, override, failsCheck ? InstanceStatus.DOWN : null),
                         Objects.requireNonNullElse(override, InstanceStatus.UNKNOWN),
                         Lease.permanent(entry.key(), entry.registeredAt(), entry.registeredAt()),
                         entry.updatedAt(),
