@@ -251,7 +251,10 @@ final class InstanceModel implements InstanceWriter.Listener {
     void protectionEnds() {
         if (presence == Presence.PROTECTED) {
             presence = Presence.REGISTERED;
-            gone = gone.isAhead(now()) ? gone : gone.or(now());
+            if (!gone.isAhead(now())) {
+                // The home counts from the end of the lease, and the other nodes from the eviction.
+                goesAt(gone.or(now()));
+            }
         }
     }
 
