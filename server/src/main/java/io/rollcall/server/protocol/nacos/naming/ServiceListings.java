@@ -1,7 +1,9 @@
 package io.rollcall.server.protocol.nacos.naming;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.NoRoomException;
@@ -148,7 +150,15 @@ public final class ServiceListings {
     private Set<String> held(CallerList list, Service service) {
         String application = InstanceKey.appName(service.name().vip());
         Namespace origin = list.origin(application);
-        return origin == null ? Set.of() : unhealthy.apply(origin.stored(application));
+        Set<String> ids = origin == null ? Set.of() : unhealthy.apply(origin.stored(application));
+        // The ids are up to a second older than the list, which may have lost its last other UP instance since.
+        return ids.isEmpty() || hasOtherUp(list.instances(application), ids) ? ids : Set.of();
+    }
+
+    private static boolean hasOtherUp(List<LiveInstance> instances, Set<String> ids) {
+        return instances.stream()
+                .anyMatch(instance -> instance.status() == InstanceStatus.UP
+                        && !ids.contains(instance.key().id()));
     }
 
     /** Finds an instance by address and cluster, also one that is out of service, or that a fallback hides. */

@@ -124,6 +124,16 @@ public final class FixedSequences {
                 register 1; register 3; many-die; crash 1
                 cut short; cut at=b; cut; heal; restart at=a new-disk
                 """);
+        all.put(
+                "a drain leaves Nacos clients only a held instance",
+                "1 regions; register 3; register 4; many-die west; crash 3; drain 4");
+        all.put(
+                "a Nacos client registers at another node, a minute after the eviction of its held instance",
+                """
+                3 public
+                register 10; wait seconds=40; many-die; crash 10; wait seconds=40; set 10 weight=0; evict-held
+                wait seconds=75; register 10 by=NACOS_GRPC at=c
+                """);
         return all;
     }
 
