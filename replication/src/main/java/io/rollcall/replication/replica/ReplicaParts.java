@@ -156,7 +156,7 @@ public final class ReplicaParts {
                 remembered,
                 lifetimes);
         overrides = new Overrides(state, writer, publisher, remembered, clients);
-        modes = new ModeChanges(state, writer, values, remembered, lifetimes, clients);
+        modes = new ModeChanges(state, writer, values, lifetimes, clients);
         notes = new Notes(state, publisher, writer, identity);
         eureka = new EurekaReconciliation(state, writer, identity, clients);
     }

@@ -199,8 +199,8 @@ final class PlantedFaults {
                         "superseded-only-at-home",
                         "a node that is not the home of an instance does not supersede it",
                         "ModeChanges.java",
-                        "if (held != null && ",
-                        "if (held != null && state.table().isHome(held) && "));
+                        "if (held != null)",
+                        "if (held != null && state.table().isHome(held))"));
     }
 
     /** Records that a peer has deleted and forgotten. */

@@ -18,7 +18,6 @@ public record ModeChanges(
         ReplicaState state,
         RecordWriter writer,
         ValueOperations values,
-        RememberedInstances remembered,
         Lifetimes lifetimes,
         ClientOperations clients) {
 
@@ -34,13 +33,18 @@ public record ModeChanges(
 
     /** Removes an instance whose key has a persistent entry now, and returns whether there was one. */
     public boolean supersede(InstanceKey key) {
+        if (clients.identity().fenced() != null) {
+            return false;
+        }
         InstanceRecord held = state.table().live(key);
-        if (remembered.has(key)) {
-            remembered.forget(key);
-        } else if (held != null && clients.identity().fenced() == null) {
+        LiveInstance remembered = state.live().remembered(key);
+        // The tombstone comes first. Otherwise a member that lacks the entry would list the instance without its drain.
+        if (remembered != null) {
+            writer.removeRemembered(key, remembered.encoded(), TombstoneReason.MOVED);
+        } else if (held != null) {
             state.count(ReplicationCounter.SUPERSEDED);
             writer.remove(held, TombstoneReason.MOVED);
-        } else if (clients.identity().fenced() != null || !hasLeftovers(key)) {
+        } else if (!hasLeftovers(key)) {
             return false;
         }
         lifetimes.superseded(key);

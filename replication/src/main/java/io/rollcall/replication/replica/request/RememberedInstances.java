@@ -237,13 +237,9 @@ public final class RememberedInstances {
             InstanceKey key = leases.remove().key();
             if (has(key)) {
                 state.count(ReplicationCounter.FORGOTTEN, key);
-                forget(key);
+                publisher.remove(key);
+                state.live().countUnnamedChange(state.now());
             }
         }
-    }
-
-    void forget(InstanceKey key) {
-        publisher.remove(key);
-        state.live().countUnnamedChange(state.now());
     }
 }

@@ -22,11 +22,14 @@ import io.rollcall.replication.record.Version;
 import io.rollcall.replication.replica.PersistentKeysFake;
 import io.rollcall.replication.replica.ReadStreams;
 import io.rollcall.replication.replica.TestNode;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicationCounter;
+import io.rollcall.replication.replica.state.SavedInstance;
 import io.rollcall.replication.wire.OutboxItem.Summary.Progress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -148,6 +151,26 @@ class SupersedeTest {
         assertThat(node.replica.entryKeys().supersede(key("a"))).isTrue();
         assertThat(node.replica.has(key("a"))).isFalse();
         assertThat(ReadStreams.instance(node, "b").isLive()).isTrue();
+    }
+
+    @Test
+    void a_peer_that_lacks_the_entry_never_shows_a_remembered_instance_without_its_drain() {
+        TestNode beforeRestart = new TestNode();
+        beforeRestart.register(up("a"));
+        beforeRestart.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
+        SavedInstance saved =
+                Objects.requireNonNull(beforeRestart.replica.lastList().saved(key("a")));
+        TestNode peer = new TestNode("b");
+        node.replica.lastList().restore(saved, Duration.ZERO, Duration.ZERO);
+        peer.replica.lastList().restore(saved, Duration.ZERO, Duration.ZERO);
+        List<RegistryRecord> written = new ArrayList<>();
+        node.replica.peering().runLocked(parts -> parts.writer.onWrite(write -> written.add(write.record())));
+
+        node.replica.entryKeys().supersede(key("a"));
+        peer.merge(written);
+
+        assertThat(peer.changes).extracting(LiveInstance::status).containsOnly(InstanceStatus.OUT_OF_SERVICE);
+        assertThat(peer.lastChange().action()).isEqualTo(ActionType.DELETED);
     }
 
     @Test
