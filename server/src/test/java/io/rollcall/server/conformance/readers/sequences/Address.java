@@ -43,7 +43,7 @@ final class Address {
     boolean allows(Step step) {
         boolean isListed = model.isListed() && !model.isVague();
         return switch (step.verb()) {
-            case REGISTER -> !model.isAtBorder();
+            case REGISTER -> !model.isAtBorder(clientOf(step));
             case CRASH, RECONNECT -> process != null;
             case TOGGLE_CHECK -> number == CHECKED;
             case SET, EUREKA_METADATA -> isListed && !step.values().isEmpty();
@@ -108,12 +108,17 @@ final class Address {
         }
     }
 
+    private InstanceWriter.Kind clientOf(Step registration) {
+        return process != null || model.isListed()
+                ? model.kind()
+                : InstanceWriter.Kind.valueOf(
+                        registration.text("by", model.kind().name()));
+    }
+
     /** A listed instance keeps its client's kind and its mode. */
     private void register(Step step, VirtualNode node) {
         if (process == null) {
-            InstanceWriter.Kind kind = model.isListed()
-                    ? model.kind()
-                    : InstanceWriter.Kind.valueOf(step.text("by", model.kind().name()));
+            InstanceWriter.Kind kind = clientOf(step);
             boolean isPersistent = model.isListed() ? model.status.isPersistent : step.has("persistent");
             process = kind.create(ip, cluster, cluster.members().indexOf(node), new Random(number));
             process.setPersistent(isPersistent);

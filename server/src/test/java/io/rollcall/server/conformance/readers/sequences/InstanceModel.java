@@ -95,8 +95,8 @@ final class InstanceModel implements InstanceWriter.Listener {
         return isOpen || now() < differsUntil || (isListed() && (unlisted().isNear(now()) || verdict.isNear(now())));
     }
 
-    private boolean isMinuteEnding() {
-        return (kind.isNacos() ? status.hasSettings() : status.hasSettings(true))
+    private boolean isMinuteEnding(InstanceWriter.Kind client) {
+        return (client.isNacos() ? status.hasSettings() : status.hasSettings(true))
                 && minuteEnds().isNear(now());
     }
 
@@ -107,10 +107,10 @@ final class InstanceModel implements InstanceWriter.Listener {
                 : nacosUpdateEnds;
     }
 
-    /** Whether the docs leave open what a new registration would keep. */
-    boolean isAtBorder() {
+    /** Whether the docs leave open what a registration by this client would keep. */
+    boolean isAtBorder(InstanceWriter.Kind client) {
         return isVague()
-                || isMinuteEnding()
+                || isMinuteEnding(client)
                 || (isListed() && !kind.isNacos() && gone.isNear(now()))
                 || gone.plus(HALF_HOUR).isNear(now());
     }

@@ -103,6 +103,17 @@ final class Region implements AutoCloseable {
         recent.add(model.callable());
     }
 
+    /** A copy changes one instance at a time, so a list may have old and new borrowed addresses together. */
+    void follow(Region other) {
+        Set<String> borrowed = new HashSet<>(model.borrows() ? model.callable() : Set.of());
+        model.read(other.model);
+        noteCallable();
+        if (model.borrows()) {
+            borrowed.addAll(model.callable());
+            recent.add(borrowed);
+        }
+    }
+
     /** A list may be late. It must not offer an address, or deny the service, unless the model has lately done so. */
     void read() {
         for (ListReader reader : readers) {

@@ -41,7 +41,7 @@ final class RegionModel {
         return borrows() ? offered() : with(State.LIVING, State.REMEMBERED, State.HELD);
     }
 
-    private boolean borrows() {
+    boolean borrows() {
         return with(State.LIVING, State.REMEMBERED).isEmpty()
                 && !offered().isEmpty()
                 && (isCurrent || with(State.HELD).isEmpty());

@@ -221,8 +221,7 @@ final class RegionRun implements Run {
     private void settle(Region changed, int seconds) {
         changed.noteCallable();
         for (Region region : List.of(changed, other(changed), changed, other(changed))) {
-            region.model.read(other(region).model);
-            region.noteCallable();
+            region.follow(other(region));
         }
         pass(seconds);
         compare();
