@@ -59,6 +59,7 @@ class RenderedHostsTest {
     @Test
     void texts_that_resemble_the_filled_in_fields_stay_as_they_are() {
         register("Zü\"rich", "a", 1, Map.of("nacos.cluster", "\"healthy\"", "path", "/a/b", "healthy", "true"));
+        register("Zü\"rich", "b", 2, Map.of());
 
         JsonNode host = list("zÜ\"RICH", Set.of("a")).at("/hosts/0");
 
