@@ -3,6 +3,7 @@ package io.rollcall.server.platform.http.connections;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -11,24 +12,29 @@ import org.glassfish.grizzly.nio.NIOConnection;
 
 /**
  * The body of an answer that is rendered while it is sent. The thread writes ahead of the client while the budget has
- * room, and otherwise waits for it. A client that reads nothing is disconnected after 10 s, or after 1 s if other
- * answers wait for the thread.
+ * room, and otherwise waits for it. A client that reads nothing is disconnected.
  */
 public final class PacedStream extends OutputStream {
     private static final int PIECE_BYTES = 65_536;
     private static final int MAX_AHEAD_BYTES = 16 << 20;
-    private static final long PATIENCE_SECONDS = TimeUnit.NANOSECONDS.toSeconds(UnreadData.CHANCE_NANOS);
 
     private final NIOConnection connection;
     private final NIOOutputStream out;
     private final UnreadData unread;
+    private final Duration patience;
     private final BooleanSupplier othersWait;
 
-    /** It changes the size of the connection's write queue, which the caller must restore. */
-    public PacedStream(NIOConnection connection, NIOOutputStream out, BooleanSupplier othersWait) {
+    /**
+     * It changes the size of the connection's write queue, which the caller must restore.
+     *
+     * @param patience how long a client may read nothing, in whole seconds
+     * @param othersWait whether other answers wait for the thread. The client then gets only 1 s
+     */
+    public PacedStream(NIOConnection connection, NIOOutputStream out, Duration patience, BooleanSupplier othersWait) {
         this.connection = connection;
         this.out = out;
         this.unread = ConnectionMemory.of(connection).unread();
+        this.patience = patience;
         this.othersWait = othersWait;
     }
 
@@ -65,7 +71,7 @@ public final class PacedStream extends OutputStream {
                 int before = queued;
                 queued = queuedBytes();
                 stalledSeconds = queued < before ? 0 : stalledSeconds + 1;
-                if (stalledSeconds >= (othersWait.getAsBoolean() ? 1 : PATIENCE_SECONDS)) {
+                if (stalledSeconds >= (othersWait.getAsBoolean() ? 1 : patience.toSeconds())) {
                     connection.terminateSilently();
                     throw new IOException("the client has read nothing for " + stalledSeconds + " s");
                 }

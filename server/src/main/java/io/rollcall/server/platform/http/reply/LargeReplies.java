@@ -6,8 +6,10 @@ import io.rollcall.server.platform.http.connections.UnreadData;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.glassfish.grizzly.WriteHandler;
 import org.glassfish.grizzly.http.io.NIOOutputStream;
 import org.glassfish.grizzly.http.server.Request;
@@ -120,9 +122,10 @@ record LargeReplies(ReplySender sender, Request request, Response response) {
         }
         NIOConnection connection = connection();
         reply.headers().forEach(response::setHeader);
+        Duration patience = sender.tuning().stalledClient();
+        BooleanSupplier othersWait = () -> sender.workers().isWaiting(WorkerPool.STREAMS);
         try {
-            reply.body().write(new PacedStream(connection, response.getNIOOutputStream(), () -> sender.workers()
-                    .isWaiting(WorkerPool.STREAMS)));
+            reply.body().write(new PacedStream(connection, response.getNIOOutputStream(), patience, othersWait));
         } catch (IOException | RuntimeException failure) {
             sender.fail(request, response, failure);
             return;

@@ -172,7 +172,7 @@ public record ReplySender(
                     request.getRequestURI(),
                     failure);
         } else {
-            log.debug("a client went away before it had its answer", failure);
+            log.debug("a connection closed before its answer was complete: {}", failure.getMessage(), failure);
         }
         if (!response.isCommitted()) {
             response.reset();

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.Environment.HttpTuning;
 import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.server.platform.http.reply.ReplySender;
+import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
@@ -63,6 +65,10 @@ class NetworkBudgetTest {
     }
 
     private void start(int heapMib, String... settings) {
+        start(heapMib, LocalNode.PATIENT.stalledClient(), settings);
+    }
+
+    private void start(int heapMib, Duration stalledClient, String... settings) {
         List<String> all = new ArrayList<>(List.of(settings));
         all.addAll(List.of(
                 "tls.key-file=" + identity.key(),
@@ -73,7 +79,7 @@ class NetworkBudgetTest {
         Duration patient = Duration.ofMinutes(5);
         node = LocalNode.with(all.toArray(String[]::new))
                 .heap(heapMib * MIB)
-                .tuning(new HttpTuning(patient, patient, patient, HttpTuning.DEFAULT.threadWait(), true))
+                .tuning(new HttpTuning(patient, patient, stalledClient, HttpTuning.DEFAULT.threadWait(), true))
                 .start();
         node.register("SMALL", "s-1");
     }
@@ -218,6 +224,20 @@ class NetworkBudgetTest {
         Collections.reverse(stalled);
         assertThat(stalled.stream().anyMatch(NetworkBudgetTest::isRefused)).isTrue();
         assertThat(node.budget.room(UNREAD_ANSWERS)).isPositive();
+    }
+
+    @Test
+    void a_client_that_does_not_read_a_streamed_list_is_disconnected_after_the_limit_of_the_port() throws IOException {
+        start(64, Duration.ofSeconds(2));
+        registerLarge(400, 30_000);
+        try (CapturedLog log = new CapturedLog(ReplySender.class.getName())) {
+            HttpConnection stalled = askWithoutReading(false, HttpConnection.get("/eureka/apps"));
+
+            Eventually.until(() -> !log.linesWith("the client has read nothing").isEmpty());
+
+            assertThat(log.linesWith("the client has read nothing for 2 s")).hasSize(1);
+            assertThat(stalled.rest()).doesNotEndWith("\r\n0\r\n\r\n");
+        }
     }
 
     @ParameterizedTest(name = "TLS: {0}")
