@@ -96,8 +96,7 @@ public final class Lifetimes {
         InstanceRecord held = state.table().instance(key);
         // A cancel has ended what it had to. An override beside its tombstone was set later, beyond a partition.
         boolean wasCancelled = held != null && !held.isLive() && !held.isRefutable();
-        if (state.table().overrideStatus(key) != null
-                || !state.values().all(key).isEmpty()) {
+        if (state.hasOverrideOrValues(key)) {
             boolean isLate = goneNanos >= LINGER_NANOS;
             // A Nacos instance goes with its connection, or after a lease of seconds, also while its process runs.
             returns(key, isLate, !wasCancelled && (isLate || !Marks.isOfNacos(statement)));

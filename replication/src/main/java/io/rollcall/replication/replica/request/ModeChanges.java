@@ -44,7 +44,9 @@ public record ModeChanges(
         } else if (held != null) {
             state.count(ReplicationCounter.SUPERSEDED);
             writer.remove(held, TombstoneReason.MOVED);
-        } else if (!hasLeftovers(key)) {
+        } else if (hasLeftovers(key)) {
+            writer.removeUnknown(key, TombstoneReason.MOVED);
+        } else {
             return false;
         }
         lifetimes.superseded(key);

@@ -119,9 +119,7 @@ public final class RememberedInstances {
             earlyRenewals.set(bit(key));
         }
         LiveInstance instance = state.live().remembered(key);
-        if (instance == null
-                || (state.table().overrideStatus(key) == null
-                        && state.values().all(key).isEmpty())) {
+        if (instance == null || !state.hasOverrideOrValues(key)) {
             return false;
         }
         Instance saved = instance.encoded().instance();
@@ -218,9 +216,11 @@ public final class RememberedInstances {
     /** Cancels an instance that has no live record. Its tombstone also removes it at the other nodes that remember it. */
     void cancel(InstanceKey key, RequestOrigin origin) {
         LiveInstance instance = state.live().remembered(key);
+        TombstoneReason reason = origin == RequestOrigin.CLIENT ? TombstoneReason.CANCEL : TombstoneReason.EVICT;
         if (instance != null) {
-            TombstoneReason reason = origin == RequestOrigin.CLIENT ? TombstoneReason.CANCEL : TombstoneReason.EVICT;
             writer.removeRemembered(key, instance.encoded(), reason);
+        } else if (state.hasOverrideOrValues(key)) {
+            writer.removeUnknown(key, reason);
         } else if (earlyCancels != null
                 && earlyCancels.size() < MAX_EARLY_CANCELS
                 && key.app().length() + key.id().length() <= MAX_KEY_LENGTH) {

@@ -145,6 +145,17 @@ public final class RecordWriter {
         publisher.remove(key);
     }
 
+    /**
+     * Writes a tombstone unless the key has a record. It must precede the end of an override or a value, because another
+     * node may remember the instance, and would list it as UP. The tombstone loses against each registration.
+     */
+    public void removeUnknown(InstanceKey key, TombstoneReason reason) {
+        if (table.instance(key) == null) {
+            Version lowest = new Version(0, 0, reason == TombstoneReason.CANCEL, 0, true, 0, table.self());
+            write(new InstanceRecord(key, lowest, null, reason, table.nextDot()));
+        }
+    }
+
     // Overrides and notes
 
     /** Writes an override or its removal from before a restart. With its old stamp, it loses against all later ones. */

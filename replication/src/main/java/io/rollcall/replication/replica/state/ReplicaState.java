@@ -46,6 +46,10 @@ public record ReplicaState(
         return settings.isLong(lifetime) ? lifetime : Duration.ZERO;
     }
 
+    public boolean hasOverrideOrValues(InstanceKey key) {
+        return table.overrideStatus(key) != null || !values.all(key).isEmpty();
+    }
+
     public void count(ReplicationCounter event) {
         counters.count(event, 1);
     }

@@ -35,6 +35,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An entry that is kept elsewhere takes the place of an instance. */
 class SupersedeTest {
@@ -153,16 +155,20 @@ class SupersedeTest {
         assertThat(ReadStreams.instance(node, "b").isLive()).isTrue();
     }
 
-    @Test
-    void a_peer_that_lacks_the_entry_never_shows_a_remembered_instance_without_its_drain() {
+    @ParameterizedTest(name = "this node remembers it too: {0}")
+    @ValueSource(booleans = {true, false})
+    void a_peer_that_lacks_the_entry_never_shows_a_remembered_instance_without_its_drain(boolean remembers) {
         TestNode beforeRestart = new TestNode();
         beforeRestart.register(up("a"));
         beforeRestart.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
         SavedInstance saved =
                 Objects.requireNonNull(beforeRestart.replica.lastList().saved(key("a")));
         TestNode peer = new TestNode("b");
-        node.replica.lastList().restore(saved, Duration.ZERO, Duration.ZERO);
         peer.replica.lastList().restore(saved, Duration.ZERO, Duration.ZERO);
+        if (remembers) {
+            node.replica.lastList().restore(saved, Duration.ZERO, Duration.ZERO);
+        }
+        node.merge(ReadStreams.all(peer));
         List<RegistryRecord> written = new ArrayList<>();
         node.replica.peering().runLocked(parts -> parts.writer.onWrite(write -> written.add(write.record())));
 

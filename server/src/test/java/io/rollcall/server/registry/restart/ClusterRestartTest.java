@@ -223,6 +223,20 @@ class ClusterRestartTest {
     }
 
     @Test
+    void a_cancel_at_a_node_with_a_new_disk_removes_the_drained_instance_that_its_peer_remembers() throws IOException {
+        startAndStopBoth();
+        PrivateFile.delete(folder.resolve("b"));
+        LocalNode a = start("a");
+        LocalNode b = start("b");
+        time.pass(ofSeconds(3));
+
+        b.delete("/eureka/apps/SHOP/one");
+        time.pass(ofSeconds(3));
+
+        assertThat(listed(a)).containsExactly("two UP");
+    }
+
+    @Test
     void a_peer_with_a_new_disk_that_started_first_does_not_count() throws IOException {
         startAndStopBoth();
         PrivateFile.delete(folder.resolve("a"));
