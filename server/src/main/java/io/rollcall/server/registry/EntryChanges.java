@@ -9,7 +9,6 @@ import io.rollcall.replication.replica.status.InstanceState;
 import io.rollcall.replication.replica.status.StatusRules;
 import io.rollcall.replication.replica.status.StatusState;
 import io.rollcall.replication.replica.values.Marks;
-import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.server.platform.config.checks.CheckSpec;
 import io.rollcall.server.registry.history.InstanceHistory;
@@ -49,8 +48,7 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
             return state.with(ConsistencyRules.persistent(amend.instance(), registrar))
                     .with(status.registered(amend.instance().status(), InstanceStatus.UNKNOWN, true));
         } else if (change instanceof Change.SetOverride set) {
-            return state.with(status.overridden(set.status()))
-                    .with(state.values().stream().filter(OperatorValue::isShown).toList());
+            return state.withNewOverride(status.overridden(set.status()));
         } else if (change instanceof Change.ClearOverride) {
             return state.with(status.cleared());
         } else if (change instanceof Change.SetStatus set) {
@@ -58,7 +56,9 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
             InstanceStatus health =
                     set.status() == InstanceStatus.UP ? replica.entryKeys().noted(set.key()) : null;
             InstanceStatus shown = StatusRules.shown(EncodedInstance.of(state.stated()), status.override(), health);
-            return state.with(status.overriddenAsAtEureka(set.status(), shown));
+            return status.overriddenAsAtEureka(set.status(), shown)
+                    .map(state::withNewOverride)
+                    .orElse(state);
         } else if (change instanceof Change.ClearStatus clear) {
             return state.with(status.clearedAsAtEureka(clear.status(), false));
         } else if (change instanceof Change.SetValues set) {

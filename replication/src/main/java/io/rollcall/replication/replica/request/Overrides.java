@@ -13,7 +13,6 @@ import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.replica.status.StatusState;
 import java.util.OptionalLong;
-import java.util.function.UnaryOperator;
 
 /** Stores the {@link StatusState} that a request for an override leads to. */
 public record Overrides(
@@ -24,13 +23,11 @@ public record Overrides(
         ClientOperations clients) {
 
     public RequestOutcome set(InstanceKey key, InstanceStatus value, RequestOrigin origin) {
-        return clients.change(ClientChange.Kind.STATUS_SET, key, origin, held -> {
-            if (clients.lifetimes().overrideStopsLingering(key)) {
-                // The status may stay the same, but the last list must learn the new lifetime.
-                publisher.valuesChanged(key);
-            }
-            store(held, status -> status.overridden(value), OptionalLong.empty(), origin);
-        });
+        return clients.change(
+                ClientChange.Kind.STATUS_SET,
+                key,
+                origin,
+                held -> storeNew(held, statusOf(held).overridden(value), OptionalLong.empty(), origin));
     }
 
     public RequestOutcome clear(InstanceKey key, RequestOrigin origin) {
@@ -38,16 +35,14 @@ public record Overrides(
                 ClientChange.Kind.STATUS_CLEARED,
                 key,
                 origin,
-                held -> store(held, StatusState::cleared, OptionalLong.empty(), origin));
+                held -> store(held, statusOf(held).cleared(), OptionalLong.empty(), origin));
     }
 
     public RequestOutcome setAsAtEureka(
             InstanceKey key, InstanceStatus value, OptionalLong dirty, RequestOrigin origin) {
-        return clients.change(
-                ClientChange.Kind.STATUS_SET,
-                key,
-                origin,
-                held -> store(held, status -> status.overriddenAsAtEureka(value, held.status()), dirty, origin));
+        return clients.change(ClientChange.Kind.STATUS_SET, key, origin, held -> statusOf(held)
+                .overriddenAsAtEureka(value, held.status())
+                .ifPresent(after -> storeNew(held, after, dirty, origin)));
     }
 
     public RequestOutcome clearAsAtEureka(
@@ -56,13 +51,25 @@ public record Overrides(
                 ClientChange.Kind.STATUS_CLEARED,
                 key,
                 origin,
-                held -> store(held, status -> status.clearedAsAtEureka(value, true), dirty, origin));
+                held -> store(held, statusOf(held).clearedAsAtEureka(value, true), dirty, origin));
     }
 
-    private void store(LiveInstance held, UnaryOperator<StatusState> step, OptionalLong dirty, RequestOrigin origin) {
+    private StatusState statusOf(LiveInstance held) {
+        return Reports.of(held, state.table());
+    }
+
+    /** A new override does not linger, even if it has the status of the one before. */
+    private void storeNew(LiveInstance held, StatusState after, OptionalLong dirty, RequestOrigin origin) {
+        if (clients.lifetimes().overrideStopsLingering(held.key())) {
+            // The status may stay the same, but the last list must learn the new lifetime.
+            publisher.valuesChanged(held.key());
+        }
+        store(held, after, dirty, origin);
+    }
+
+    private void store(LiveInstance held, StatusState after, OptionalLong dirty, RequestOrigin origin) {
         InstanceKey key = held.key();
-        StatusState before = Reports.of(held, state.table());
-        StatusState after = step.apply(before);
+        StatusState before = statusOf(held);
         if (after.equals(before)) {
             return;
         }

@@ -29,13 +29,17 @@ public record InstanceState(Instance registered, StatusState status, List<Operat
 
     /** Another override does not linger as the one before did. */
     public InstanceState with(StatusState other) {
-        boolean isSameOverride = other.override() == status.override();
+        return other.override() == status.override()
+                ? new InstanceState(registered, other, values)
+                : withNewOverride(other);
+    }
+
+    /** The new override does not linger, even if it has the status of the one before. */
+    public InstanceState withNewOverride(StatusState other) {
         return new InstanceState(
                 registered,
                 other,
-                values.stream()
-                        .filter(value -> isSameOverride || value.isShown())
-                        .toList());
+                values.stream().filter(OperatorValue::isShown).toList());
     }
 
     public InstanceState with(List<OperatorValue> other) {

@@ -44,9 +44,15 @@ public record StatusState(InstanceStatus reported, InstanceStatus stated, @Nulla
         return new StatusState(reported, stated.yieldsToOverride() || value == OUT_OF_SERVICE ? stated : value, value);
     }
 
-    /** Sets an override by Eureka's rule. {@code shown} is the status that a Eureka server would list. */
-    public StatusState overriddenAsAtEureka(InstanceStatus value, InstanceStatus shown) {
-        return shown == value ? this : new StatusState(reported, stated.yieldsToOverride() ? stated : value, value);
+    /**
+     * Sets an override by Eureka's rule; empty if that rule ignores the request.
+     *
+     * @param shown the status that a Eureka server would list
+     */
+    public Optional<StatusState> overriddenAsAtEureka(InstanceStatus value, InstanceStatus shown) {
+        return shown == value
+                ? Optional.empty()
+                : Optional.of(new StatusState(reported, stated.yieldsToOverride() ? stated : value, value));
     }
 
     public StatusState cleared() {

@@ -83,6 +83,14 @@ public final class FixedSequences {
                 "a drain replaces the offline of a Nacos update, and a new process follows a restart",
                 "1 public; register 1 by=NATIVE; nacos-update 1 enabled=false; drain 1; crash 1; restart-all seconds=45; register 1");
         all.put(
+                "Eureka's route replaces the offline of a Nacos update, in both modes",
+                """
+                1 public
+                register 1 status=STARTING; nacos-update 1 enabled=false; eureka-override 1
+                register 2 status=STARTING persistent; nacos-update 2 enabled=false; eureka-override 2; change-mode 2
+                crash 1; crash 2; wait seconds=45; register 1; register 2
+                """);
+        all.put(
                 "a node has a drain from before two changes of mode in its last list, and starts first",
                 """
                 3 public
