@@ -111,10 +111,11 @@ public final class RememberedInstances {
      * Notes the renewal of a key without a record. An instance with an override or values gets one, so that all nodes
      * know that its client ran through the restart.
      *
+     * @param hasTimestamp whether the renewal names the client's lastDirtyTimestamp
      * @return whether the renewal must succeed. After a 404, the client could register at another node before the record
      *     arrives there, and that node would take it for a new process
      */
-    boolean renewed(InstanceKey key) {
+    boolean renewed(InstanceKey key, boolean hasTimestamp) {
         if (earlyCancels != null) {
             earlyRenewals.set(bit(key));
         }
@@ -123,9 +124,10 @@ public final class RememberedInstances {
             return false;
         }
         Instance saved = instance.encoded().instance();
-        // The last list may be outdated, and a Nacos beat has no timestamp to compare. The timestamp 0 makes the next
-        // beat ask for a registration.
-        Instance stated = Marks.isOfNacos(instance.encoded()) ? saved.withLastDirtyTimestamp(0) : saved;
+        // The last list may lack a registration, or an operator's change that kept the timestamp. The timestamp 0
+        // makes the next renewal or Nacos beat ask for a registration.
+        boolean canBeAsked = hasTimestamp || Marks.isOfNacos(instance.encoded());
+        Instance stated = canBeAsked ? saved.withLastDirtyTimestamp(0) : saved;
         register(instance, Reports.statement(stated, Reports.of(instance, state.table())));
         return sinceLeaseEndNanos(instance) >= 0;
     }

@@ -44,7 +44,11 @@ public record Renewals(
 
     public RequestOutcome renew(
             InstanceKey key, OptionalLong dirty, @Nullable InstanceStatus claimed, RequestOrigin origin) {
-        if (state.live().get(key) == null && !remembered.renewed(key)) {
+        if (state.live().get(key) == null) {
+            if (remembered.renewed(key, dirty.isPresent())) {
+                // Only the next renewal compares the timestamps, when all nodes have the record.
+                return renew(key, OptionalLong.empty(), claimed, origin);
+            }
             return identity.isSynced() ? RequestOutcome.NOT_FOUND : SYNCING;
         }
         LiveInstance before = state.live().require(key);

@@ -186,6 +186,29 @@ class ClusterRestartTest {
     }
 
     @Test
+    void the_second_renewal_asks_a_drained_client_to_replace_the_statement_of_an_older_list() {
+        List<LocalNode> both = startBoth();
+        both.get(1).put("/eureka/apps/SHOP/one/metadata?canary=true").expect(200);
+        time.pass(ofSeconds(3));
+        stop(both.get(0));
+        both.get(1).put("/eureka/apps/SHOP/one/metadata?canary=false").expect(200);
+        stop(both.get(1));
+        time.pass(ofMinutes(2));
+        LocalNode a = start("a");
+        LocalNode b = start("b");
+        String renewal = "/eureka/apps/SHOP/one?lastDirtyTimestamp=" + LocalNode.START.toEpochMilli();
+
+        a.put(renewal).expect(200);
+        time.pass(ofSeconds(30));
+        b.put(renewal).expect(404);
+        b.register("SHOP", "one");
+        time.pass(ofSeconds(3));
+
+        assertThat(listed(a)).isEqualTo(listed(b)).contains("one OUT_OF_SERVICE");
+        assertThat(a.held(ONE).encoded().instance().metadata()).doesNotContainKey("canary");
+    }
+
+    @Test
     void an_instance_that_cancels_while_the_node_waits_for_its_peers_is_not_remembered() {
         startAndStopBoth();
         LocalNode a = begin("a");

@@ -174,8 +174,8 @@ final class InstanceModel implements InstanceWriter.Listener {
         hasRenewedFirst = !isAccepted;
         if (isAccepted) {
             if (isRemembered()) {
-                // A beat of Nacos has no timestamp. Only the registration that follows corrects an outdated last list.
-                boolean mayStayOutdated = kind == InstanceWriter.Kind.NACOS_HTTP && now() < differsUntil;
+                // Only the registration after the next renewal corrects an outdated last list.
+                boolean mayStayOutdated = now() < differsUntil;
                 leaseBegins();
                 differsUntil = mayStayOutdated ? now() + lease + 5 : 0;
             }
