@@ -131,11 +131,16 @@ public final class EngineClient {
         }
     }
 
-    /** Asks another follower whether it has lost the leader. The result is false if its log is longer than ours. */
+    /**
+     * Asks another follower whether it has lost the leader. The result is false if that follower is the better candidate:
+     * its log is longer, or equally long and its id sorts first.
+     */
     public CompletableFuture<Boolean> wouldReplace(RaftPeerId follower, RaftPeerId leader) {
         Decoder<Boolean> agrees = bytes -> {
             RaftRpcReplyProto reply = RaftRpcReplyProto.parseFrom(bytes);
-            return reply.getSuccess() && reply.getCallId() <= rpc.nextIndex();
+            long ahead = rpc.nextIndex() - reply.getCallId();
+            boolean sortsFirst = self.toString().compareTo(follower.toString()) < 0;
+            return reply.getSuccess() && (ahead > 0 || (ahead == 0 && sortsFirst));
         };
         return call(follower, MemberCall.LEADER_LOST, leader.getRaftPeerIdProto(), agrees);
     }

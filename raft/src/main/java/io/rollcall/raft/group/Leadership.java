@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 record Leadership(Engine running, RaftPeerId leader, long term) {
     private static final Logger log = LoggerFactory.getLogger(Leadership.class);
 
-    /** The followers take turns, because two candidates at a time would split the votes. An election takes less. */
+    /** The followers take turns, because two candidates at a time may split the votes. */
     static final Duration TURN = Duration.ofMillis(100);
 
     /** Empty unless the engine is a follower that knows its leader. */

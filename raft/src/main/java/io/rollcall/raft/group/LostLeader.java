@@ -3,6 +3,7 @@ package io.rollcall.raft.group;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.raft.engine.Engine;
 import io.rollcall.raft.engine.EngineClient;
+import io.rollcall.raft.transport.MemberRpc;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -14,45 +15,52 @@ import java.util.function.Supplier;
  * connection too. Without the majority, a firewall that refuses one follower would look the same. Any other failure, such
  * as a broken link, is left to {@link SilentLeader}. State belongs to the loop.
  *
- * <p>A follower with a longer log does not count for the majority, because it would refuse its vote. The new term of a
- * lost election would also cancel that follower's own turn.
+ * <p>A better candidate does not count for the majority (see {@link EngineClient#wouldReplace}), so only one of two
+ * followers asks for votes. Taking turns is not enough, because a busy disk can delay a vote for longer than a turn.
  *
  * @param loop may be blocked for a moment
  */
 record LostLeader(Loop loop, Supplier<Optional<Engine>> engine) {
-    /** A process that ends closes its connections and its port one after the other. */
-    static final Duration PROBE_INTERVAL = Duration.ofMillis(20);
-
-    static final int PROBES = 10;
+    /**
+     * A process that ends closes its connections and its port one after the other. The pause doubles after each probe.
+     * The probes end when the leader connects again or an election begins.
+     */
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
 
     /** Called by any thread after the connection from another member has ended. */
     void disconnected(String member) {
         engine.get()
                 .flatMap(Leadership::followedBy)
                 .filter(followed -> followed.leader().toString().equals(member))
-                .ifPresent(lost -> loop.execute(() -> probe(lost, PROBES)));
+                .ifPresent(lost -> loop.execute(() -> probe(lost, FIRST_PAUSE)));
     }
 
-    private void probe(Leadership lost, int left) {
-        EngineClient client = lost.running().client();
-        if (!lost.running().rpc().isGone(lost.leader())) {
-            probeAgain(lost, left);
+    private void probe(Leadership lost, Duration pause) {
+        MemberRpc rpc = lost.running().rpc();
+        boolean isFollowed = engine.get()
+                .flatMap(Leadership::followedBy)
+                .filter(lost::equals)
+                .isPresent();
+        if (!isFollowed || rpc.isCalledBy(lost.leader().toString())) {
             return;
         }
+        if (!rpc.isGone(lost.leader())) {
+            probeAgain(lost, pause);
+            return;
+        }
+        EngineClient client = lost.running().client();
         // A pre-vote would not do: the others refuse it for an election timeout after the last heartbeat.
         CompletableFuture<?> unused = lost.majority(voter -> client.wouldReplace(voter, lost.leader()))
                 .thenAccept(agrees -> loop.execute(() -> {
                     if (agrees) {
                         loop.after(lost.waitForTurn(), () -> lost.challenge("has ended"));
                     } else {
-                        probeAgain(lost, left);
+                        probeAgain(lost, pause);
                     }
                 }));
     }
 
-    private void probeAgain(Leadership lost, int left) {
-        if (left > 1) {
-            loop.after(PROBE_INTERVAL, () -> probe(lost, left - 1));
-        }
+    private void probeAgain(Leadership lost, Duration pause) {
+        loop.after(pause, () -> probe(lost, pause.multipliedBy(2)));
     }
 }

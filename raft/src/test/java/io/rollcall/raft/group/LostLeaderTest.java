@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.raft.RaftStore;
 import io.rollcall.raft.Stores;
 import io.rollcall.raft.engine.Engine;
-import io.rollcall.raft.engine.EngineClient;
 import io.rollcall.raft.model.Member;
 import io.rollcall.raft.model.StoreStatus.Role;
 import io.rollcall.raft.model.StoreStatus.State;
+import io.rollcall.raft.transport.MemberRpc;
 import io.rollcall.testkit.ManualLoop;
 import io.rollcall.testkit.TcpProxy;
 import java.nio.file.Path;
@@ -68,26 +68,22 @@ class LostLeaderTest {
             stores.all().forEach(store -> Stores.awaitSeq(store, 1));
             RaftStore follower = stores.get("n1");
             long term = follower.status().term();
-            Leadership followed =
-                    Leadership.followedBy(follower.engine().orElseThrow()).orElseThrow();
-            EngineClient client = followed.running().client();
+            MemberRpc rpc = engine("n1").rpc();
             firewall.close();
             toFollower.cut();
-            Stores.await(() -> followed.running().rpc().isGone(followed.leader()));
+            Stores.await(() -> rpc.isGone(RaftPeerId.valueOf("n0")) && !rpc.isCalledBy("n0"));
 
             ManualLoop loop = new ManualLoop();
             new LostLeader(loop, follower::engine).disconnected("n0");
-            for (int probe = 1; probe < LostLeader.PROBES; probe++) {
+            for (int probe = 0; probe < 5; probe++) {
                 Stores.await(() -> {
                     loop.settle();
                     return loop.waiting() == 1;
                 });
-                loop.advance(LostLeader.PROBE_INTERVAL);
+                loop.advance(Duration.ofSeconds(1));
             }
 
-            assertThat(client.wouldReplace(RaftPeerId.valueOf("n2"), followed.leader())
-                            .join())
-                    .isFalse();
+            assertThat(wouldReplace("n1", "n2")).isFalse();
             committed(stores.get("n2"), register("after"));
             assertThat(stores.all()).allMatch(store -> store.status().term() == term);
         }
@@ -107,28 +103,80 @@ class LostLeaderTest {
                     .start("n0", List.of(members.get(0), behind(toLagging, "n1"), members.get(2)));
             committed(stores.leader(), register("before"));
             stores.all().forEach(store -> Stores.awaitSeq(store, 1));
-            Engine lagging = stores.get("n1").engine().orElseThrow();
-            Engine ahead = stores.get("n2").engine().orElseThrow();
             toLagging.cut();
             committed(stores.get("n2"), register("missed"));
-            stores.stop("n0");
-            Stores.await(() -> !ahead.rpc().isCalledBy("n0") && !lagging.rpc().isCalledBy("n0"));
+            endLeader();
 
-            assertThat(lagging.client()
-                            .wouldReplace(RaftPeerId.valueOf("n2"), RaftPeerId.valueOf("n0"))
-                            .join())
-                    .isFalse();
+            assertThat(wouldReplace("n1", "n2")).isFalse();
 
             toLeader.close();
-            ManualLoop loop = new ManualLoop();
-            RaftStore next = stores.get("n2");
-            new LostLeader(loop, next::engine).disconnected("n0");
-            Stores.await(() -> {
-                loop.advance(Leadership.TURN);
-                return next.status().role() == Role.LEADER;
-            });
-            assertThat(committed(stores.leader(), register("after")).seq()).isEqualTo(3);
+            assertThat(stores.leader()).isSameAs(stores.get("n2"));
+            assertThat(committed(stores.get("n2"), register("after")).seq()).isEqualTo(3);
         }
+    }
+
+    /** The turns alone do not prevent a split vote, because a busy disk can delay a vote for longer than a turn. */
+    @Test
+    void only_one_of_two_followers_may_ask_for_votes() {
+        try (stores;
+                TcpProxy toLeader = new TcpProxy(stores.members().get(0).port())) {
+            endLeaderBehind(toLeader);
+
+            assertThat(List.of(wouldReplace("n1", "n2"), wouldReplace("n2", "n1")))
+                    .containsExactlyInAnyOrder(true, false);
+        }
+    }
+
+    @Test
+    void a_follower_probes_for_as_long_as_it_follows_the_disconnected_leader() {
+        TcpProxy toLeader = new TcpProxy(stores.members().get(0).port());
+        try (stores;
+                toLeader) {
+            endLeaderBehind(toLeader);
+            ManualLoop loop = new ManualLoop();
+            LostLeader watch = new LostLeader(loop, stores.get("n1")::engine);
+            watch.disconnected("n2");
+            loop.settle();
+            assertThat(loop.waiting()).as("probes after the end of a follower").isZero();
+
+            watch.disconnected("n0");
+            loop.advance(Duration.ofMinutes(1));
+            assertThat(loop.waiting()).isEqualTo(1);
+
+            toLeader.close();
+            committed(stores.leader(), register("after"));
+            loop.advance(Duration.ofMinutes(1));
+            assertThat(loop.waiting()).isZero();
+        }
+    }
+
+    /** While the proxy accepts connections, no follower can tell that the leader has ended. */
+    private void endLeaderBehind(TcpProxy proxy) {
+        List<Member> members = stores.members();
+        List<Member> seen = List.of(behind(proxy, "n0"), members.get(1), members.get(2));
+        stores.election(NEVER).start("n1", seen);
+        stores.start("n2", seen);
+        stores.election(Duration.ofSeconds(2)).start("n0");
+        committed(stores.leader(), register("before"));
+        stores.all().forEach(store -> Stores.awaitSeq(store, 1));
+        endLeader();
+    }
+
+    private void endLeader() {
+        stores.stop("n0");
+        Stores.await(() ->
+                !engine("n1").rpc().isCalledBy("n0") && !engine("n2").rpc().isCalledBy("n0"));
+    }
+
+    private boolean wouldReplace(String candidate, String voter) {
+        return engine(candidate)
+                .client()
+                .wouldReplace(RaftPeerId.valueOf(voter), RaftPeerId.valueOf("n0"))
+                .join();
+    }
+
+    private Engine engine(String id) {
+        return stores.get(id).engine().orElseThrow();
     }
 
     private static Member behind(TcpProxy proxy, String id) {
@@ -141,20 +189,13 @@ class LostLeaderTest {
         RaftStore follower = stores.get("n1");
         long term = follower.status().term();
         ManualLoop loop = new ManualLoop();
-        LostLeader watch = new LostLeader(loop, follower::engine);
 
-        watch.disconnected("n0");
+        new LostLeader(loop, follower::engine).disconnected("n0");
         loop.settle();
-        assertThat(loop.waiting()).isEqualTo(1);
-        loop.advance(Duration.ofSeconds(5));
-        assertThat(loop.waiting()).isZero();
+        assertThat(loop.waiting())
+                .as("probes after the leader has connected again")
+                .isZero();
         assertThat(follower.status().role()).isEqualTo(Role.FOLLOWER);
-
-        // Only the end of the leader matters.
-        stores.stop("n2");
-        watch.disconnected("n2");
-        loop.settle();
-        assertThat(loop.waiting()).isZero();
         committed(follower, register("after"));
         assertThat(follower.status().term()).isEqualTo(term);
     }
