@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /** An application that makes trouble for its client. It ends normally once renewals and updates have gone on. */
@@ -39,6 +40,8 @@ final class TroubledApplication {
 
     /** Takes the trouble, the URL of a closed port and that of a node. */
     public static void main(String[] arguments) throws InterruptedException {
+        // A full heap ends threads of the JDK's HTTP client. Awaitility would rethrow a late error of theirs here.
+        Awaitility.doNotCatchUncaughtExceptionsByDefault();
         Trouble trouble = Trouble.valueOf(arguments[0]);
         if (trouble == Trouble.BUSY_COMMON_POOL) {
             occupyCommonPool();
