@@ -35,6 +35,11 @@ record Leadership(Engine running, RaftPeerId leader, long term) {
         return followedBy(running).filter(this::equals).isPresent();
     }
 
+    /** Also false if the member has stopped or replaced its engine. */
+    boolean isCurrentIn(Optional<Engine> engine) {
+        return engine.filter(running::equals).isPresent() && isCurrent();
+    }
+
     /** The members except the leader. */
     List<RaftPeer> followers() {
         return RaftPeers.without(running.group().members(), leader.toString());

@@ -37,11 +37,7 @@ record LostLeader(Loop loop, Supplier<Optional<Engine>> engine) {
 
     private void probe(Leadership lost, Duration pause) {
         MemberRpc rpc = lost.running().rpc();
-        boolean isFollowed = engine.get()
-                .flatMap(Leadership::followedBy)
-                .filter(lost::equals)
-                .isPresent();
-        if (!isFollowed || rpc.isCalledBy(lost.leader().toString())) {
+        if (!lost.isCurrentIn(engine.get()) || rpc.isCalledBy(lost.leader().toString())) {
             return;
         }
         if (!rpc.isGone(lost.leader())) {

@@ -50,7 +50,7 @@ final class SilentLeader {
     }
 
     private void look(Leadership followed, Duration late) {
-        if (!followed.isCurrent() || engine.get().orElse(null) != followed.running()) {
+        if (!followed.isCurrentIn(engine.get())) {
             watched = null;
             return;
         }
