@@ -16,7 +16,6 @@ import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.protocol.nacos.mapping.InstanceMapping;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.mapping.NacosUpdate;
-import io.rollcall.server.protocol.nacos.naming.NacosException.Code;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.Mode;
@@ -36,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Changes parts of registered instances. An instance keeps its mode, its lease and its version, and thereby its owner. An
- * update becomes an override and values, unless a node of an earlier release would ignore those. It neither brings back a
- * removed instance nor overwrites a newer registration. Thread-safe.
+ * update becomes an override and values. It neither brings back a removed instance nor overwrites a newer registration.
+ * Thread-safe.
  */
 public final class InstanceUpdates {
     private static final int ATTEMPTS = 3;
@@ -148,11 +147,7 @@ public final class InstanceUpdates {
         if (found == null) {
             return completedFuture(Optional.empty());
         }
-        boolean isOnlyHealth = update.healthy() != null && !update.isOfOperator();
-        if (isOnlyHealth
-                || (found.stated.ephemeral()
-                        && naming.registry().obstacleToValues().isPresent())) {
-            requireNoOverrideAgainst(update, found.held);
+        if (update.healthy() != null && !update.isOfOperator()) {
             return amend(service, key, update, caller, ATTEMPTS);
         }
         // The override UP would hide a failed check, so a checked entry is enabled in its registration.
@@ -237,17 +232,5 @@ public final class InstanceUpdates {
                                 && attempts > 1
                         ? amend(service, key, update, caller, attempts - 1)
                         : completedFuture(found.after(outcome)));
-    }
-
-    /** An override wins over the registration, so such an update would have no effect. */
-    private static void requireNoOverrideAgainst(NacosUpdate update, LiveInstance held) {
-        InstanceStatus override = held.overriddenStatus();
-        if (override != InstanceStatus.UNKNOWN
-                && Objects.equals(update.enabled(), override == InstanceStatus.OUT_OF_SERVICE)) {
-            throw new NacosException(
-                    Code.CONFLICT,
-                    "an operator has set " + held.key().id() + " to " + override + ", so enabled=" + update.enabled()
-                            + " would have no effect; remove it first: rollcall override APP ID none");
-        }
     }
 }
