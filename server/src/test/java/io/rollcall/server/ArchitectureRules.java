@@ -22,7 +22,7 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.rollcall.replication.lease.Lease;
-import io.rollcall.server.protocol.Feature;
+import io.rollcall.server.feature.Feature;
 import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.view.ApplicationIndex;
 import io.rollcall.server.registry.view.ApplicationView;
@@ -155,7 +155,8 @@ final class ArchitectureRules {
      * The groups of the server from top to bottom; the first is {@code Main}. A group imports only those below it, so a
      * running node needs nothing of the command line.
      */
-    static final List<String> SERVER_GROUPS = List.of("", "cli", "node", "protocol", "registry", "platform");
+    static final List<String> SERVER_GROUPS =
+            List.of("", "cli", "node", "protocol", "remotes", "feature", "cluster", "registry", "platform");
 
     /** The folders of the registry that a list passes, in that order. */
     static final List<String> LIST_FOLDERS = List.of("view", "compose", "read");
@@ -171,23 +172,19 @@ final class ArchitectureRules {
                 .toList());
     }
 
-    /** Protocols read lists from {@code RegistryReader}. Only the remotes use {@code ComposedViews}, to add their copies. */
+    /** Protocols read lists from {@code RegistryReader}. */
     static ArchRule readsOnlyThroughTheReader(String protocols) {
-        return CompositeArchRule.of(noClasses()
-                        .that()
-                        .resideInAPackage(protocols + "..")
-                        .should()
-                        .dependOnClassesThat()
-                        .belongToAnyOf(
-                                ViewPublisher.class, RegistryView.class, ApplicationIndex.class, ApplicationView.class))
-                .and(noClasses()
-                        .that()
-                        .resideInAPackage(protocols + "..")
-                        .and()
-                        .resideOutsideOfPackage(protocols + ".remotes")
-                        .should()
-                        .dependOnClassesThat()
-                        .belongToAnyOf(ComposedViews.class));
+        return noClasses()
+                .that()
+                .resideInAPackage(protocols + "..")
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(
+                        ViewPublisher.class,
+                        RegistryView.class,
+                        ApplicationIndex.class,
+                        ApplicationView.class,
+                        ComposedViews.class);
     }
 
     /** The copy of an ephemeral instance has a permanent lease too, so only {@code LiveInstance.kind} tells the mode. */

@@ -85,6 +85,7 @@ class ArchitectureTest {
         rules.put("the node knows only features", usesOnlyFeatures("io.rollcall.server.node", PROTOCOLS));
         rules.put("folders of a list", importsOnlyEarlier("io.rollcall.server.registry", LIST_FOLDERS));
         rules.put("protocols use the reader", readsOnlyThroughTheReader(PROTOCOLS));
+        rules.put("shared code uses the reader", readsOnlyThroughTheReader("io.rollcall.server.[feature|cluster]"));
         rules.put("protocols use the kind", asksNoLeaseForTheMode(PROTOCOLS));
         rules.put("ambient", TIME_CHANCE_AND_THREADS_COME_IN_AT_ONE_PLACE);
         rules.put("workers", makesThreadsAndNothingElse(WORKERS));
@@ -107,7 +108,7 @@ class ArchitectureTest {
         try (Stream<Path> files = Files.walk(Path.of("src/main/java/io/rollcall/server"))) {
             List<String> reading = new ArrayList<>();
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (file.toString().matches(".*/server/(platform/http|protocol)/.*")
+                if (file.toString().matches(".*/server/(platform/http|protocol|remotes|feature|cluster)/.*")
                         && credentials.matcher(Files.readString(file)).find()) {
                     reading.add(file.getFileName().toString());
                 }

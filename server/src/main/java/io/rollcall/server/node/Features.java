@@ -1,19 +1,19 @@
 package io.rollcall.server.node;
 
+import io.rollcall.server.feature.Feature;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.KeyTable;
 import io.rollcall.server.platform.config.Keys;
-import io.rollcall.server.protocol.Feature;
 import io.rollcall.server.protocol.consul.ConsulFeature;
 import io.rollcall.server.protocol.dns.DnsFeature;
 import io.rollcall.server.protocol.eureka.EurekaFeature;
 import io.rollcall.server.protocol.metrics.MetricsFeature;
 import io.rollcall.server.protocol.nacos.NacosFeature;
 import io.rollcall.server.protocol.peers.PeersFeature;
-import io.rollcall.server.protocol.remotes.RemotesFeature;
 import io.rollcall.server.protocol.v1.NativeApiFeature;
 import io.rollcall.server.protocol.v1.page.PageFeature;
+import io.rollcall.server.remotes.RemotesFeature;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Path;

@@ -2,6 +2,12 @@ package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.server.cluster.ClusterHolds;
+import io.rollcall.server.cluster.ClusterReport;
+import io.rollcall.server.cluster.Peers;
+import io.rollcall.server.feature.Feature;
+import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.feature.http.ProblemMapper;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Config;
@@ -20,12 +26,6 @@ import io.rollcall.server.platform.tls.CertificateNames;
 import io.rollcall.server.platform.tls.CertificateWarnings;
 import io.rollcall.server.platform.tls.TlsFiles;
 import io.rollcall.server.platform.tls.TlsReport;
-import io.rollcall.server.protocol.ClusterHolds;
-import io.rollcall.server.protocol.ClusterReport;
-import io.rollcall.server.protocol.Feature;
-import io.rollcall.server.protocol.NodeContext;
-import io.rollcall.server.protocol.Peers;
-import io.rollcall.server.protocol.ProblemMapper;
 import io.rollcall.server.registry.EurekaPeerRequests.Sender;
 import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.read.IdleRecompressor;
@@ -169,7 +169,7 @@ public final class Node implements NodeContext, AutoCloseable {
             // The first tick sets the start time, so that the start does not count as a pause of the process.
             core.replica().expiry().tick();
             clock.after(TICK, this::tick);
-            holds.start(this);
+            holds.start(peers(), environment);
             restart.start();
             // Only now: if another process has this address, a second node must not speak to peers under the same name.
             for (int i = 0; i < parts.size(); i++) {

@@ -1,10 +1,10 @@
 package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.server.cluster.ClusterHolds;
+import io.rollcall.server.feature.Feature;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.http.NotReadyReason.Cause;
-import io.rollcall.server.protocol.ClusterHolds;
-import io.rollcall.server.protocol.Feature;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

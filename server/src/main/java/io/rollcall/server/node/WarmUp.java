@@ -2,13 +2,13 @@ package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.loop.ThreadLoop;
+import io.rollcall.server.feature.Feature;
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.NotReadyReason;
-import io.rollcall.server.protocol.Feature;
-import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.protocol.eureka.EurekaFeature;
 import io.rollcall.server.protocol.peers.PeersFeature;
 import java.io.IOException;

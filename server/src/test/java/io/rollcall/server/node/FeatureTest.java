@@ -3,6 +3,8 @@ package io.rollcall.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.server.feature.Feature;
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
@@ -13,8 +15,6 @@ import io.rollcall.server.platform.http.HttpServer;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.platform.measurement.MetricPage;
-import io.rollcall.server.protocol.Feature;
-import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.testkit.HttpTarget;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

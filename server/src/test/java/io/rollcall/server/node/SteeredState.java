@@ -1,7 +1,7 @@
 package io.rollcall.server.node;
 
+import io.rollcall.server.feature.Feature;
 import io.rollcall.server.platform.http.NotReadyReason;
-import io.rollcall.server.protocol.Feature;
 import java.util.List;
 import java.util.Map;
 

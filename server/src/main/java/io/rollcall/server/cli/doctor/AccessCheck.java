@@ -1,6 +1,6 @@
 package io.rollcall.server.cli.doctor;
 
-import io.rollcall.server.protocol.Finding;
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import java.util.List;
 import java.util.Map;

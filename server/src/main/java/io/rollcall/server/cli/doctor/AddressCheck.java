@@ -1,10 +1,10 @@
 package io.rollcall.server.cli.doctor;
 
 import io.rollcall.raft.model.Member;
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.discovery.PeerSource;
-import io.rollcall.server.protocol.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.rollcall.server.cli.doctor;
 
 import io.rollcall.raft.model.Member;
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.tls.CertificateNames;
 import io.rollcall.server.platform.tls.CertificateWarnings;
-import io.rollcall.server.protocol.Finding;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;

@@ -1,7 +1,7 @@
 package io.rollcall.server.cli.doctor;
 
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.platform.config.InvalidConfigException;
-import io.rollcall.server.protocol.Finding;
 import java.util.List;
 
 /** Looks at one part of a node or a cluster. */

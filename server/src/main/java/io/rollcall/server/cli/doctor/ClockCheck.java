@@ -2,8 +2,8 @@ package io.rollcall.server.cli.doctor;
 
 import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.server.cli.remote.ClockReading;
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.platform.config.Config;
-import io.rollcall.server.protocol.Finding;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.rollcall.server.cli.doctor;
 
+import io.rollcall.server.feature.Feature;
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
-import io.rollcall.server.protocol.Feature;
-import io.rollcall.server.protocol.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.rollcall.server.cli.doctor;
 
 import io.rollcall.client.tls.IdentityFiles;
 import io.rollcall.client.tls.UnusableFileException;
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.node.RaftConfig;
 import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.config.Config;
@@ -11,7 +12,6 @@ import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.files.PrivateFile;
 import io.rollcall.server.platform.tls.TlsFiles;
-import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.protocol.peers.ClusterSecret;
 import java.nio.file.Files;
 import java.nio.file.Path;

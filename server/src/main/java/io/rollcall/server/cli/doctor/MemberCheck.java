@@ -1,9 +1,9 @@
 package io.rollcall.server.cli.doctor;
 
 import io.rollcall.raft.model.Member;
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
-import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.protocol.v1.document.RaftDocument;
 import java.util.ArrayList;
 import java.util.HashSet;

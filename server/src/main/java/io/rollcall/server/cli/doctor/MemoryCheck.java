@@ -1,8 +1,8 @@
 package io.rollcall.server.cli.doctor;
 
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
-import io.rollcall.server.protocol.Finding;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package io.rollcall.server.cli.doctor;
 
 import io.rollcall.raft.model.Member;
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.discovery.Dns;
 import io.rollcall.server.platform.discovery.PeerSource;
-import io.rollcall.server.protocol.Finding;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -2,13 +2,13 @@ package io.rollcall.server.cli.doctor;
 
 import io.rollcall.raft.model.Member;
 import io.rollcall.server.cli.demo.FreePorts;
+import io.rollcall.server.feature.Feature;
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.node.HttpAddress;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
-import io.rollcall.server.protocol.Feature;
-import io.rollcall.server.protocol.Finding;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramSocket;

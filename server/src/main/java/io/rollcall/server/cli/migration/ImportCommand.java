@@ -8,7 +8,7 @@ import io.rollcall.server.cli.remote.NodeAccess;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
-import io.rollcall.server.protocol.ServerReader;
+import io.rollcall.server.feature.ServerReader;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -4,7 +4,7 @@ import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.UnusableInstance;
-import io.rollcall.server.protocol.ServerReader;
+import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.registry.ConsistencyRules;
 import java.net.URI;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.rollcall.server.cli.remote.AccessOptions;
 import io.rollcall.server.cli.remote.NodeAccess;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
-import io.rollcall.server.protocol.ServerReader;
+import io.rollcall.server.feature.ServerReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

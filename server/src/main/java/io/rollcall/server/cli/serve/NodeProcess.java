@@ -1,6 +1,7 @@
 package io.rollcall.server.cli.serve;
 
 import ch.qos.logback.classic.Level;
+import io.rollcall.server.feature.Feature;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.node.HttpAddress;
 import io.rollcall.server.node.Node;
@@ -11,7 +12,6 @@ import io.rollcall.server.platform.config.Exposure;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.guard.RequestLog;
 import io.rollcall.server.platform.logging.Logging;
-import io.rollcall.server.protocol.Feature;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;

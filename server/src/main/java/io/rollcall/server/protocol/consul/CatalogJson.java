@@ -2,8 +2,8 @@ package io.rollcall.server.protocol.consul;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.rollcall.server.feature.http.JsonResponse;
 import io.rollcall.server.platform.memory.Grant;
-import io.rollcall.server.protocol.JsonResponse;
 import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.routing.Services;
 import io.rollcall.server.registry.routing.Target;

@@ -1,5 +1,8 @@
 package io.rollcall.server.protocol.consul;
 
+import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.feature.http.HttpCallers;
+import io.rollcall.server.feature.http.Refusals;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
 import io.rollcall.server.platform.http.guard.Admission;
@@ -13,9 +16,6 @@ import io.rollcall.server.platform.http.route.RawPath;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.route.Scope;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.HttpCallers;
-import io.rollcall.server.protocol.NodeContext;
-import io.rollcall.server.protocol.Refusals;
 import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.restart.RestartGrace;
 import io.rollcall.server.registry.watch.CallerTable;

@@ -1,9 +1,9 @@
 package io.rollcall.server.protocol.consul;
 
+import io.rollcall.server.feature.Feature;
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.measurement.MetricPage;
-import io.rollcall.server.protocol.Feature;
-import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.registry.restart.RestartGrace;
 import io.rollcall.server.registry.view.changes.ChangeFeed;
 import java.util.ArrayList;

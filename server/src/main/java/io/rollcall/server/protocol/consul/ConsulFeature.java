@@ -1,11 +1,11 @@
 package io.rollcall.server.protocol.consul;
 
+import io.rollcall.server.feature.Feature;
+import io.rollcall.server.feature.Finding;
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
-import io.rollcall.server.protocol.Feature;
-import io.rollcall.server.protocol.Finding;
-import io.rollcall.server.protocol.NodeContext;
 import java.util.ArrayList;
 import java.util.List;
 

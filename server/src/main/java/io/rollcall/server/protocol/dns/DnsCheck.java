@@ -1,9 +1,9 @@
 package io.rollcall.server.protocol.dns;
 
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.network.Networks;
-import io.rollcall.server.protocol.Finding;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.StandardSocketOptions;

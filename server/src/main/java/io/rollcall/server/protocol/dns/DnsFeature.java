@@ -1,14 +1,14 @@
 package io.rollcall.server.protocol.dns;
 
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.feature.Feature;
+import io.rollcall.server.feature.Finding;
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.network.Networks;
-import io.rollcall.server.protocol.Feature;
-import io.rollcall.server.protocol.Finding;
-import io.rollcall.server.protocol.NodeContext;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;

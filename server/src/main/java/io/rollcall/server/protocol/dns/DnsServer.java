@@ -1,12 +1,12 @@
 package io.rollcall.server.protocol.dns;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.server.feature.Feature;
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.measurement.MetricPage;
-import io.rollcall.server.protocol.Feature;
-import io.rollcall.server.protocol.NodeContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -1,6 +1,7 @@
 package io.rollcall.server.protocol.eureka;
 
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.feature.http.RelayHeader;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
@@ -10,7 +11,6 @@ import io.rollcall.server.platform.http.route.DirectResource;
 import io.rollcall.server.platform.http.route.FastPath;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.RelayHeader;
 import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.server.registry.read.Query;
 import io.rollcall.server.registry.read.RegistryReader;

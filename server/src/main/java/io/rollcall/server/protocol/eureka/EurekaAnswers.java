@@ -1,8 +1,8 @@
 package io.rollcall.server.protocol.eureka;
 
+import io.rollcall.server.feature.http.Refusals;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.Reply;
-import io.rollcall.server.protocol.Refusals;
 import io.rollcall.server.registry.Outcome;
 import jakarta.ws.rs.core.Response;
 import java.util.concurrent.CompletionStage;

@@ -1,10 +1,10 @@
 package io.rollcall.server.protocol.eureka;
 
+import io.rollcall.server.feature.Feature;
+import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.feature.http.HttpCallers;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.route.ContextPath;
-import io.rollcall.server.protocol.Feature;
-import io.rollcall.server.protocol.HttpCallers;
-import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.protocol.eureka.servers.EurekaReplication;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.read.RegistryReader;

@@ -2,9 +2,9 @@ package io.rollcall.server.protocol.eureka;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.feature.http.HttpCallers;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.FastPath;
-import io.rollcall.server.protocol.HttpCallers;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.Mode;

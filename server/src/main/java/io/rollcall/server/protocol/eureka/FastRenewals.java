@@ -1,11 +1,11 @@
 package io.rollcall.server.protocol.eureka;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.server.feature.http.HttpCallers;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.FastPath;
 import io.rollcall.server.platform.http.route.RawPath;
 import io.rollcall.server.platform.http.wire.HeaderBytes;
-import io.rollcall.server.protocol.HttpCallers;
 import io.rollcall.server.registry.Registry;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

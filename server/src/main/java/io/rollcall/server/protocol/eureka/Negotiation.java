@@ -1,9 +1,9 @@
 package io.rollcall.server.protocol.eureka;
 
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.feature.http.AcceptedTypes;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.reply.Reply;
-import io.rollcall.server.protocol.AcceptedTypes;
 import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.server.registry.read.Query;

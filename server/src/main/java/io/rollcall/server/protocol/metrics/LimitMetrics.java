@@ -1,6 +1,7 @@
 package io.rollcall.server.protocol.metrics;
 
 import io.rollcall.replication.replica.state.ReplicationCounter;
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.KeyTable;
@@ -9,7 +10,6 @@ import io.rollcall.server.platform.http.HttpPorts;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;
-import io.rollcall.server.protocol.NodeContext;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;

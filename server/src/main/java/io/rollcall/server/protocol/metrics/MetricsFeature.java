@@ -1,8 +1,8 @@
 package io.rollcall.server.protocol.metrics;
 
+import io.rollcall.server.feature.Feature;
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.measurement.MetricGroup;
-import io.rollcall.server.protocol.Feature;
-import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.registry.RegistryCore;
 import java.util.List;
 

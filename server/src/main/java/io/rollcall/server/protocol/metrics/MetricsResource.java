@@ -1,10 +1,10 @@
 package io.rollcall.server.protocol.metrics;
 
+import io.rollcall.server.feature.http.AcceptedTypes;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.route.Scope;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.AcceptedTypes;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.metrics;
 
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.config.Commit;
 import io.rollcall.server.platform.config.Release;
 import io.rollcall.server.platform.http.route.RequestTimes;
@@ -10,7 +11,6 @@ import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.platform.tls.TlsReport;
-import io.rollcall.server.protocol.NodeContext;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;

@@ -1,14 +1,14 @@
 package io.rollcall.server.protocol.nacos;
 
 import io.rollcall.client.model.Port;
+import io.rollcall.server.feature.Feature;
+import io.rollcall.server.feature.Finding;
+import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
-import io.rollcall.server.protocol.Feature;
-import io.rollcall.server.protocol.Finding;
-import io.rollcall.server.protocol.NodeContext;
-import io.rollcall.server.protocol.ServerReader;
 import io.rollcall.server.protocol.nacos.servers.NacosReader;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.rollcall.server.protocol.peers;
 
-import io.rollcall.server.protocol.Feature;
-import io.rollcall.server.protocol.NodeContext;
+import io.rollcall.server.feature.Feature;
+import io.rollcall.server.feature.NodeContext;
 
 /** Replication of ephemeral instances between the nodes of a cluster. */
 public final class PeersFeature implements Feature {

@@ -1,13 +1,13 @@
 package io.rollcall.server.protocol.v1;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.rollcall.server.feature.http.JsonResponse;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.NodeState;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.JsonResponse;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;

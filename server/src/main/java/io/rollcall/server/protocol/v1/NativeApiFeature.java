@@ -1,10 +1,10 @@
 package io.rollcall.server.protocol.v1;
 
+import io.rollcall.server.feature.Feature;
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.Feature;
-import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.protocol.v1.callers.CallersResource;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.read.RegistryReader;

@@ -1,10 +1,10 @@
 package io.rollcall.server.protocol.v1;
 
+import io.rollcall.server.feature.http.JsonResponse;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.JsonResponse;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;

@@ -2,9 +2,9 @@ package io.rollcall.server.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.config.Config;
-import io.rollcall.server.protocol.Finding;
 
 /** Runs checks, and compares what they find. */
 final class FindingsOf {

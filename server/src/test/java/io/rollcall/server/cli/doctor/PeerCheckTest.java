@@ -6,10 +6,10 @@ import static io.rollcall.server.cli.doctor.FindingsOf.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.replication.peer.PeerAddress;
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
-import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.protocol.peers.ClusterSecret;
 import io.rollcall.server.protocol.peers.PeerGreeting;
 import io.rollcall.testkit.Eventually;

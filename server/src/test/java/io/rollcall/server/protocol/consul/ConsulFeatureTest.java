@@ -4,10 +4,10 @@ import static io.rollcall.server.registry.routing.Backends.at;
 import static io.rollcall.server.registry.routing.Backends.in;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
-import io.rollcall.server.protocol.Finding;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import java.nio.file.Path;

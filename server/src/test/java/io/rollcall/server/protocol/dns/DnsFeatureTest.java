@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.platform.memory.Share;
-import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.registry.routing.Backends;
 import java.nio.file.Path;
 import java.time.Duration;

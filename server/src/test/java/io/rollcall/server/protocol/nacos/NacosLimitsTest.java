@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.StatusRuntimeException;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.server.feature.Feature;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
-import io.rollcall.server.protocol.Feature;
 import io.rollcall.testkit.Eventually;
 import java.time.Duration;
 import java.util.Map;

@@ -6,7 +6,7 @@ import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.server.protocol.ClusterReport;
+import io.rollcall.server.cluster.ClusterReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.rollcall.server.protocol.eureka.servers;
 
 import io.rollcall.replication.eureka.EurekaPeerView;
+import io.rollcall.server.cluster.EurekaReport;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;
-import io.rollcall.server.protocol.EurekaReport;
 
 /** The replication with Eureka servers. */
 public record EurekaMetrics(EurekaReport report) implements MetricGroup {

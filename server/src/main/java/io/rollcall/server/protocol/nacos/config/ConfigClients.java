@@ -1,7 +1,7 @@
 package io.rollcall.server.protocol.nacos.config;
 
 import io.rollcall.client.wire.Excerpt;
-import io.rollcall.server.protocol.ConfigClient;
+import io.rollcall.server.cluster.ConfigClient;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.LinkedHashMap;

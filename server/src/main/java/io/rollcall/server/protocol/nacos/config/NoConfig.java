@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.nacos.config;
 
-import io.rollcall.server.protocol.ConfigClient;
+import io.rollcall.server.cluster.ConfigClient;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.function.LongSupplier;

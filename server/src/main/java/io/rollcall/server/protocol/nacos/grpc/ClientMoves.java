@@ -4,7 +4,7 @@ import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
-import io.rollcall.server.protocol.Peers;
+import io.rollcall.server.cluster.Peers;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

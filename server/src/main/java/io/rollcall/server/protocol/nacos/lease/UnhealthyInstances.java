@@ -3,7 +3,7 @@ package io.rollcall.server.protocol.nacos.lease;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.protocol.ClusterHolds;
+import io.rollcall.server.cluster.ClusterHolds;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.read.RegistryReader;
 import java.time.Duration;

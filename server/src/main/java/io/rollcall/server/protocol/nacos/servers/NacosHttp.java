@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.nacos.servers;
 
-import io.rollcall.server.protocol.ServerReader;
+import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
 import java.net.URI;
 import java.net.URLEncoder;

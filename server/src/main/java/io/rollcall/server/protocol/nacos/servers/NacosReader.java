@@ -8,7 +8,7 @@ import io.rollcall.client.model.Registration;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.client.wire.UnusableInstance;
-import io.rollcall.server.protocol.ServerReader;
+import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
 import io.rollcall.server.protocol.nacos.mapping.InstanceMapping;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;

@@ -2,9 +2,9 @@ package io.rollcall.server.protocol.v1.document;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rollcall.replication.peer.ClusterView;
-import io.rollcall.server.protocol.ClusterReport;
-import io.rollcall.server.protocol.ConfigClient;
-import io.rollcall.server.protocol.RemoteReport;
+import io.rollcall.server.cluster.ClusterReport;
+import io.rollcall.server.cluster.ConfigClient;
+import io.rollcall.server.cluster.RemoteReport;
 import io.rollcall.server.registry.compose.FailedOver;
 import java.util.List;
 import java.util.Map;

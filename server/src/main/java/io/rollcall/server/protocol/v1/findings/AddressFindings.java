@@ -1,8 +1,8 @@
 package io.rollcall.server.protocol.v1.findings;
 
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.platform.network.LocalAddress;
-import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.protocol.v1.document.AddressesDocument;
 import io.rollcall.server.protocol.v1.document.AddressesDocument.Listed;
 import io.rollcall.server.protocol.v1.why.AddressSources;

@@ -1,7 +1,7 @@
 package io.rollcall.server.protocol.v1.findings;
 
-import io.rollcall.server.protocol.ConfigClient;
-import io.rollcall.server.protocol.Finding;
+import io.rollcall.server.cluster.ConfigClient;
+import io.rollcall.server.feature.Finding;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

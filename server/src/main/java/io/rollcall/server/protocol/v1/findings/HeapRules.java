@@ -1,9 +1,9 @@
 package io.rollcall.server.protocol.v1.findings;
 
+import io.rollcall.server.cluster.RemoteReport;
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
-import io.rollcall.server.protocol.Finding;
-import io.rollcall.server.protocol.RemoteReport;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import static io.rollcall.server.protocol.v1.findings.Sentences.ended;
 import static io.rollcall.server.protocol.v1.findings.Sentences.instances;
 import static io.rollcall.server.protocol.v1.findings.Sentences.lookAt;
 
-import io.rollcall.server.protocol.Finding;
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,9 +4,9 @@ import static io.rollcall.server.protocol.v1.findings.Sentences.ended;
 import static io.rollcall.server.protocol.v1.findings.Sentences.instances;
 import static io.rollcall.server.protocol.v1.findings.Sentences.lookAt;
 
+import io.rollcall.server.cluster.ClusterReport;
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.ClusterReport;
-import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import java.util.ArrayList;
 import java.util.List;

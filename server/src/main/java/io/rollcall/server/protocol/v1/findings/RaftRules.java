@@ -3,7 +3,7 @@ package io.rollcall.server.protocol.v1.findings;
 import static io.rollcall.server.protocol.v1.findings.Sentences.ended;
 import static io.rollcall.server.protocol.v1.findings.Sentences.lookAt;
 
-import io.rollcall.server.protocol.Finding;
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.protocol.v1.document.RaftDocument;
 import java.util.List;
 import java.util.Objects;

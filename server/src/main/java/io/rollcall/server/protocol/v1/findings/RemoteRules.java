@@ -4,9 +4,9 @@ import static io.rollcall.server.protocol.v1.findings.Sentences.ended;
 import static io.rollcall.server.protocol.v1.findings.Sentences.instances;
 import static io.rollcall.server.protocol.v1.findings.Sentences.lookAt;
 
+import io.rollcall.server.cluster.RemoteReport;
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.Finding;
-import io.rollcall.server.protocol.RemoteReport;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.why.Borrowed;
 import io.rollcall.server.registry.compose.FailedOver;

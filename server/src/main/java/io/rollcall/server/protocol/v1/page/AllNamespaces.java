@@ -4,7 +4,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.protocol.NodeContext;
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.protocol.v1.why.OtherPlaces;
 import io.rollcall.server.registry.history.InstanceHistory.EventOf;
 import java.util.List;

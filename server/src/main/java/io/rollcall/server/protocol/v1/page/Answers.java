@@ -2,7 +2,7 @@ package io.rollcall.server.protocol.v1.page;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.server.protocol.Finding;
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.protocol.v1.findings.HoldRules;
 import io.rollcall.server.protocol.v1.why.Diagnosis;

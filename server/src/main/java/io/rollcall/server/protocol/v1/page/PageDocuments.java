@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.v1.page;
 
-import io.rollcall.server.protocol.Finding;
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;

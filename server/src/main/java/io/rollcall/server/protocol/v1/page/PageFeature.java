@@ -1,7 +1,7 @@
 package io.rollcall.server.protocol.v1.page;
 
-import io.rollcall.server.protocol.Feature;
-import io.rollcall.server.protocol.NodeContext;
+import io.rollcall.server.feature.Feature;
+import io.rollcall.server.feature.NodeContext;
 
 /** The web page: its files, and the documents that only it reads. */
 public final class PageFeature implements Feature {

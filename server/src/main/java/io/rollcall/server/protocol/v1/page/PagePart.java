@@ -1,7 +1,7 @@
 package io.rollcall.server.protocol.v1.page;
 
-import io.rollcall.server.protocol.Feature;
-import io.rollcall.server.protocol.NodeContext;
+import io.rollcall.server.feature.Feature;
+import io.rollcall.server.feature.NodeContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,8 +1,8 @@
 package io.rollcall.server.protocol.v1.why;
 
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.cluster.RemoteReport;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.RemoteReport;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.registry.compose.FailedOver;

@@ -1,8 +1,8 @@
 package io.rollcall.server.protocol.v1.why;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.server.cluster.ClusterReport;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.ClusterReport;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;

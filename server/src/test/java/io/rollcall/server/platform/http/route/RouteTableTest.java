@@ -3,13 +3,13 @@ package io.rollcall.server.platform.http.route;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.server.feature.Feature;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.http.jersey.JerseyHandler;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.Feature;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

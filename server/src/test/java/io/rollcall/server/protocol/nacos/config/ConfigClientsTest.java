@@ -2,7 +2,7 @@ package io.rollcall.server.protocol.nacos.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.protocol.ConfigClient;
+import io.rollcall.server.cluster.ConfigClient;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.rollcall.server.feature.Finding;
 import io.rollcall.server.platform.memory.Share;
-import io.rollcall.server.protocol.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

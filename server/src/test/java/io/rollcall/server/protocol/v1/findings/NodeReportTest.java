@@ -2,7 +2,7 @@ package io.rollcall.server.protocol.v1.findings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.protocol.Finding;
+import io.rollcall.server.feature.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,0 +1,81 @@
+package io.rollcall.server.feature;
+
+import io.rollcall.server.cluster.ClusterHolds;
+import io.rollcall.server.cluster.ClusterReport;
+import io.rollcall.server.cluster.Peers;
+import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.access.AccessControl;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.http.HttpPorts;
+import io.rollcall.server.platform.http.NodeState;
+import io.rollcall.server.platform.measurement.MetricPage;
+import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.platform.tls.CertificateWarnings;
+import io.rollcall.server.platform.tls.TlsFiles;
+import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.RegistryCore;
+import io.rollcall.server.registry.read.RegistryReader;
+import io.rollcall.server.registry.restart.RestartGrace;
+import io.rollcall.server.registry.watch.DeliveryTracker;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a {@link Feature} gets from its node. The methods of {@link NodeState}, {@link #port}, {@link #peers},
+ * {@link #report} and {@link #metrics} need the other features, so {@link Feature#open} must not call them yet.
+ */
+public interface NodeContext extends NodeState {
+    Config config();
+
+    /** Clocks, random numbers and threads. The node ends the loops and pools that a feature creates there. */
+    Environment environment();
+
+    /** All parts of the registry. */
+    RegistryCore core();
+
+    default Registry registry() {
+        return core().registry();
+    }
+
+    default RegistryReader reader() {
+        return core().reader();
+    }
+
+    default HeapBudget budget() {
+        return core().budget();
+    }
+
+    /** The time after a restart in which the node must not report an application as missing. */
+    RestartGrace grace();
+
+    ClusterHolds holds();
+
+    /** Why the node cannot write its last list; empty if it can, or keeps none. */
+    Optional<String> lastListWarning();
+
+    /** Checks whether the watchers of all nodes have received a change. */
+    DeliveryTracker deliveries();
+
+    /** Null on a node without an access file. */
+    default @Nullable AccessControl access() {
+        return http().access();
+    }
+
+    TlsFiles tls();
+
+    CertificateWarnings certificates();
+
+    /** What all HTTP ports of the node share. It also creates further ones. */
+    HttpPorts http();
+
+    /** The number of the main port, once it listens. */
+    int port();
+
+    Peers peers();
+
+    /** Builds the report of the cluster. It reads every lease, and may wait for a second. */
+    ClusterReport report();
+
+    /** Adds the metrics of all features. */
+    void metrics(MetricPage page);
+}

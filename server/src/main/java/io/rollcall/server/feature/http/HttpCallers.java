@@ -1,0 +1,91 @@
+package io.rollcall.server.feature.http;
+
+import io.rollcall.client.internal.http.HttpTransport;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.server.platform.http.guard.Admission;
+import io.rollcall.server.platform.http.guard.ClientAddress;
+import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.platform.http.route.ContextPath;
+import io.rollcall.server.platform.http.route.RawPath;
+import io.rollcall.server.platform.http.route.ReplicationHeaders;
+import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.EurekaPeerRequests;
+import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.watch.CallerTable;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the {@link Caller} of an HTTP request, from its connection and from the decision of the access filter. */
+public final class HttpCallers {
+
+    private HttpCallers() {}
+
+    /** For a route that only clients use. */
+    public static Caller client(HttpRequestPacket request) {
+        return caller(RequestOrigin.CLIENT, request);
+    }
+
+    /** What the sender of a read asks for. */
+    public static CallerTable.Interest interest(
+            HttpRequestPacket request, Namespace namespace, String name, String protocol) {
+        return CallerTable.Interest.of(
+                        namespace,
+                        name,
+                        ClientAddress.orLoopback(request.getConnection()),
+                        Admission.identity(request),
+                        protocol)
+                .by(claim(request));
+    }
+
+    /** The application that the sender names, if any. A value that is not URL-encoded counts as plain text. */
+    public static CallerTable.@Nullable Claim claim(HttpRequestPacket request) {
+        String text = request.getHeader(HttpTransport.APPLICATION_HEADER);
+        if (text == null) {
+            return null;
+        }
+        try {
+            return CallerTable.Claim.of(URLDecoder.decode(text, StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException notEncoded) {
+            return CallerTable.Claim.of(text);
+        }
+    }
+
+    /** For a route that Eureka servers use too. They mark their requests with a replication header. */
+    public static Caller of(Registry registry, HttpRequestPacket request) {
+        return ReplicationHeaders.mark(request) ? eurekaServer(registry, request) : client(request);
+    }
+
+    /** For a route of Eureka servers. Throws a {@link ProblemException} with 403 if this node does not trust the sender. */
+    public static Caller eurekaServer(Registry registry, HttpRequestPacket request) {
+        if (!ContextPath.namespace(request).isPublic()) {
+            throw new ProblemException(
+                    403,
+                    "Not allowed",
+                    "Eureka servers replicate only the namespace public; remove /ns/NAME from the peer's URL");
+        }
+        var sender = new EurekaPeerRequests.Sender(
+                ClientAddress.of(request.getConnection()),
+                request.getHeader("Authorization"),
+                Admission.identity(request));
+        if (!registry.eurekaPeers().accepts(sender)) {
+            throw new ProblemException(
+                    403,
+                    "Not a known peer",
+                    "replicated requests are accepted only from the Eureka servers in eureka-peers, identified by their"
+                            + " credentials or addresses, and in development mode from loopback");
+        }
+        return caller(RequestOrigin.EUREKA_PEER, request);
+    }
+
+    private static Caller caller(RequestOrigin origin, HttpRequestPacket request) {
+        return new Caller(
+                origin,
+                Admission.identity(request),
+                ClientAddress.of(request.getConnection()),
+                Caller.HTTP,
+                () -> RawPath.line(request));
+    }
+}

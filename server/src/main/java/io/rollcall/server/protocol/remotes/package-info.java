@@ -1,5 +1,0 @@
-/** Reads other registries, and shows each as a read-only namespace. See docs/regions.md. */
-@NullMarked
-package io.rollcall.server.protocol.remotes;
-
-import org.jspecify.annotations.NullMarked;

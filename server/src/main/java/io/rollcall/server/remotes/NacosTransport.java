@@ -1,0 +1,170 @@
+package io.rollcall.server.remotes;
+
+import io.rollcall.client.RegistryReply;
+import io.rollcall.client.RegistryRequest;
+import io.rollcall.client.RegistryTransport;
+import io.rollcall.client.ServerAddress;
+import io.rollcall.client.internal.http.HttpTransport;
+import io.rollcall.client.model.Applications;
+import io.rollcall.client.wire.LimitedBody;
+import io.rollcall.client.wire.MalformedDocumentException;
+import io.rollcall.server.feature.ServerReader;
+import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.http.guard.HttpsGate;
+import io.rollcall.server.platform.http.outgoing.Received;
+import io.rollcall.server.platform.logging.Secrets;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Shows Nacos servers to the Java client as servers without deltas and watches. The state is confined to one thread. */
+final class NacosTransport implements RegistryTransport {
+    /** Limit of one reading, which takes a request for each service. */
+    private static final Duration READING = Duration.ofMinutes(2);
+
+    private final RemoteAccess access;
+    private final HttpClient http;
+    private final Executor thread;
+    private final Environment environment;
+    private final long maxBytes;
+    private final Consumer<String> notes;
+
+    /** Each reader keeps the token of its login. */
+    private final Map<ServerAddress, ServerReader> readers = new HashMap<>();
+
+    private final List<CompletableFuture<?>> open = new ArrayList<>();
+    private long startNanos;
+
+    /** Of the current reading. The HTTP client's threads add to it. */
+    private AtomicLong bytesRead = new AtomicLong();
+
+    NacosTransport(
+            RemoteAccess access,
+            HttpClient http,
+            Executor thread,
+            Environment environment,
+            long maxBytes,
+            Consumer<String> notes) {
+        this.access = access;
+        this.http = http;
+        this.thread = thread;
+        this.environment = environment;
+        this.maxBytes = maxBytes;
+        this.notes = notes;
+    }
+
+    @Override
+    public boolean needsFullList() {
+        return true;
+    }
+
+    @Override
+    public void send(ServerAddress server, RegistryRequest request, Consumer<RegistryReply> whenAnswered) {
+        if (!(request instanceof RegistryRequest.FetchAll)) {
+            whenAnswered.accept(new RegistryReply.Unknown());
+            return;
+        }
+        try {
+            thread.execute(() -> whenAnswered.accept(read(server)));
+        } catch (RejectedExecutionException stopped) {
+            whenAnswered.accept(new RegistryReply.Unreachable("this node stops"));
+        }
+    }
+
+    private RegistryReply read(ServerAddress server) {
+        startNanos = environment.nanos();
+        bytesRead = new AtomicLong();
+        try {
+            ServerReader.Content content =
+                    readers.computeIfAbsent(server, this::reader).read();
+            notes.accept(note(content));
+            return new RegistryReply.Listed(new Applications("1", "", content.applications()));
+        } catch (ServerReader.RefusedException refused) {
+            return new RegistryReply.Refused(refused.status());
+        } catch (MalformedDocumentException broken) {
+            return new RegistryReply.Unreadable(Secrets.hide(String.valueOf(broken.getMessage())));
+        } catch (UncheckedIOException failed) {
+            return new RegistryReply.Unreachable(Secrets.hide(String.valueOf(failed.getMessage())));
+        } catch (RuntimeException unexpected) {
+            // Without an answer, the client would never poll again.
+            return new RegistryReply.Unreadable(Secrets.hide(unexpected.toString()));
+        } finally {
+            open.forEach(exchange -> exchange.cancel(true));
+            open.clear();
+        }
+    }
+
+    private static String note(ServerReader.Content content) {
+        if (content.onlyDefaultGroup()) {
+            return "It does not list its groups, so only DEFAULT_GROUP is read. Name each group with group=.";
+        }
+        return content.unusable().stream()
+                .findFirst()
+                .map(first -> "Instances that this registry cannot hold are left out: "
+                        + content.unusable().size() + ", such as " + first.id() + " of " + first.app() + " ("
+                        + first.reason() + ").")
+                .orElse("");
+    }
+
+    private ServerReader reader(ServerAddress server) {
+        Optional<String> credentials = Optional.ofNullable(server.authorization())
+                .map(basic -> Base64.getDecoder().decode(basic.substring("Basic ".length())))
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+        Remote remote = access.remote();
+        var source = new ServerReader.Source(server.base(), credentials, remote.nacosNamespace(), remote.nacosGroups());
+        return access.nacos().open(source, this::start);
+    }
+
+    private Supplier<ServerReader.Answer> start(HttpRequest.Builder request) {
+        if (environment.nanos() - startNanos > READING.toNanos()) {
+            throw failure("its services cannot be read within " + READING.toSeconds() + " s");
+        }
+        AtomicLong total = bytesRead;
+        CompletableFuture<Received<byte[]>> exchange = Received.from(
+                http, request.build(), head -> new CountedBody(new LimitedBody(head, maxBytes), total, maxBytes));
+        open.add(exchange);
+        return () -> await(exchange);
+    }
+
+    private ServerReader.Answer await(CompletableFuture<Received<byte[]>> exchange) {
+        Duration limit = environment.realLimit(RemoteAccess.CALLS.requestTimeout());
+        try {
+            Received<byte[]> response = exchange.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            open.removeIf(CompletableFuture::isDone);
+            if (response.statusCode() == 403
+                    && HttpsGate.isRefusal(new String(response.body(), StandardCharsets.UTF_8))) {
+                throw failure(RemoteAccess.NEEDS_HTTPS);
+            }
+            return new ServerReader.Answer(response.statusCode(), response.body());
+        } catch (ExecutionException failed) {
+            throw failure(HttpTransport.reasonOf(failed.getCause() == null ? failed : failed.getCause()));
+        } catch (TimeoutException late) {
+            throw failure("no complete answer within " + limit.toMillis() + " ms");
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw failure("this node stops");
+        }
+    }
+
+    private static UncheckedIOException failure(String why) {
+        return new UncheckedIOException(why, new IOException(why));
+    }
+}

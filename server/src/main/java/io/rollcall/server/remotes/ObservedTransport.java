@@ -1,0 +1,100 @@
+package io.rollcall.server.remotes;
+
+import io.rollcall.client.RegistryReply;
+import io.rollcall.client.RegistryRequest;
+import io.rollcall.client.RegistryTransport;
+import io.rollcall.client.ServerAddress;
+import io.rollcall.client.WatchSignal;
+import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.RegisteredInstance;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reports what the Java client keeps to itself: failures and full lists. The observer hears of each before the client. */
+final class ObservedTransport implements RegistryTransport {
+    /** Called on the loop. */
+    interface Observer {
+        void failed(ServerAddress server, RegistryReply reply);
+
+        void listed(List<RegisteredInstance> all);
+    }
+
+    /** The hash of a delta has only counts, so only a full list repairs a missed replacement of an instance. */
+    static final Duration FULL_LIST_INTERVAL = Duration.ofMinutes(3);
+
+    private final RegistryTransport transport;
+    private final Loop loop;
+    private final Observer observer;
+
+    private volatile Stream watch = () -> {};
+
+    /** Confined to the loop. */
+    private long fullListNanos;
+
+    ObservedTransport(RegistryTransport transport, Loop loop, Observer observer) {
+        this.transport = transport;
+        this.loop = loop;
+        this.observer = observer;
+        this.fullListNanos = loop.nanos();
+    }
+
+    @Override
+    public boolean needsFullList() {
+        return transport.needsFullList() || loop.nanos() - fullListNanos >= FULL_LIST_INTERVAL.toNanos();
+    }
+
+    @Override
+    public void send(ServerAddress server, RegistryRequest request, Consumer<RegistryReply> whenAnswered) {
+        transport.exchange(server, request, answer -> {
+            RegistryReply reply = RemoteAccess.replyOf(answer);
+            loop.execute(() -> observe(server, request instanceof RegistryRequest.FetchAll, reply));
+            whenAnswered.accept(reply);
+        });
+    }
+
+    private void observe(ServerAddress server, boolean isFull, RegistryReply reply) {
+        boolean hasNoDeltas = reply instanceof RegistryReply.Unknown || reply.equals(new RegistryReply.Refused(403));
+        if (reply instanceof RegistryReply.Listed listed) {
+            if (isFull) {
+                fullListNanos = loop.nanos();
+                observer.listed(listed.applications().instances().toList());
+            }
+        } else if (isFull || !hasNoDeltas) {
+            observer.failed(server, reply);
+        }
+    }
+
+    @Override
+    public Stream watch(ServerAddress server, @Nullable String since, Consumer<WatchSignal> signals) {
+        List<RegisteredInstance> snapshot = new ArrayList<>();
+        watch = transport.watch(server, since, signal -> {
+            loop.execute(() -> observe(server, snapshot, signal));
+            signals.accept(signal);
+        });
+        return watch;
+    }
+
+    /** A refused watch is no failure: the client polls instead. */
+    private void observe(ServerAddress server, List<RegisteredInstance> snapshot, WatchSignal signal) {
+        if (signal instanceof WatchSignal.Snapshot part) {
+            snapshot.addAll(part.instances());
+            if (part.complete()) {
+                observer.listed(List.copyOf(snapshot));
+                snapshot.clear();
+            }
+        } else if (signal instanceof WatchSignal.Broken broken) {
+            observer.failed(server, new RegistryReply.Unreachable(broken.reason()));
+        } else if (signal instanceof WatchSignal.Bye bye) {
+            observer.failed(server, new RegistryReply.Unreachable("it ends the watch: " + bye.why()));
+        }
+    }
+
+    /** Ends the open watch without the loop, which may have ended. Any thread may call. */
+    void close() {
+        watch.close();
+    }
+}

@@ -1,0 +1,159 @@
+package io.rollcall.server.remotes;
+
+import io.rollcall.client.Backoff;
+import io.rollcall.client.ClientSettings;
+import io.rollcall.client.RegistryReply;
+import io.rollcall.client.RegistryTransport;
+import io.rollcall.client.ServerAddress;
+import io.rollcall.client.internal.http.HttpTransport;
+import io.rollcall.client.loop.Loop;
+import io.rollcall.client.tls.TrustedFile;
+import io.rollcall.client.tls.UnusableFileException;
+import io.rollcall.server.feature.ServerReader;
+import io.rollcall.server.feature.http.RelayHeader;
+import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.config.CredentialsFile;
+import io.rollcall.server.platform.config.InvalidConfigException;
+import io.rollcall.server.platform.http.guard.HttpsGate;
+import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The way to the servers of a remote, with its files read.
+ *
+ * @param servers with their credentials
+ * @param headers for the requests to a Rollcall or Eureka server; read once, when the node has started
+ */
+record RemoteAccess(
+        Remote remote,
+        List<ServerAddress> servers,
+        Optional<TrustedFile> trusted,
+        ServerReader.Factory nacos,
+        Supplier<Map<String, String>> headers) {
+
+    /** A region that comes back must be seen within seconds, so the retries stay more frequent than those of a client. */
+    static final ClientSettings.Calls CALLS = new ClientSettings.Calls(
+            Duration.ofSeconds(3),
+            Duration.ofSeconds(8),
+            Duration.ofSeconds(30),
+            Duration.ofSeconds(1),
+            new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(1)),
+            new Backoff(Duration.ofMillis(250), Duration.ofSeconds(5)));
+
+    static final String NEEDS_HTTPS = "its port speaks TLS; use https in place of http";
+
+    /** Asked for a region that it does not know, a Eureka server leaves out its copies of other regions. */
+    private static final String OWN_INSTANCES = "?regions=no-region";
+
+    /** For a watch and a poll, and for those of a client that is being replaced. */
+    private static final int REQUEST_THREADS = 4;
+
+    /** Throws {@link InvalidConfigException} if a file cannot be used. */
+    static RemoteAccess open(Remote remote, ServerReader.Factory nacos) {
+        String setting = "remotes: remote " + remote.name() + ": ";
+        Optional<String> credentials =
+                remote.credentialsFile().map(file -> CredentialsFile.read(setting + "credentials-file", file));
+        return new RemoteAccess(
+                remote,
+                remote.servers().stream()
+                        .map(server ->
+                                credentials.map(line -> with(server, line)).orElse(server))
+                        .toList(),
+                remote.trustedFile().map(file -> trusted(setting, file)),
+                nacos,
+                Map::of);
+    }
+
+    /** Tells the remote how long after a change this node's callers may still use the old list. */
+    RemoteAccess relaying(Supplier<Duration> delay) {
+        return new RemoteAccess(remote, servers, trusted, nacos, () -> RelayHeader.of(delay.get()));
+    }
+
+    private static ServerAddress with(ServerAddress server, String credentials) {
+        String user = URLEncoder.encode(credentials, StandardCharsets.UTF_8).replace("+", "%20");
+        return ServerAddress.parse(server.toString().replaceFirst("//", "//" + user + "@"), "");
+    }
+
+    private static TrustedFile trusted(String setting, Path file) {
+        try {
+            return TrustedFile.open(file);
+        } catch (UnusableFileException unusable) {
+            throw new InvalidConfigException(setting + "trusted-file: " + unusable.getMessage());
+        }
+    }
+
+    /**
+     * Creates a transport with threads of its own, so that it delays no other remote.
+     *
+     * @param maxBytes limit of one whole list
+     * @param notes gets a sentence, or an empty text, after each reading of a Nacos server; on any thread
+     */
+    RegistryTransport transport(Environment environment, Loop loop, long maxBytes, Consumer<String> notes) {
+        Executor io = environment.threads("remote-" + remote.name() + "-io", 2);
+        HttpClient.Builder http =
+                PeerHttpClient.settings(io).connectTimeout(environment.realLimit(CALLS.connectTimeout()));
+        trusted.ifPresent(file -> {
+            http.sslContext(file.context());
+            file.watch(loop, io);
+        });
+        if (remote.isNacos()) {
+            Executor reading = environment.threads("remote-" + remote.name() + "-nacos", 1);
+            return new NacosTransport(this, http.build(), reading, environment, maxBytes, notes);
+        }
+        HttpClient built = http.build();
+        Executor requests = environment.threads("remote-" + remote.name() + "-request", REQUEST_THREADS);
+        return new HttpTransport(() -> built, requests, loop, CALLS, maxBytes, OWN_INSTANCES, headers.get());
+    }
+
+    /** Returns the reply, unless its status would hide that the URL has the wrong scheme. */
+    static RegistryReply replyOf(RegistryTransport.Answer answer) {
+        return HttpsGate.isRefusal(answer.explanation()) ? new RegistryReply.Unreachable(NEEDS_HTTPS) : answer.reply();
+    }
+
+    /** Returns the URL of a server, and why its reply has no list. */
+    String explain(ServerAddress server, RegistryReply reply) {
+        if (reply instanceof RegistryReply.Unreachable unreachable) {
+            boolean needsAuthority = unreachable.reason().startsWith("no CA");
+            return server + ": " + unreachable.reason() + (needsAuthority ? "; name its CA with trusted-file=" : "");
+        }
+        if (reply instanceof RegistryReply.Unreadable unreadable) {
+            return server + " sends no list of a registry: " + unreadable.reason();
+        }
+        int status = reply instanceof RegistryReply.Refused refused ? refused.status() : 404;
+        return server + " answers " + status + ": " + meaning(server, status);
+    }
+
+    private String meaning(ServerAddress server, int status) {
+        String credentials = "the credentials in "
+                + remote.credentialsFile().map(Path::toString).orElse("the URL");
+        boolean logsIn = server.authorization() != null;
+        String login = logsIn ? "it does not accept " + credentials : "it needs a login; add credentials-file=";
+        if (status == 500 && logsIn && remote.isNacos()) {
+            return "Nacos 3 does so for a wrong password; check " + credentials + ", and its log";
+        }
+        if (status == 400 && "http".equals(server.base().getScheme())) {
+            return "many servers do so if their port speaks TLS; try https in place of http";
+        }
+        return switch (status) {
+            case 401 -> login;
+            case 403 ->
+                login + (remote.isNacos() ? "" : ", or it is a Eureka server that has just started")
+                        + ", or the user may not read the namespace";
+            case 404 -> "no registry is there; use the URL of its clients, which ends with /eureka or /nacos";
+            case 410 -> "it has turned its API off; for Nacos, set nacos.core.api.compatibility.client.enabled=true";
+            case 429, 503 -> "it is starting, or overloaded";
+            default ->
+                status / 100 == 3 ? "redirects are not followed; use the URL of the server itself" : "its log says why";
+        };
+    }
+}

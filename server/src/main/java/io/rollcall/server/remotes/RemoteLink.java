@@ -1,0 +1,384 @@
+package io.rollcall.server.remotes;
+
+import io.rollcall.client.ClientEnvironment;
+import io.rollcall.client.ClientSettings;
+import io.rollcall.client.Directory;
+import io.rollcall.client.Freshness;
+import io.rollcall.client.RegistryChange;
+import io.rollcall.client.RegistryClient;
+import io.rollcall.client.RegistryReply;
+import io.rollcall.client.RegistryTransport;
+import io.rollcall.client.ServerAddress;
+import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.server.cluster.RemoteReport;
+import io.rollcall.server.cluster.RemoteReport.State;
+import io.rollcall.server.platform.Environment;
+import io.rollcall.server.registry.compose.RemoteNamespace;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Flow;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the copy of one remote current with a Java client, which watches or polls, and chooses among the servers. To free
+ * the heap of that client, the link replaces it. Confined to a loop of its own, except for {@link #report} and {@link #close}.
+ */
+final class RemoteLink implements ObservedTransport.Observer {
+    private static final Logger log = LoggerFactory.getLogger(RemoteLink.class);
+
+    private static final Duration TICK = Duration.ofSeconds(1);
+
+    /** A copy keeps its rank for this long after a failure, so that one failed poll causes no switch. */
+    static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    /** Pause after a copy did not fit, because each try reads the whole remote. */
+    static final Duration ROOM_RETRY = Duration.ofSeconds(30);
+
+    /** A list takes several times its bytes once it is parsed, so a longer one could not be kept anyway. */
+    private static final int HEAP_PER_LIST_BYTE = 3;
+
+    private static final String MORE_HEAP = "; raise -Xmx in ROLLCALL_JAVA_OPTS";
+
+    /** How each transport says that a list exceeds its limit. */
+    private static final Pattern TOO_LONG = Pattern.compile("more than \\d+ bytes");
+
+    /** {@link Copy} has its own rule, which leaves out what the remote has borrowed. */
+    private static final ClientSettings.Distrust NO_DISTRUST = new ClientSettings.Distrust(Duration.ZERO, TICK, 0);
+
+    private final RemoteAccess access;
+    private final Limits limits;
+    private final Environment environment;
+    private final Loop loop;
+    private final Copy copy;
+
+    private final RemoteNamespace namespace;
+
+    /** Why each server failed last, by URL, until the remote is read again. */
+    private final Map<String, String> failures = new ConcurrentSkipListMap<>();
+
+    private volatile @Nullable ObservedTransport transport;
+
+    /** Null before the start, and while the heap has no room. */
+    private volatile @Nullable RegistryClient client;
+
+    /** When an earlier client last read the remote. */
+    private volatile @Nullable Long readBeforeNanos;
+
+    private volatile @Nullable String noRoom;
+    private volatile String note = "";
+    private volatile boolean closed;
+
+    private @Nullable Follower follower;
+    private @Nullable Long lostNanos;
+
+    /** Whether the last failure was a list that the heap cannot take. */
+    private boolean isTooLong;
+
+    private boolean isFailureLogged;
+
+    /** The failed requests since the last reading, and the time of the first one. */
+    private int failedRequests;
+
+    private long failingSinceNanos;
+
+    /**
+     * @param keep how long the copy of an unreadable remote stays
+     * @param heapBytes what the copy may take now
+     */
+    record Limits(Duration poll, Duration keep, LongSupplier heapBytes) {}
+
+    RemoteLink(
+            RemoteAccess access,
+            Limits limits,
+            Environment environment,
+            Loop loop,
+            Copy copy,
+            RemoteNamespace namespace) {
+        this.namespace = namespace;
+        this.access = access;
+        this.limits = limits;
+        this.environment = environment;
+        this.loop = loop;
+        this.copy = copy;
+    }
+
+    void start() {
+        RegistryTransport http = access.transport(environment, loop, maxListBytes(), text -> note = text);
+        transport = new ObservedTransport(environment.remoteTransport(http), loop, this);
+        connect();
+    }
+
+    private long maxListBytes() {
+        return Math.max(1_024, limits.heapBytes.getAsLong() / HEAP_PER_LIST_BYTE);
+    }
+
+    private void connect() {
+        ObservedTransport way = transport;
+        if (closed || way == null) {
+            return;
+        }
+        var lookUp = new ClientSettings.LookUp(true, limits.poll, false, true, NO_DISTRUST, null, maxListBytes());
+        RegistryClient started = RegistryClient.start(
+                new ClientSettings(access.servers(), "", null, lookUp, RemoteAccess.CALLS),
+                new ClientEnvironment(
+                        loop,
+                        environment.wall(),
+                        environment.random(),
+                        environment::random,
+                        way,
+                        loop::execute,
+                        loop::execute,
+                        () -> {}));
+        client = started;
+        follower = new Follower(started);
+        started.changes().subscribe(follower);
+    }
+
+    /** Passes on all changes between two directories at once, so that readers see no state that the remote never had. */
+    private final class Follower implements Flow.Subscriber<RegistryChange> {
+        private final RegistryClient source;
+        private final Directory empty;
+        private Directory applied;
+
+        /** Whether the copy has other content than {@link #applied}. */
+        private boolean differs = true;
+
+        Follower(RegistryClient source) {
+            this.source = source;
+            this.empty = source.directory();
+            this.applied = empty;
+        }
+
+        @Override
+        public void onSubscribe(Flow.Subscription subscription) {
+            subscription.request(Long.MAX_VALUE);
+        }
+
+        @Override
+        public void onNext(RegistryChange any) {
+            if (source == client && source.directory() != applied) {
+                apply();
+            }
+        }
+
+        void apply() {
+            Directory now = source.directory();
+            Map<Boolean, List<RegisteredInstance>> byRemoval = now.changesSince(differs ? empty : applied).stream()
+                    .collect(Collectors.partitioningBy(
+                            change -> change.action() == ActionType.DELETED,
+                            Collectors.mapping(RegistryChange::instance, Collectors.toList())));
+            List<RegisteredInstance> listed = byRemoval.getOrDefault(false, List.of());
+            boolean fits = differs
+                    ? copy.replaceAll(listed)
+                    : copy.apply(
+                            listed,
+                            byRemoval.getOrDefault(true, List.of()).stream()
+                                    .map(RegisteredInstance::key)
+                                    .toList());
+            applied = now;
+            differs = false;
+            Optional.ofNullable(readNanos()).ifPresent(copy::confirm);
+            if (fits) {
+                noRoom = null;
+            } else {
+                giveWay();
+            }
+        }
+
+        /** The client reports no reading that has changed nothing. */
+        void confirm() {
+            if (differs || source.directory() != applied) {
+                apply();
+            } else {
+                Optional.ofNullable(readNanos()).ifPresent(copy::confirm);
+            }
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            log.error("remote {} is no longer followed", access.remote().name(), failure);
+        }
+
+        @Override
+        public void onComplete() {}
+    }
+
+    @Override
+    public void failed(ServerAddress server, RegistryReply reply) {
+        if (!hasFailedSinceRead()) {
+            failedRequests = 0;
+            failingSinceNanos = loop.nanos();
+        }
+        failedRequests++;
+        lostNanos = loop.nanos();
+        String why = access.explain(server, reply);
+        isTooLong = TOO_LONG.matcher(why).find();
+        failures.put(server.toString(), isTooLong ? why + MORE_HEAP : why);
+        if (isTooLong) {
+            failedRequests = 0;
+            failingSinceNanos = loop.nanos();
+        }
+    }
+
+    @Override
+    public void listed(List<RegisteredInstance> all) {
+        if (hasFailedSinceRead()) {
+            copy.holdIfRestarted(all);
+        }
+    }
+
+    /** Must run at least once a second. */
+    void tick() {
+        if (follower != null && isReading() && !isUnreadable(follower.source)) {
+            follower.confirm();
+        }
+        if (!copy.apply(List.of(), List.of()) && client != null) {
+            giveWay();
+        }
+        if (!hasFailedSinceRead()) {
+            failures.clear();
+            isTooLong = false;
+        }
+        logChange(report());
+    }
+
+    /** Lets the next reading replace the whole copy, which has got instances from elsewhere. */
+    void copyChanged() {
+        if (follower != null) {
+            follower.differs = true;
+        }
+    }
+
+    /** Drops the copy, and all that the client has of it. */
+    void forget() {
+        copy.clear();
+        if (client != null) {
+            disconnect();
+            connect();
+        }
+    }
+
+    /** Whether the last request has succeeded. */
+    boolean isReading() {
+        return readNanos() != null && !hasFailedSinceRead();
+    }
+
+    /** Whether the first request has neither succeeded nor failed yet. */
+    boolean isNew() {
+        return readNanos() == null && lostNanos == null;
+    }
+
+    /** Whether the remote answers this node. One that has only outgrown the heap does, so its failovers go on. */
+    boolean isCurrent() {
+        return isTooLong || (readNanos() != null && !isLost());
+    }
+
+    /** One poll can fail at each server. */
+    private boolean isLost() {
+        return hasFailedSinceRead()
+                && failedRequests > access.servers().size()
+                && loop.nanos() - failingSinceNanos >= PATIENCE.toNanos();
+    }
+
+    private boolean hasFailedSinceRead() {
+        Long read = readNanos();
+        return lostNanos != null && (read == null || lostNanos - read >= 0);
+    }
+
+    private static boolean isUnreadable(RegistryClient current) {
+        return current.freshness().stale();
+    }
+
+    private void giveWay() {
+        noRoom = "its instances need more than the " + (limits.heapBytes.getAsLong() >> 20)
+                + " MiB that the heap budget has left for them" + MORE_HEAP;
+        disconnect();
+        loop.after(ROOM_RETRY, this::connect);
+    }
+
+    private void disconnect() {
+        follower = null;
+        readBeforeNanos = readNanos();
+        RegistryClient old = client;
+        client = null;
+        if (old != null) {
+            var unused = old.closeAsync();
+        }
+    }
+
+    private void logChange(RemoteReport report) {
+        if (report.failure() != null && !isFailureLogged) {
+            log.warn("remote {} cannot be read: {}", report.name(), report.failure());
+        } else if (report.failure() == null && isFailureLogged) {
+            log.info("remote {} can be read again", report.name());
+        }
+        isFailureLogged = report.failure() != null;
+    }
+
+    /** When a server last answered this node with its list; null if none ever has. */
+    @Nullable
+    Long readNanos() {
+        RegistryClient current = client;
+        Freshness freshness = current == null ? null : current.freshness();
+        if (freshness == null || freshness.source() == Freshness.Source.NONE) {
+            return readBeforeNanos;
+        }
+        return loop.nanos() - freshness.age().toNanos();
+    }
+
+    RemoteReport report() {
+        RegistryClient current = client;
+        boolean isHidden = namespace.isOccupied();
+        String failure = isHidden ? "a namespace with instances has its name; give the remote another one" : noRoom;
+        State state;
+        if (failure != null) {
+            state = isHidden || copy.shown() == 0 ? State.MISSING : State.STALE;
+        } else if (current != null && !isUnreadable(current)) {
+            state = current.isWatching() ? State.WATCHED : State.POLLED;
+        } else if (current == null || failures.isEmpty()) {
+            state = State.NEW;
+        } else {
+            failure = String.join("; ", failures.values());
+            state = copy.age().isEmpty() ? State.MISSING : State.STALE;
+        }
+        Long read = Stream.of(readNanos(), copy.confirmedNanos())
+                .filter(Objects::nonNull)
+                .max(Long::compare)
+                .orElse(null);
+        return new RemoteReport(
+                access.remote().name().name(),
+                access.remote().urls(),
+                state.name(),
+                isHidden ? 0 : copy.shown(),
+                copy.held(),
+                read == null ? null : Duration.ofNanos(loop.nanos() - read).toMillis(),
+                failure,
+                note.isEmpty() ? null : note,
+                copy.bytes(),
+                limits.heapBytes.getAsLong());
+    }
+
+    void close() {
+        closed = true;
+        RegistryClient current = client;
+        if (current != null) {
+            var unused = current.closeAsync();
+        }
+        ObservedTransport way = transport;
+        if (way != null) {
+            way.close();
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package io.rollcall.server.remotes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.server.CommandRun;
+import io.rollcall.server.feature.Finding;
+import io.rollcall.server.feature.http.RelayHeader;
+import io.rollcall.server.node.Features;
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.protocol.nacos.servers.NacosReader;
+import io.rollcall.server.registry.routing.Backends;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.InstanceBody;
+import java.time.Duration;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the commands say about two regions while nothing has failed. */
+class RegionCommandsTest {
+    @AutoClose
+    private final LocalNode west = new LocalNode();
+
+    private LocalNode east() {
+        west.register("SHOP", "in-west");
+        LocalNode east = new LocalNode("remotes=west=" + west.url(), "fallback=public=west");
+        Eventually.until(() -> east.get("/eureka/apps").text().contains("in-west"));
+        return east;
+    }
+
+    private long drainWaitMillis() {
+        return west.post("/api/v1/instances/SHOP/in-west/drain", "")
+                .expect(200)
+                .json()
+                .path("slowestPollMillis")
+                .asLong();
+    }
+
+    @Test
+    void ls_marks_what_is_borrowed_and_cluster_lists_the_remote() {
+        try (LocalNode east = east()) {
+            east.register("ORDERS", "in-east");
+
+            assertThat(CommandRun.at(east, "ls").out())
+                    .containsPattern("SHOP +1 +1 up; borrowed from west")
+                    .containsOnlyOnce("borrowed");
+            assertThat(CommandRun.at(east, "ls", "shop").out()).contains("borrowed from west");
+            assertThat(CommandRun.at(east, "ls", "--namespace", "west", "shop").out())
+                    .contains("in-west")
+                    .doesNotContain("borrowed");
+            assertThat(CommandRun.at(east, "cluster").out()).containsPattern("west +1 .* ago +watched +" + west.url());
+            assertThat(east.get("/metrics").text())
+                    .contains("registry_remote_heap_used_bytes{remote=\"west\"} " + east.budget.used(Share.COPIES));
+        }
+    }
+
+    @Test
+    void a_drain_names_a_wait_for_the_pollers_of_a_region_that_watches() {
+        try (LocalNode east = east()) {
+            west.pass(Duration.ofSeconds(60));
+
+            assertThat(drainWaitMillis()).isBetween(35_000L, 40_000L);
+            Eventually.until(() -> east.get("/ns/west/eureka/apps").text().contains("OUT_OF_SERVICE"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"65, 200, 65000", "86400, 200, 300000", "-1, 400, 0"})
+    void a_region_that_polls_lengthens_the_wait_up_to_a_limit(String seconds, int status, long waitMillis) {
+        west.register("SHOP", "in-west");
+
+        west.get("/eureka/apps?regions=no-region", RelayHeader.NAME, seconds).expect(status);
+
+        assertThat(drainWaitMillis()).isEqualTo(waitMillis);
+    }
+
+    @Test
+    void doctor_names_a_fallback_that_is_neither_a_remote_nor_a_namespace() {
+        String[] settings = {"remotes=west=" + west.url(), "fallback=public=wset west dev; dev=public"};
+        try (LocalNode east = new LocalNode(settings)) {
+            east.register(Backends.in("dev", Backends.at("CART", "a", "10.0.0.1", 80)));
+
+            assertThat(CommandRun.at(east, "doctor").out())
+                    .containsOnlyOnce("neither a remote")
+                    .contains("The fallback wset", "its remotes are: west");
+        }
+        assertThat(new RemotesFeature(NacosReader::new).examine(Features.config(LocalNode.settings(settings))))
+                .map(Finding::what)
+                .anyMatch(what -> what.startsWith("The fallback wset"))
+                .noneMatch(what -> what.startsWith("The fallback west"));
+    }
+
+    @Test
+    void doctor_notes_the_persistent_applications_that_can_fail_over() {
+        try (LocalNode east = new LocalNode("fallback=public=dev", "fallback-except=*-DB")) {
+            east.register("SHOP", "ephemeral");
+            east.persist(Backends.at("ORDERS-DB", "excepted", "10.0.0.1", 80));
+            east.persist(Backends.at("KAFKA", "forgotten", "10.0.0.2", 80));
+            east.putJson(
+                            "/ns/dev/api/v1/instances/REDIS/without-fallback?ephemeral=false",
+                            InstanceBody.up("REDIS", "without-fallback"))
+                    .expect(200);
+
+            assertThat(CommandRun.at(east, "doctor").out()).contains("can fail over: KAFKA.", "fallback-except");
+        }
+    }
+}
