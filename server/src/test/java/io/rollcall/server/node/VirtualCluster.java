@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import io.rollcall.raft.entry.Batch;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.peer.PeerTransport;
+import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.function.Executable;
@@ -38,6 +40,8 @@ public final class VirtualCluster implements AutoCloseable {
     private final List<VirtualNode> members;
     private final Consumer<String> events;
     private final Set<VirtualNode> isolated = ConcurrentHashMap.newKeySet();
+
+    private volatile BiConsumer<PeerRequest.Kind, byte[]> observer = (kind, request) -> {};
 
     /** Creates nodes that have not started. */
     public VirtualCluster(Path folder, int size) {
@@ -148,12 +152,18 @@ public final class VirtualCluster implements AutoCloseable {
         network.resume();
     }
 
+    /** Shows each request between nodes to the observer, on the sender's thread. */
+    void observeRequests(BiConsumer<PeerRequest.Kind, byte[]> observer) {
+        this.observer = observer;
+    }
+
     PeerTransport transportOf(VirtualNode sender) {
         return (address, kind, request, whenDone) -> {
             VirtualNode receiver = members.stream()
                     .filter(member -> address.address().startsWith(member.url()))
                     .findFirst()
                     .orElseThrow();
+            observer.accept(kind, request);
             Consumer<PeerReply> reply = PeerHttpClient.once(whenDone);
             network.execute(() -> send(sender, receiver, reply, () -> reply.accept(receiver.answer(kind, request))));
         };

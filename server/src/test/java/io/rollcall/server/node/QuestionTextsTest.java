@@ -1,0 +1,127 @@
+package io.rollcall.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.replication.peer.PeerReply;
+import io.rollcall.replication.wire.MalformedMessageException;
+import io.rollcall.replication.wire.PeerAnswer;
+import io.rollcall.replication.wire.PeerCodec;
+import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.registry.persistent.MemoryStore;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Pins the texts of the questions between peers, which nodes of the last release send and expect. */
+class QuestionTextsTest {
+    private static final String EMPTY_DIGESTS = String.join(",", Collections.nCopies(256, "0"));
+
+    private final Queue<byte[]> sent = new ConcurrentLinkedQueue<>();
+
+    @AutoClose
+    private final VirtualCluster cluster;
+
+    QuestionTextsTest(@TempDir Path folder) {
+        cluster = new VirtualCluster(folder, 2).set("fallback=dev=public");
+        cluster.observeRequests((kind, request) -> {
+            if (kind == PeerRequest.Kind.INQUIRY) {
+                sent.add(request);
+            }
+        });
+    }
+
+    private List<String> questions() throws MalformedMessageException {
+        List<String> texts = new ArrayList<>();
+        for (byte[] request : sent) {
+            var inquiry = (PeerRequest.Inquiry)
+                    PeerCodec.decodeRequest(PeerRequest.Kind.INQUIRY, request).message();
+            texts.add(inquiry.question());
+        }
+        return texts;
+    }
+
+    /** Returns what node a answers to node b. */
+    private String answer(String question) throws MalformedMessageException {
+        byte[] request = PeerCodec.encode(cluster.node("b").replica.self(), new PeerRequest.Inquiry(question));
+        var reply = (PeerReply.Answered) cluster.member("a").answer(PeerRequest.Kind.INQUIRY, request);
+        return ((PeerAnswer.Insight) PeerCodec.decodeAnswer(PeerRequest.Kind.INQUIRY, reply.answer())
+                        .message())
+                .answer();
+    }
+
+    private String answerOfSent(String question) throws MalformedMessageException {
+        assertThat(questions()).contains(question);
+        return answer(question);
+    }
+
+    @Test
+    void a_starting_node_asks_with_single_words() throws MalformedMessageException {
+        cluster.member("a").serveAllProtocols().start();
+        cluster.member("b").startWithOwnStore(MemoryStore.Fault.FAILED);
+        cluster.time.pass(Duration.ofSeconds(20));
+
+        assertThat(answerOfSent("knows-registry")).isEqualTo("NEW");
+        assertThat(answerOfSent("ready-with-entries")).isEqualTo("NO_ENTRIES");
+        assertThat(answerOfSent("held-anywhere")).isEmpty();
+        assertThat(answer("nacos-connections")).isEqualTo("0");
+        for (String unknown : List.of("", "later-question 1", "knows-registry 1", "history-of {", "callers-of")) {
+            assertThat(answer(unknown)).as(unknown).isEmpty();
+        }
+    }
+
+    @Test
+    void held_instances_travel_as_json_with_a_stamp() throws MalformedMessageException {
+        cluster.start().node("a").holdTen();
+        cluster.time.pass(Duration.ofSeconds(5));
+        String rest = "\",\"tooLong\":false,\"held\":\\[(\"HELD\",\"held-\\d\",?)+],\"applications\":\\[]}";
+
+        String report = answerOfSent("nacos-held ");
+
+        assertThat(report).matches("\\{\"stamp\":\"<97[.]\\d+[.]\\d+>" + rest);
+        assertThat(answerOfSent("nacos-held " + report.replaceAll(".*(<.*>).*", "$1")))
+                .isEqualTo("unchanged");
+        assertThat(answer("held-anywhere")).matches("\\{\"stamp\":\"" + rest);
+    }
+
+    @Test
+    void the_copy_of_a_remote_travels_as_an_age_and_pages() throws MalformedMessageException {
+        try (LocalNode west = new LocalNode()) {
+            west.register("ORDERS", "o-1");
+            cluster.member("a").linkToRemotes(VirtualNode.Link.OPEN);
+            cluster.member("b").linkToRemotes(VirtualNode.Link.CUT);
+            cluster.set("remotes=west=" + west.url()).start().time.pass(Duration.ofSeconds(5));
+
+            assertThat(answerOfSent("remote-copy west")).matches("\\d+ current");
+            assertThat(answerOfSent("remote-copy west a 0 " + EMPTY_DIGESTS))
+                    .startsWith("256 14\n{\"instance\":{")
+                    .contains("\"app\":\"ORDERS\"")
+                    .hasLineCount(2);
+            assertThat(answer("remote-copy west b 0 " + EMPTY_DIGESTS)).isEmpty();
+            assertThat(answer("remote-copy west a 0 0,0")).isEmpty();
+            assertThat(answer("remote-copy east")).isEmpty();
+        }
+    }
+
+    @Test
+    void the_questions_of_operators_travel_as_json() throws MalformedMessageException {
+        LocalNode b = cluster.start().node("b");
+        b.get("/ns/dev/api/v1/applications/orders/callers").expect(200);
+        b.get("/ns/dev/api/v1/applications/orders/peer-history?id=o-1").expect(200);
+        b.get("/page/nodes").expect(200);
+
+        assertThat(answerOfSent("callers-of DEV/ORDERS")).startsWith("{\"callers\":[],\"wholeList\":{},");
+        assertThat(answerOfSent("history-of {\"app\":\"DEV/ORDERS\",\"id\":\"o-1\",\"showsAuthors\":true}"))
+                .startsWith("{\"node\":\"a\",");
+        assertThat(answerOfSent(
+                        "{\"topic\":\"GLANCE\",\"namespace\":\"public\",\"app\":\"\",\"ids\":[],\"filter\":\"\","
+                                + "\"showsAuthors\":true}"))
+                .startsWith("{\"node\":\"a\",\"glance\":{");
+    }
+}
