@@ -246,7 +246,7 @@ public final class PeerReplicator {
         });
     }
 
-    /** Adds a function that answers inquiries on the threads that receive them. An empty text is no answer. */
+    /** Sets the function that answers inquiries on the threads that receive them. An empty text is no answer. */
     public void onInquiry(UnaryOperator<String> answerer) {
         requests.onInquiry(answerer);
     }

@@ -47,12 +47,8 @@ final class PeerRequestHandler {
         this.delivery = delivery;
     }
 
-    synchronized void onInquiry(UnaryOperator<String> answerer) {
-        UnaryOperator<String> earlier = inquiries;
-        inquiries = question -> {
-            String answer = answerer.apply(question);
-            return answer.isEmpty() ? earlier.apply(question) : answer;
-        };
+    void onInquiry(UnaryOperator<String> answerer) {
+        inquiries = answerer;
     }
 
     byte[] answer(PeerRequest.Kind kind, byte[] request) throws MalformedMessageException {

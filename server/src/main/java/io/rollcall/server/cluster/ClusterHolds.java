@@ -7,8 +7,8 @@ import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.registry.RegistryCore;
@@ -33,16 +33,17 @@ public final class ClusterHolds {
     private static final Duration SYNC_POLL = Duration.ofMillis(50);
 
     /** A starting node asks for all that its peers know, because the home may have been its own last run. */
-    private static final PeerRequest.Inquiry QUESTION = new PeerRequest.Inquiry("held-anywhere");
+    private static final PeerQuestion<PeerQuestion.None, HeldReport> QUESTION =
+            PeerQuestion.withoutParameters("held-anywhere", HeldReport.CODEC);
 
     /**
-     * The ids of held instances, by the stored name of their application. Followers must not change them.
+     * The ids of held instances, by application. Followers must not change them.
      *
      * @param byHomes those whose home has missed their renewals
      * @param all also those that are listed only because their home is silent
      * @param isComplete false if a home holds more instances than it can report
      */
-    public record Held(Map<String, Set<String>> byHomes, Map<String, Set<String>> all, boolean isComplete) {}
+    public record Held(Map<StoredName, Set<String>> byHomes, Map<StoredName, Set<String>> all, boolean isComplete) {}
 
     private final RegistryCore core;
     private final boolean hasFallbacks;
@@ -72,12 +73,10 @@ public final class ClusterHolds {
 
         Loop loop = environment.loop("held-instances");
         HeldReports reports = new HeldReports(peers, loop);
-        peers.onInquiry(reports::answer);
-        peers.answer(
-                QUESTION,
-                () -> heldByHomes.isEmpty()
-                        ? ""
-                        : HeldReport.of("", heldByHomes, any -> false).text());
+        peers.questions().answer(HeldReports.QUESTION, reports::answer);
+        peers.questions().answer(QUESTION, none -> Optional.of(heldByHomes)
+                .filter(held -> !held.isEmpty())
+                .map(held -> HeldReport.of("", held, any -> false)));
         isKnown = !hasPeers;
         loop.execute(() -> askWhenSynced(peers, reports, loop));
     }
@@ -88,18 +87,16 @@ public final class ClusterHolds {
         } else if (!core.replica().isSynced()) {
             loop.after(SYNC_POLL, () -> askWhenSynced(peers, reports, loop));
         } else {
-            peers.inquire(
-                    QUESTION,
-                    answers -> loop.execute(() -> {
-                        Map<NodeId, Set<InstanceKey>> byHome = new HashMap<>();
-                        HeldReports.parse(answers).stream()
-                                .flatMap(report -> report.keys().stream())
-                                .forEach(key -> home(key)
-                                        .ifPresent(home -> byHome.computeIfAbsent(home, first -> new HashSet<>())
-                                                .add(key)));
-                        byHome.forEach(reports::assume);
-                        tick(reports, loop);
-                    }));
+            peers.questions().ask(QUESTION, PeerQuestion.None.NONE, loop::execute, answers -> {
+                Map<NodeId, Set<InstanceKey>> byHome = new HashMap<>();
+                answers.byNode().values().stream()
+                        .flatMap(report -> report.keys().stream())
+                        .forEach(key -> home(key)
+                                .ifPresent(home -> byHome.computeIfAbsent(home, first -> new HashSet<>())
+                                        .add(key)));
+                byHome.forEach(reports::assume);
+                tick(reports, loop);
+            });
         }
     }
 
@@ -137,7 +134,7 @@ public final class ClusterHolds {
                 .filter(key -> isAt(key, home));
     }
 
-    private Stream<InstanceKey> upInstances(String application) {
+    private Stream<InstanceKey> upInstances(StoredName application) {
         return core.reader().own().instances(application).stream()
                 .filter(instance -> instance.status() == InstanceStatus.UP)
                 .map(LiveInstance::key);
@@ -157,8 +154,8 @@ public final class ClusterHolds {
                         : core.registry().leases().otherHome(lease));
     }
 
-    private static Map<String, Set<String>> ids(Stream<InstanceKey> keys) {
+    private static Map<StoredName, Set<String>> ids(Stream<InstanceKey> keys) {
         return keys.collect(
-                Collectors.groupingBy(InstanceKey::app, Collectors.mapping(InstanceKey::id, Collectors.toSet())));
+                Collectors.groupingBy(StoredName::of, Collectors.mapping(InstanceKey::id, Collectors.toSet())));
     }
 }

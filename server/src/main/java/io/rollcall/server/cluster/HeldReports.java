@@ -2,15 +2,11 @@ package io.rollcall.server.cluster;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.model.InvalidInstanceException;
-import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.cluster.KnownNode;
-import io.rollcall.replication.wire.PeerAnswer;
-import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.platform.StoredName;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,15 +15,12 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Exchanges {@link HeldReport}s with the peers, because only an instance's home knows that it holds it. Nothing is sent
  * unless the summaries say that a peer holds instances. Confined to its loop, except for {@link #answer}.
  */
 final class HeldReports {
-    private static final Logger log = LoggerFactory.getLogger(HeldReports.class);
 
     /** A node whose last beat is older may have ended, and its summaries say nothing. */
     private static final Duration RECENT = Duration.ofSeconds(2);
@@ -36,12 +29,11 @@ final class HeldReports {
     private static final int FIRST_UPDATES = 5;
 
     /**
-     * The stamps that the asker knows follow. A node with neither a Nacos port nor a fallback answers with the empty text.
-     * Earlier releases would take a JSON object for a question of the page, and fail.
+     * The parameter joins the stamps that the asker knows. A node gives no answer if it has neither a Nacos port nor a
+     * fallback.
      */
-    private static final String QUESTION = "nacos-held ";
-
-    private static final String UNCHANGED = "unchanged";
+    static final PeerQuestion<String, HeldReport> QUESTION =
+            new PeerQuestion<>("nacos-held", TextCodec.of(stamps -> stamps, Optional::of), HeldReport.CODEC);
 
     private final Peers peers;
     private final Loop loop;
@@ -64,7 +56,7 @@ final class HeldReports {
      * @param isInUse whether this node still lists an instance of a report with that home
      */
     Map<NodeId, HeldReport> update(
-            Set<InstanceKey> heldHere, Predicate<String> isHeldWhole, BiPredicate<NodeId, HeldReport> isInUse) {
+            Set<InstanceKey> heldHere, Predicate<StoredName> isHeldWhole, BiPredicate<NodeId, HeldReport> isInUse) {
         ClusterView view = peers.view();
         HeldReport now = HeldReport.of(stampStart(view.self()) + ++reports + ">", heldHere, isHeldWhole);
         if (!now.hasContentOf(own)) {
@@ -104,13 +96,13 @@ final class HeldReports {
     private void ask() {
         isAsking = true;
         String known = others.values().stream().map(HeldReport::stamp).sorted().collect(Collectors.joining());
-        peers.inquire(new PeerRequest.Inquiry(QUESTION + known), answers -> loop.execute(() -> received(answers)));
+        peers.questions().ask(QUESTION, known, loop::execute, this::received);
     }
 
-    private void received(Map<String, Optional<PeerAnswer.Insight>> answers) {
+    private void received(PeerAnswers<HeldReport> answers) {
         isAsking = false;
         List<KnownNode> nodes = peers.view().nodes();
-        for (HeldReport report : parse(answers)) {
+        for (HeldReport report : answers.byNode().values()) {
             nodes.stream()
                     .map(KnownNode::id)
                     .filter(node -> report.stamp().startsWith(stampStart(node)))
@@ -118,28 +110,10 @@ final class HeldReports {
         }
     }
 
-    /** Leaves out the answers that are no reports. */
-    static List<HeldReport> parse(Map<String, Optional<PeerAnswer.Insight>> answers) {
-        List<HeldReport> parsed = new ArrayList<>();
-        answers.forEach((node, insight) -> {
-            try {
-                insight.map(PeerAnswer.Insight::answer)
-                        .filter(text -> !text.isEmpty() && !text.equals(UNCHANGED))
-                        .map(HeldReport::parse)
-                        .ifPresent(parsed::add);
-            } catch (MalformedDocumentException | InvalidInstanceException unknown) {
-                log.debug("node {} reported its held instances in an unknown form", node, unknown);
-            }
-        });
-        return parsed;
-    }
-
-    /** Answers a peer on any thread. Returns the empty text for other questions. */
-    String answer(String question) {
-        HeldReport report = own;
-        if (!question.startsWith(QUESTION) || report.stamp().isEmpty()) {
-            return "";
-        }
-        return question.contains(report.stamp()) ? UNCHANGED : report.text();
+    /** Answers a peer on any thread. */
+    Optional<HeldReport> answer(String knownStamps) {
+        return Optional.of(own)
+                .filter(report -> !report.stamp().isEmpty())
+                .map(report -> knownStamps.contains(report.stamp()) ? HeldReport.NONE : report);
     }
 }

@@ -1,8 +1,9 @@
 package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
-import io.rollcall.replication.wire.PeerAnswer;
-import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.cluster.PeerAnswers;
+import io.rollcall.server.cluster.PeerQuestion;
+import io.rollcall.server.cluster.TextCodec;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.config.Keys;
 import java.time.Duration;
@@ -20,9 +21,10 @@ import org.slf4j.LoggerFactory;
 final class Referral {
     private static final Logger log = LoggerFactory.getLogger(Referral.class);
     private static final Duration INTERVAL = Duration.ofMillis(500);
-    private static final PeerRequest.Inquiry QUESTION = new PeerRequest.Inquiry("ready-with-entries");
+    private static final PeerQuestion<PeerQuestion.None, Offer> QUESTION =
+            PeerQuestion.withoutParameters("ready-with-entries", TextCodec.ofNames(Offer.class));
 
-    /** What a node tells a member that asks. Earlier releases tell nothing. */
+    /** What a node tells a member that asks. */
     private enum Offer {
         NOT_READY,
         NO_ENTRIES,
@@ -43,7 +45,7 @@ final class Referral {
         this.node = node;
         this.persistence = persistence;
         this.loop = loop;
-        node.peers().answer(QUESTION, () -> offer().name());
+        node.peers().questions().answer(QUESTION, none -> Optional.of(offer()));
     }
 
     private Offer offer() {
@@ -62,21 +64,20 @@ final class Referral {
     /** A starting member asks too, so that it has the answer when its wait for the entries ends. */
     private void round() {
         if (mayLackEntries()) {
-            node.peers().inquire(QUESTION, answers -> loop.execute(() -> answered(readyPeer(answers))));
+            node.peers()
+                    .questions()
+                    .ask(QUESTION, PeerQuestion.None.NONE, loop::execute, offers -> answered(readyPeer(offers)));
         } else {
             answered(Optional.empty());
         }
     }
 
-    private Optional<String> readyPeer(Map<String, Optional<PeerAnswer.Insight>> answers) {
+    private Optional<String> readyPeer(PeerAnswers<Offer> offers) {
         // A member without a log has the right list as long as its group has no entries.
-        Set<String> better = persistence.lacksEntries()
-                ? Set.of(Offer.ENTRIES.name(), Offer.NO_ENTRIES.name())
-                : Set.of(Offer.ENTRIES.name());
-        return answers.entrySet().stream()
-                .filter(peer -> peer.getValue()
-                        .filter(given -> better.contains(given.answer()))
-                        .isPresent())
+        Set<Offer> better =
+                persistence.lacksEntries() ? Set.of(Offer.ENTRIES, Offer.NO_ENTRIES) : Set.of(Offer.ENTRIES);
+        return offers.byNode().entrySet().stream()
+                .filter(peer -> better.contains(peer.getValue()))
                 .map(Map.Entry::getKey)
                 .findFirst();
     }

@@ -3,8 +3,8 @@ package io.rollcall.server.node;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.LastList;
-import io.rollcall.replication.wire.PeerAnswer;
-import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.cluster.PeerQuestion;
+import io.rollcall.server.cluster.TextCodec;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.config.Config;
@@ -15,7 +15,6 @@ import io.rollcall.server.registry.restart.RestartGrace;
 import io.rollcall.server.registry.watch.WatchHub;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,9 +27,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Restart {
     private static final Duration POLL = Duration.ofMillis(50);
-    private static final PeerRequest.Inquiry QUESTION = new PeerRequest.Inquiry("knows-registry");
+    private static final PeerQuestion<PeerQuestion.None, Knowledge> QUESTION =
+            PeerQuestion.withoutParameters("knows-registry", TextCodec.ofNames(Knowledge.class));
 
-    /** What a node tells a starting peer. Earlier releases tell nothing, and count as {@link #KNOWS}. */
+    /** What a node tells a starting peer. A missing answer counts as {@link #KNOWS}. */
     private enum Knowledge {
         KNOWS,
         /** The node has lately had its first start, and no peer knew the registry. */
@@ -77,7 +77,7 @@ final class Restart {
         if (!settled) {
             list.expect();
         }
-        node.peers().answer(QUESTION, () -> knowledge().name());
+        node.peers().questions().answer(QUESTION, none -> Optional.of(knowledge()));
     }
 
     private Knowledge knowledge() {
@@ -120,28 +120,22 @@ final class Restart {
             when(hasAllElse, this::settle);
             return;
         }
-        node.peers()
-                .inquire(
-                        QUESTION,
-                        answers -> loop.execute(() -> {
-                            knowledge = judge(answers);
-                            when(hasAllElse, this::settle);
-                        }));
+        node.peers().questions().ask(QUESTION, PeerQuestion.None.NONE, loop::execute, answers -> {
+            knowledge = judge(answers.byNode());
+            when(hasAllElse, this::settle);
+        });
     }
 
-    private Knowledge judge(Map<String, Optional<PeerAnswer.Insight>> answers) {
-        Map<String, String> said = new HashMap<>();
-        answers.forEach((peer, answer) -> answer.ifPresent(given -> said.put(peer, given.answer())));
+    private Knowledge judge(Map<String, Knowledge> said) {
         boolean sourceKnows = node.peers()
                 .copiedFrom()
-                .map(source -> said.getOrDefault(source, ""))
-                .filter(answer -> !answer.equals(Knowledge.NEW.name()) && !answer.equals(Knowledge.RESTARTED.name()))
+                .filter(source -> said.getOrDefault(source, Knowledge.KNOWS) == Knowledge.KNOWS)
                 .isPresent();
         if (sourceKnows) {
             return Knowledge.KNOWS;
         }
         // A node with a new disk learns from its peers that the cluster had clients.
-        return said.containsValue(Knowledge.RESTARTED.name()) ? Knowledge.RESTARTED : knowledge;
+        return said.containsValue(Knowledge.RESTARTED) ? Knowledge.RESTARTED : knowledge;
     }
 
     private void settle() {

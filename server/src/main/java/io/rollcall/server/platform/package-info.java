@@ -1,4 +1,4 @@
-/** What a node needs that knows nothing of a registry: its environment here, and one technique in each package below. */
+/** What the registry builds on: the environment and stored names here, and one technique in each package below. */
 @NullMarked
 package io.rollcall.server.platform;
 

@@ -5,6 +5,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AuditLog;
 import io.rollcall.server.platform.access.Identity;
@@ -111,7 +112,7 @@ public final class Permissions {
         if (caller.isEurekaServer()) {
             return identity.has(Role.EUREKA) ? null : identity.lacks(Role.EUREKA);
         }
-        return identity.refusalToChange(key.app());
+        return identity.refusalToChange(StoredName.of(key));
     }
 
     private @Nullable String anonymous() {

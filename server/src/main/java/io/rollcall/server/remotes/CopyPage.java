@@ -10,12 +10,14 @@ import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.compose.RemoteNamespace;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,7 +28,7 @@ import java.util.stream.Stream;
  * @param next the first bucket of the next page; {@link #BUCKETS} after the last one
  * @param instances all of these buckets
  */
-record CopyPage(int next, Set<Integer> buckets, List<RegisteredInstance> instances) {
+record CopyPage(int next, Set<Integer> buckets, List<RegisteredInstance> instances) implements CopyAnswer {
     static final int BUCKETS = 256;
 
     /** A page ends with the bucket that exceeds this size, so that it arrives within the time limit of an inquiry. */
@@ -55,34 +57,40 @@ record CopyPage(int next, Set<Integer> buckets, List<RegisteredInstance> instanc
         return Arrays.stream(sums).mapToObj(Long::toHexString).toList();
     }
 
-    /** Returns the text of the page that begins at the bucket {@code first}, for a peer with these digests. */
-    static String text(Collection<LiveInstance> copies, int first, List<String> theirs) {
+    /** Returns the page that begins at the bucket {@code first}, for a peer with these digests. */
+    static CopyPage of(Collection<LiveInstance> copies, int first, List<String> theirs) {
         List<String> ours = digests(copies);
         Map<Integer, List<LiveInstance>> byBucket = ours.equals(theirs)
                 ? Map.of()
                 : copies.stream().collect(Collectors.groupingBy(copy -> bucket(copy.key())));
-        StringBuilder buckets = new StringBuilder();
-        StringBuilder lines = new StringBuilder();
+        Set<Integer> buckets = new TreeSet<>();
+        List<RegisteredInstance> instances = new ArrayList<>();
+        long pageBytes = 0;
         int next = first;
-        for (; next < BUCKETS && lines.length() < USUAL_BYTES; next++) {
+        for (; next < BUCKETS && pageBytes < USUAL_BYTES; next++) {
             List<LiveInstance> bucket = byBucket.getOrDefault(next, List.of());
-            if (!ours.get(next).equals(theirs.get(next))
-                    && bucket.stream()
-                                    .mapToLong(copy -> copy.encoded().members().length)
-                                    .sum()
-                            <= MAX_BUCKET_BYTES) {
-                buckets.append(' ').append(next);
-                for (LiveInstance copy : bucket) {
-                    RegisteredInstance original = RemoteNamespace.original(RemoteNamespace.saved(copy));
-                    lines.append('\n').append(new String(EurekaJson.registration(original), UTF_8));
-                }
+            long bytes = bucket.stream()
+                    .mapToLong(copy -> copy.encoded().members().length)
+                    .sum();
+            if (!ours.get(next).equals(theirs.get(next)) && bytes <= MAX_BUCKET_BYTES) {
+                buckets.add(next);
+                bucket.forEach(copy -> instances.add(RemoteNamespace.original(RemoteNamespace.saved(copy))));
+                pageBytes += bytes;
             }
         }
-        return next + buckets.toString() + lines;
+        return new CopyPage(next, buckets, instances);
+    }
+
+    @Override
+    public String text() {
+        StringBuilder text = new StringBuilder().append(next);
+        buckets.forEach(bucket -> text.append(' ').append(bucket));
+        instances.forEach(instance -> text.append('\n').append(new String(EurekaJson.registration(instance), UTF_8)));
+        return text.toString();
     }
 
     /** Returns empty for any other text than that of {@link #text}. */
-    static Optional<CopyPage> parse(String text) {
+    static Optional<CopyAnswer> parse(String text) {
         try {
             List<Integer> head = Stream.of(text.lines().findFirst().orElse("").split(" ", -1))
                     .map(Integer::valueOf)

@@ -89,7 +89,6 @@ final class Mirror {
 
     /** Returns at once. */
     void start() {
-        node.peers().onInquiry(peers::answer);
         if (isFallback && node.grace().keepsList()) {
             int source = Objects.hash(Set.copyOf(remote.urls()), remote.nacosNamespace(), remote.nacosGroups());
             file = new CopyKeeper(node.config(), node.environment(), namespace, source, copy::age);
@@ -140,6 +139,10 @@ final class Mirror {
     /** Whether this starting node would still deny applications that it is about to borrow. */
     boolean isAwaited() {
         return isAwaited;
+    }
+
+    Optional<CopyAnswer> answer(CopyQuestion asked) {
+        return peers.answer(asked);
     }
 
     RemoteReport report() {

@@ -1,7 +1,6 @@
 package io.rollcall.server.remotes;
 
 import io.rollcall.client.loop.Loop;
-import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.registry.compose.RemoteNamespace;
@@ -12,36 +11,27 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the copy of a remote from the peer with the newest one, while this node cannot read the remote. All nodes then
- * choose alike, also one with a broken link or a new disk. Earlier releases answer with the empty text. Confined to the
- * remote's loop, except for {@link #answer}.
+ * choose alike, also one with a broken link or a new disk. Confined to the remote's loop, except for
+ * {@link #answer}.
  */
 final class PeerCopies {
-    /** The age of the copy in milliseconds, and whether the remote answers the peer itself. */
-    private static final Pattern STATE = Pattern.compile("(\\d{1,12}) (current|stale|new)");
-
-    /** The first bucket, and the asker's digests. */
-    private static final Pattern PAGE = Pattern.compile("(\\d{1,3}) ([0-9a-f,]+)");
-
     private final NodeContext node;
     private final RemoteNamespace namespace;
     private final RemoteLink link;
     private final Copy copy;
     private final Loop loop;
     private final Duration keep;
-    private final String question;
 
     /** The peers that the remote answers, and when each said so last. */
     private final Map<String, Long> readers = new HashMap<>();
 
-    /** The state that peers get. It is new until the first request has ended. */
-    private volatile String standing = "new";
+    /** The state that peers get. */
+    private volatile CopyAnswer.Link standing = CopyAnswer.Link.NEW;
 
     private long retryNanos;
     private boolean isAsking;
@@ -57,7 +47,7 @@ final class PeerCopies {
         this.copy = copy;
         this.loop = loop;
         this.keep = node.config().get(RemotesFeature.KEEP);
-        this.question = "remote-copy " + namespace.name();
+
         this.retryNanos = loop.nanos();
         this.hasAsked = node.config().get(Keys.PEERS).isEmpty();
     }
@@ -79,41 +69,35 @@ final class PeerCopies {
 
     void tick() {
         if (!link.isNew()) {
-            standing = link.isCurrent() ? "current" : "stale";
+            standing = link.isCurrent() ? CopyAnswer.Link.CURRENT : CopyAnswer.Link.STALE;
         }
         if (!isAsking && !link.isReading() && node.core().replica().isSynced()) {
             isAsking = true;
             // An age counts from the question, so a copy never gets younger on its way.
             long askedNanos = loop.nanos();
-            ask(question, answers -> newest(answers, askedNanos)
+            ask(null, answers -> newest(answers, askedNanos)
                     .filter(this::isBetter)
                     .ifPresentOrElse(this::fetchAll, this::endRound));
         }
     }
 
-    private void ask(String text, Consumer<Map<String, String>> whenAll) {
-        node.peers().inquire(new PeerRequest.Inquiry(text), answers -> {
-            Map<String, String> texts = new TreeMap<>();
-            answers.forEach((peer, answer) -> answer.ifPresent(given -> texts.put(peer, given.answer())));
-            loop.execute(() -> whenAll.accept(texts));
-        });
+    private void ask(CopyQuestion.@Nullable Page page, Consumer<Map<String, CopyAnswer>> whenAll) {
+        var question = new CopyQuestion(namespace.name().name(), page);
+        node.peers()
+                .questions()
+                .ask(CopyQuestion.TYPE, question, loop::execute, answers -> whenAll.accept(answers.byNode()));
     }
 
-    private Optional<Offer> newest(Map<String, String> answers, long askedNanos) {
+    private Optional<Offer> newest(Map<String, CopyAnswer> answers, long askedNanos) {
         List<Offer> offers = new ArrayList<>();
-        answers.forEach((peer, text) -> {
-            Matcher state = STATE.matcher(text);
-            if (state.matches()) {
-                if (state.group(2).equals("current")) {
+        answers.forEach((peer, answer) -> {
+            if (answer instanceof CopyAnswer.State state) {
+                if (state.link() == CopyAnswer.Link.CURRENT) {
                     readers.put(peer, loop.nanos());
-                } else if (state.group(2).equals("stale")) {
+                } else if (state.link() == CopyAnswer.Link.STALE) {
                     readers.remove(peer);
                 }
-                offers.add(new Offer(
-                        peer,
-                        askedNanos
-                                - Duration.ofMillis(Long.parseLong(state.group(1)))
-                                        .toNanos()));
+                offers.add(new Offer(peer, askedNanos - state.age().toNanos()));
             }
         });
         return offers.stream().max(Comparator.comparingLong(offer -> offer.confirmedNanos - askedNanos));
@@ -132,16 +116,14 @@ final class PeerCopies {
     }
 
     private void fetch(Offer offer, int first) {
-        String digests = String.join(",", CopyPage.digests(namespace.copies().values()));
-        ask(pageQuestion(offer.peer) + first + " " + digests, answers -> CopyPage.parse(
-                        answers.getOrDefault(offer.peer, ""))
-                .filter(page -> page.next() > first && !link.isReading())
-                .ifPresentOrElse(page -> take(offer, page), this::endRound));
-    }
-
-    /** Each peer gets the question, and only the named one answers it. */
-    private String pageQuestion(String peer) {
-        return question + " " + peer + " ";
+        List<String> digests = CopyPage.digests(namespace.copies().values());
+        ask(new CopyQuestion.Page(offer.peer, first, digests), answers -> {
+            if (answers.get(offer.peer) instanceof CopyPage page && page.next() > first && !link.isReading()) {
+                take(offer, page);
+            } else {
+                endRound();
+            }
+        });
     }
 
     private void take(Offer offer, CopyPage page) {
@@ -166,20 +148,18 @@ final class PeerCopies {
         hasAsked = true;
     }
 
-    /** Returns the empty text for other questions, and while this node has no copy. */
-    String answer(String asked) {
+    /** Returns empty for another remote, and while this node has no copy. */
+    Optional<CopyAnswer> answer(CopyQuestion asked) {
         Optional<Duration> age = copy.age();
-        if (age.isEmpty()) {
-            return "";
+        if (age.isEmpty() || !asked.remote().equals(namespace.name().name())) {
+            return Optional.empty();
         }
-        if (asked.equals(question)) {
-            return (age.get().toMillis() + 1) + " " + standing;
+        CopyQuestion.Page page = asked.page();
+        if (page == null) {
+            return Optional.of(new CopyAnswer.State(age.get(), standing));
         }
-        String start = pageQuestion(node.config().get(Keys.NAME));
-        Matcher page = PAGE.matcher(asked.startsWith(start) ? asked.substring(start.length()) : "");
-        List<String> digests = page.matches() ? List.of(page.group(2).split(",", CopyPage.BUCKETS + 1)) : List.of();
-        return digests.size() == CopyPage.BUCKETS
-                ? CopyPage.text(namespace.copies().values(), Integer.parseInt(page.group(1)), digests)
-                : "";
+        return page.peer().equals(node.config().get(Keys.NAME))
+                ? Optional.of(CopyPage.of(namespace.copies().values(), page.firstBucket(), page.askersDigests()))
+                : Optional.empty();
     }
 }

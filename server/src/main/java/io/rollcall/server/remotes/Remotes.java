@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The remotes of one node. Each has an equal part of the heap for copies, so that a huge one displaces no other. */
-record Remotes(List<Mirror> mirrors) implements Feature.Part {
+record Remotes(NodeContext node, List<Mirror> mirrors) implements Feature.Part {
 
     static Remotes of(NodeContext node, ServerReader.Factory nacos) {
         List<Remote> remotes = node.config().get(RemotesFeature.REMOTES);
@@ -30,11 +30,14 @@ record Remotes(List<Mirror> mirrors) implements Feature.Part {
                             node.core().watches().pollers().answerLifetime().plus(limits.poll()));
             mirrors.add(new Mirror(node, access, limits));
         }
-        return new Remotes(List.copyOf(mirrors));
+        return new Remotes(node, List.copyOf(mirrors));
     }
 
     @Override
     public void start() {
+        node.peers().questions().answer(CopyQuestion.TYPE, asked -> mirrors.stream()
+                .flatMap(mirror -> mirror.answer(asked).stream())
+                .findFirst());
         mirrors.forEach(Mirror::start);
     }
 

@@ -3,6 +3,7 @@ package io.rollcall.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.server.platform.StoredName;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -24,6 +25,6 @@ class HeldReportTest {
                 .toList();
 
         assertThat(HeldReport.parse(HeldReport.of("7", held, any -> true).text()))
-                .isEqualTo(new HeldReport("7", Set.of(), true, Set.of("ORDERS")));
+                .isEqualTo(new HeldReport("7", Set.of(), true, Set.of(new StoredName("ORDERS"))));
     }
 }

@@ -5,6 +5,7 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.cluster.ClusterReport;
+import io.rollcall.server.cluster.PeerQuestions;
 import io.rollcall.server.cluster.Peers;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
 /** Takes the place of the replication, for tests that exchange the messages of peers themselves. */
 public class HandMadePeers implements Feature, Feature.Part, Peers {
     private final DeliveryTracker.Others others;
+    private final PeerQuestions questions = new PeerQuestions((inquiry, whenAll) -> whenAll.accept(Map.of()));
 
     public HandMadePeers(DeliveryTracker.Others others) {
         this.others = others;
@@ -29,6 +31,11 @@ public class HandMadePeers implements Feature, Feature.Part, Peers {
     @Override
     public Optional<Peers> peers() {
         return Optional.of(this);
+    }
+
+    @Override
+    public PeerQuestions questions() {
+        return questions;
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.Subcommand;
@@ -14,6 +15,7 @@ import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeOptions;
 import io.rollcall.server.cli.serve.NodeProcess;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.logging.Words;
@@ -177,7 +179,7 @@ public final class RegisterCommand implements Subcommand {
             IdentityDocument caller = node.get("identity", IdentityDocument.class);
             String name = Objects.requireNonNullElse(caller.name(), "");
             Role role = Role.valueOf(caller.role().toUpperCase(Locale.ROOT));
-            if (!new Identity(name, role, caller.patterns()).mayChange(key.app())) {
+            if (!new Identity(name, role, caller.patterns()).mayChange(StoredName.of(Namespace.PUBLIC, key.app()))) {
                 throw CommandFailedException.refused("'" + Words.printable(name)
                         + "' may not register " + Words.printable(key.app())
                         + "; rollcall access add gives it a role that may");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.NearNames;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ApplicationDocument;
@@ -39,28 +40,27 @@ public record KnownNames(NodeClient node) {
 
     /** Returns a phrase that names the other namespaces and groups with this application, and a command to see one. */
     public Optional<String> whereElse(String app) {
-        String wanted = node.namespace().stored(app);
+        StoredName wanted = StoredName.of(node.namespace(), app);
         return Optional.of(otherPlaces(wanted))
                 .filter(found -> !found.isEmpty())
                 .map(found -> OtherPlaces.describe(wanted, found) + ": rollcall ls "
                         + OtherPlaces.arguments(wanted, found.get(0)));
     }
 
-    /** Returns the stored names of the applications in other namespaces and groups that have this instance. */
-    public List<String> otherPlaces(InstanceKey key) {
-        return otherPlaces(node.namespace().stored(key.app())).stream()
+    /** Returns the applications in other namespaces and groups that have this instance. */
+    public List<StoredName> otherPlaces(InstanceKey key) {
+        return otherPlaces(StoredName.of(node.namespace(), key.app())).stream()
                 .filter(app -> new InstanceClient(
-                                node.switchedTo(Namespace.ofStored(app)),
-                                new InstanceKey(Namespace.shown(app), key.id()))
+                                node.switchedTo(app.namespace()), new InstanceKey(app.shown(), key.id()))
                         .isKnown())
                 .toList();
     }
 
-    private List<String> otherPlaces(String wanted) {
+    private List<StoredName> otherPlaces(StoredName wanted) {
         return namespaces().stream()
                 .limit(MOST_SEARCHED_NAMESPACES)
                 .flatMap(namespace ->
-                        applications(node.switchedTo(namespace)).stream().map(namespace::stored))
+                        applications(node.switchedTo(namespace)).stream().map(app -> StoredName.of(namespace, app)))
                 .filter(app -> OtherPlaces.isElsewhere(wanted, app))
                 .toList();
     }
@@ -85,8 +85,8 @@ public record KnownNames(NodeClient node) {
 
     /** Explains that an instance is not known, or not even its application. */
     public CommandFailedException unknownInstance(InstanceKey key) {
-        String wanted = node.namespace().stored(key.app());
-        List<String> found = otherPlaces(key);
+        StoredName wanted = StoredName.of(node.namespace(), key.app());
+        List<StoredName> found = otherPlaces(key);
         if (!found.isEmpty()) {
             return CommandFailedException.refused(Words.printable(key.app() + " " + key.id())
                     + " is not registered here; it is " + OtherPlaces.describe(wanted, found) + ": rollcall get "

@@ -5,6 +5,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.KnownNames;
 import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
@@ -48,7 +49,7 @@ record WhyReport(InstanceKey key, Explanation explanation, List<NodeFindings> no
                 cluster));
         story.addAll(InstanceStory.ofMemory(history, now));
         KnownNames names = new KnownNames(node);
-        List<String> elsewhere = facts.isPresent() ? List.of() : names.otherPlaces(instance.key());
+        List<StoredName> elsewhere = facts.isPresent() ? List.of() : names.otherPlaces(instance.key());
         String unknown = facts.isPresent() || !elsewhere.isEmpty()
                 ? ""
                 : names.unknownInstance(instance.key()).getMessage();

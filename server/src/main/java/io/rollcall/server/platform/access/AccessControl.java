@@ -1,6 +1,7 @@
 package io.rollcall.server.platform.access;
 
 import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Keys;
@@ -27,7 +28,7 @@ public record AccessControl(
      * @throws InvalidConfigException if the file is wrong
      */
     public static AccessControl open(
-            Path file, Config config, Environment environment, Predicate<String> isRegistered) {
+            Path file, Config config, Environment environment, Predicate<StoredName> isRegistered) {
         AccessFile first = read(file);
         LoginTokens tokens = new LoginTokens(config, environment.wall(), environment.random());
         Credentials credentials = new Credentials(first, environment.loop("passwords"), tokens);

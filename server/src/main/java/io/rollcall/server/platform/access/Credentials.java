@@ -2,6 +2,7 @@ package io.rollcall.server.platform.access;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.StoredName;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +100,7 @@ public final class Credentials {
         return mayBeLogged.test(sent.name(), sent.secret()) ? sent.name() : HIDDEN_NAME;
     }
 
-    boolean isReserved(String app, Identity caller) {
+    boolean isReserved(StoredName app, Identity caller) {
         return known.isReserved(app, caller);
     }
 

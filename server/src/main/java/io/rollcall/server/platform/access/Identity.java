@@ -3,6 +3,7 @@ package io.rollcall.server.platform.access;
 import io.rollcall.client.settings.ApplicationPattern;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.StoredName;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -129,12 +130,12 @@ public record Identity(String name, Role role, List<String> patterns, List<Strin
         return namespaces.isEmpty() ? has(Role.OPERATE) : namespaces.contains("*");
     }
 
-    /** Whether this caller may change the instances of an application, given by its stored name. */
-    public boolean mayChange(String storedApp) {
-        if (!mayRead(Namespace.ofStored(storedApp))) {
+    /** Whether this caller may change the instances of an application. */
+    public boolean mayChange(StoredName application) {
+        if (!mayRead(application.namespace())) {
             return false;
         }
-        String app = Namespace.shown(storedApp);
+        String app = application.shown();
         if (role != Role.REGISTER) {
             return has(Role.REGISTER);
         }
@@ -156,18 +157,16 @@ public record Identity(String name, Role role, List<String> patterns, List<Strin
                                 : Excerpt.of(String.join(",", namespaces), LONGEST_PATTERNS));
     }
 
-    /** Explains why this caller may not change an application, given by its stored name; null if it may. */
-    public @Nullable String refusalToChange(String storedApp) {
-        if (mayChange(storedApp)) {
+    /** Explains why this caller may not change an application; null if it may. */
+    public @Nullable String refusalToChange(StoredName application) {
+        if (mayChange(application)) {
             return null;
         }
         if (!has(Role.REGISTER)) {
             return lacks(Role.REGISTER);
         }
-        String outside = refusalToRead(Namespace.ofStored(storedApp));
-        return outside != null
-                ? outside
-                : "'" + name + "' may write " + patternText() + ", not " + Namespace.shown(storedApp);
+        String outside = refusalToRead(application.namespace());
+        return outside != null ? outside : "'" + name + "' may write " + patternText() + ", not " + application.shown();
     }
 
     /** Explains that this caller lacks a role. */

@@ -2,6 +2,7 @@ package io.rollcall.server.platform.access;
 
 import io.rollcall.client.settings.ApplicationPattern;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.StoredName;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -39,9 +40,9 @@ final class KnownCallers {
     }
 
     /** Whether a name other than the caller's has a pattern for an application, other than one that matches all. */
-    boolean isReserved(String storedApp, Identity caller) {
-        Namespace namespace = Namespace.ofStored(storedApp);
-        String app = Namespace.shown(storedApp);
+    boolean isReserved(StoredName application, Identity caller) {
+        Namespace namespace = application.namespace();
+        String app = application.shown();
         return identities.stream()
                 .filter(owner -> !owner.name().equals(caller.name()) && owner.mayRead(namespace))
                 .flatMap(owner -> owner.patterns().stream())

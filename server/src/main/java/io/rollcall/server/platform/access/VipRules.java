@@ -3,6 +3,7 @@ package io.rollcall.server.platform.access;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.StoredName;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Decides which virtual addresses (VIPs) a caller may register. Spring finds instances by VIP, so a foreign VIP takes
  * the traffic of another application. Thread-safe.
  *
- * @param isRegistered tests whether an application has instances; it gets the stored name
+ * @param isRegistered tests whether an application has instances
  */
-public record VipRules(boolean isStrict, Credentials credentials, Predicate<String> isRegistered) {
+public record VipRules(boolean isStrict, Credentials credentials, Predicate<StoredName> isRegistered) {
     /**
      * The VIPs outside a caller's patterns, as the caller wrote them.
      *
@@ -62,8 +63,8 @@ public record VipRules(boolean isStrict, Credentials credentials, Predicate<Stri
         List<String> tolerated = new ArrayList<>();
         for (String vip : outside) {
             boolean isRefused = isStrict
-                    || belongsToOthers(namespace.stored(vip), caller)
-                    || belongsToOthers(namespace.stored(folded(vip)), caller);
+                    || belongsToOthers(StoredName.of(namespace, vip), caller)
+                    || belongsToOthers(StoredName.of(namespace, folded(vip)), caller);
             (isRefused ? refused : tolerated).add(vip);
         }
         return new Foreign(refused, tolerated);
@@ -76,13 +77,13 @@ public record VipRules(boolean isStrict, Credentials credentials, Predicate<Stri
         for (String element : list.split(",", -1)) {
             // Some clients strip the elements of the list.
             String vip = element.strip();
-            if (!vip.isEmpty() && !caller.mayChange(namespace.stored(vip))) {
+            if (!vip.isEmpty() && !caller.mayChange(StoredName.of(namespace, vip))) {
                 outside.add(vip);
             }
         }
     }
 
-    private boolean belongsToOthers(String name, Identity caller) {
+    private boolean belongsToOthers(StoredName name, Identity caller) {
         return !caller.mayChange(name) && (credentials.isReserved(name, caller) || isRegistered.test(name));
     }
 

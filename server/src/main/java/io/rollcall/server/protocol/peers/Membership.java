@@ -14,6 +14,7 @@ import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.cluster.ClusterReport;
+import io.rollcall.server.cluster.PeerQuestions;
 import io.rollcall.server.cluster.Peers;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
@@ -51,7 +52,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,6 +79,7 @@ final class Membership implements Feature.Part, Peers {
     private final Replica replica;
     private final PeerTransport transport;
     private final PeerReplicator replicator;
+    private final PeerQuestions questions;
     private final Discovery discovery;
     private final @Nullable PeerGate gate;
     private final AtomicBoolean begun = new AtomicBoolean();
@@ -105,6 +106,9 @@ final class Membership implements Feature.Part, Peers {
                 settings(config, node.budget()),
                 node.deliveries()::watching,
                 acknowledgements::add);
+        questions =
+                new PeerQuestions((inquiry, whenAll) -> replicator.askAll(inquiry, PeerAnswer.Insight.class, whenAll));
+        replicator.onInquiry(questions::dispatch);
         Lookup lookup =
                 new Lookup(new JdkDns(), AddressForm.NODE, tls.outgoing().isPresent() ? "https" : "http");
         discovery = new Discovery(config.get(Keys.PEERS), lookup, environment.loop("peer-lookups"), this::peersChanged);
@@ -212,18 +216,13 @@ final class Membership implements Feature.Part, Peers {
     }
 
     @Override
-    public void inquire(PeerRequest.Inquiry inquiry, Consumer<Map<String, Optional<PeerAnswer.Insight>>> whenAll) {
-        replicator.askAll(inquiry, PeerAnswer.Insight.class, whenAll);
+    public PeerQuestions questions() {
+        return questions;
     }
 
     @Override
     public Optional<String> copiedFrom() {
         return replicator.copiedFrom();
-    }
-
-    @Override
-    public void onInquiry(UnaryOperator<String> answerer) {
-        replicator.onInquiry(answerer);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.config.Keys;
@@ -46,7 +47,7 @@ public record AddressesResource(NodeContext node) {
         int count = 0;
         for (Namespace namespace : namespaces) {
             for (String app : guard.rules().of(namespace).isEmpty() ? List.<String>of() : own.applications(namespace)) {
-                for (LiveInstance instance : own.instances(namespace.stored(app))) {
+                for (LiveInstance instance : own.instances(StoredName.of(namespace, app))) {
                     if (guard.violation(instance).isPresent() && count++ < MAX_OUTSIDE) {
                         outside.add(listed(instance, List.of()));
                     }

@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.v1;
 
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.InstanceKind;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.registry.read.RegistryReader;
 import java.util.List;
@@ -30,9 +31,10 @@ record FallbackRisks(Fallbacks fallbacks, RegistryReader reader, Predicate<Names
         return borrowers()
                 .flatMap(borrower -> reader.own().applications(borrower).stream()
                         .filter(application -> !fallbacks.excepts(borrower, application))
-                        .map(borrower::stored))
+                        .map(application -> StoredName.of(borrower, application)))
                 .filter(application -> reader.own().instances(application).stream()
                         .anyMatch(instance -> instance.kind() == InstanceKind.PERSISTENT))
+                .map(StoredName::text)
                 .limit(MAX_APPLICATIONS)
                 .toList();
     }

@@ -54,8 +54,8 @@ public final class NativeApiFeature implements Feature {
 
             @Override
             public void start() {
-                node.peers().onInquiry(callers::answer);
-                node.peers().onInquiry(peerHistory::answer);
+                callers.answerPeers();
+                node.peers().questions().answer(PeerHistoryResource.QUESTION, peerHistory::answer);
             }
         };
     }

@@ -2,12 +2,12 @@ package io.rollcall.server.protocol.v1;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.wire.PeerAnswer;
-import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.cluster.PeerQuestion;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.v1.document.DocumentCodec;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import jakarta.ws.rs.DefaultValue;
@@ -17,12 +17,8 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.glassfish.grizzly.http.server.Request;
 
@@ -32,8 +28,8 @@ import org.glassfish.grizzly.http.server.Request;
  */
 @Path(NativeApiFeature.BASE + "/applications")
 public record PeerHistoryResource(NodeContext node, HistoryResource history) {
-    /** An {@link Asked} follows as JSON. */
-    private static final String QUESTION = "history-of ";
+    static final PeerQuestion<Asked, HistoryDocument> QUESTION = new PeerQuestion<>(
+            "history-of", new DocumentCodec<>(Asked.class), new DocumentCodec<>(HistoryDocument.class));
 
     /**
      * @param app the stored name
@@ -51,31 +47,17 @@ public record PeerHistoryResource(NodeContext node, HistoryResource history) {
             @Context Request request) {
         new InstanceKey(app, id.isEmpty() ? "any" : id).requireAddressable();
         Asked asked = new Asked(namespace.stored(app), id, HistoryResource.showsAuthors(request));
-        CompletableFuture<Map<String, Optional<PeerAnswer.Insight>>> answers = new CompletableFuture<>();
-        node.peers().inquire(new PeerRequest.Inquiry(QUESTION + Documents.tree(asked)), answers::complete);
-        return answers.thenApplyAsync(
-                all -> Documents.response(collect(all)), node.http().workers().executor(WorkerPool.RESPONSES));
+        return node.peers()
+                .questions()
+                .ask(QUESTION, asked, node.http().workers().executor(WorkerPool.RESPONSES))
+                .thenApply(answers -> Documents.response(
+                        new HistoryDocument.OfPeers(List.copyOf(answers.byNode().values()), answers.missing())));
     }
 
-    private static HistoryDocument.OfPeers collect(Map<String, Optional<PeerAnswer.Insight>> answers) {
-        List<HistoryDocument> histories = new ArrayList<>();
-        List<String> notAsked = new ArrayList<>();
-        new TreeMap<>(answers).forEach((name, insight) -> insight.flatMap(
-                        given -> Documents.ofPeer(given.answer(), HistoryDocument.class))
-                .ifPresentOrElse(histories::add, () -> notAsked.add(name)));
-        return new HistoryDocument.OfPeers(histories, notAsked);
-    }
-
-    /** Returns the empty text for any other question. */
-    String answer(String question) {
-        if (!question.startsWith(QUESTION)) {
-            return "";
-        }
-        return Documents.ofPeer(question.substring(QUESTION.length()), Asked.class)
-                .map(asked -> asked.id.isEmpty()
+    Optional<HistoryDocument> answer(Asked asked) {
+        return Optional.of(
+                asked.id.isEmpty()
                         ? history.document(node.registry().history().comingsAndGoings(asked.app), asked.showsAuthors)
-                        : history.document(new InstanceKey(asked.app, asked.id), asked.showsAuthors))
-                .map(document -> Documents.tree(document).toString())
-                .orElse("");
+                        : history.document(new InstanceKey(asked.app, asked.id), asked.showsAuthors));
     }
 }

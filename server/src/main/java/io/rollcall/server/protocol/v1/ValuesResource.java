@@ -12,6 +12,7 @@ import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.server.feature.http.HttpCallers;
 import io.rollcall.server.feature.http.Refusals;
 import io.rollcall.server.feature.http.RequestBodies;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.reply.Problem;
@@ -109,7 +110,7 @@ public record ValuesResource(Registry registry, RegistryReader reader) {
             LiveInstance named = registry.own(namespace.key(app, id));
             return named == null ? List.of() : List.of(named);
         }
-        return reader.own().instances(namespace.stored(app)).stream()
+        return reader.own().instances(StoredName.of(namespace, app)).stream()
                 .map(each -> registry.own(each.key()))
                 .filter(Objects::nonNull)
                 .toList();

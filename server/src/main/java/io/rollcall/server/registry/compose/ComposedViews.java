@@ -3,6 +3,7 @@ package io.rollcall.server.registry.compose;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.registry.view.ApplicationView;
 import io.rollcall.server.registry.view.Block;
@@ -64,8 +65,8 @@ public final class ComposedViews {
                         .explain());
     }
 
-    /** Replaces the ids of the instances that any node holds, by stored name. The map must not change afterwards. */
-    public void setHeld(Map<String, Set<String>> held) {
+    /** Replaces the ids of the instances that any node holds, by application. The map must not change afterwards. */
+    public void setHeld(Map<StoredName, Set<String>> held) {
         borrowed.doubt(before -> new Doubts(held, before.stale()));
     }
 

@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.compose;
 
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.view.ApplicationView;
 import java.util.HashSet;
 import java.util.Map;
@@ -9,10 +10,10 @@ import java.util.Set;
 /**
  * The facts that lower a {@link Rank}, and that no view shows. Immutable.
  *
- * @param held the ids of the held instances, by the stored name of their application
+ * @param held the ids of the held instances, by application
  * @param stale the remotes that cannot be read
  */
-record Doubts(Map<String, Set<String>> held, Set<Namespace> stale) {
+record Doubts(Map<StoredName, Set<String>> held, Set<Namespace> stale) {
     static final Doubts NONE = new Doubts(Map.of(), Set.of());
 
     Doubts withStale(Namespace remote, boolean isStale) {
@@ -22,9 +23,8 @@ record Doubts(Map<String, Set<String>> held, Set<Namespace> stale) {
     }
 
     Source source(ApplicationView application) {
+        StoredName name = new StoredName(application.name());
         return new Source(
-                application,
-                held.getOrDefault(application.name(), Set.of()),
-                !stale.isEmpty() && stale.contains(Namespace.ofStored(application.name())));
+                application, held.getOrDefault(name, Set.of()), !stale.isEmpty() && stale.contains(name.namespace()));
     }
 }

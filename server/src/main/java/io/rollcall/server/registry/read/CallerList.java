@@ -3,6 +3,7 @@ package io.rollcall.server.registry.read;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.memory.PinnedList;
 import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.view.ApplicationView;
@@ -139,9 +140,9 @@ public final class CallerList {
         return view.version();
     }
 
-    /** A hash of the applications whose stored names are accepted. Nodes that show the same have the same hash. */
-    public long digest(Predicate<String> wanted) {
-        return view.digest(wanted);
+    /** A hash of the accepted applications. Nodes that show the same have the same hash. */
+    public long digest(Predicate<StoredName> wanted) {
+        return view.digest(name -> wanted.test(new StoredName(name)));
     }
 
     /** The same for the applications with these names. */
@@ -168,9 +169,9 @@ public final class CallerList {
         }
     }
 
-    /** The blocks of the applications whose stored names are accepted. */
-    public List<Block> blocks(Predicate<String> wanted) {
-        return view.blocks(wanted);
+    /** The blocks of the accepted applications. */
+    public List<Block> blocks(Predicate<StoredName> wanted) {
+        return view.blocks(name -> wanted.test(new StoredName(name)));
     }
 
     /**

@@ -3,6 +3,7 @@ package io.rollcall.server.registry.read;
 import io.rollcall.client.model.StatusCounts;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.memory.PinnedList;
 import io.rollcall.server.registry.view.ApplicationIndex;
 import io.rollcall.server.registry.view.ViewPublisher;
@@ -24,14 +25,14 @@ public final class OwnInstances {
         this.pins = pins;
     }
 
-    /** The instances of an application, given by its stored name, sorted by id; empty if it has none. */
-    public List<LiveInstance> instances(String application) {
-        return publisher.own(Namespace.ofStored(application)).instances(application);
+    /** The instances of an application, sorted by id; empty if it has none. */
+    public List<LiveInstance> instances(StoredName application) {
+        return publisher.own(application.namespace()).instances(application.text());
     }
 
     /** The same for a read that may wait for its client. */
     public PinnedList<LiveInstance> pinnedInstances(Namespace namespace, String application) {
-        return pins.of(instances(namespace.stored(application)), shown -> shown);
+        return pins.of(instances(StoredName.of(namespace, application)), shown -> shown);
     }
 
     public @Nullable LiveInstance firstWithId(Namespace namespace, String id) {

@@ -2,6 +2,7 @@ package io.rollcall.server.registry.read;
 
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Lease;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
@@ -81,7 +82,7 @@ public final class RegistryReader {
     }
 
     /** See {@link ComposedViews#setHeld}. */
-    public void setHeld(Map<String, Set<String>> held) {
+    public void setHeld(Map<StoredName, Set<String>> held) {
         views.setHeld(held);
     }
 

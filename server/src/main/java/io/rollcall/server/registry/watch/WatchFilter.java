@@ -5,6 +5,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.read.CallerList;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -76,9 +77,8 @@ public record WatchFilter(
         return Collections.unmodifiableSortedSet(upper);
     }
 
-    /** @param stored the stored name of an application in this namespace */
-    boolean wantsApplication(String stored) {
-        String app = Namespace.shown(stored);
+    boolean wantsApplication(StoredName application) {
+        String app = application.shown();
         return (apps.isEmpty() || apps.contains(app))
                 && (prefixes.isEmpty() || prefixes.stream().anyMatch(app::startsWith));
     }
@@ -88,7 +88,7 @@ public record WatchFilter(
             return interest.names().contains(Namespace.shown(shown.key().app()))
                     || namesOf(shown).anyMatch(interest.names()::contains);
         }
-        return wantsApplication(shown.key().app())
+        return wantsApplication(StoredName.of(shown.key()))
                 && (vips.isEmpty()
                         || vips.stream()
                                 .anyMatch(vip -> Vips.contains(shown.encoded().vips(), vip)
@@ -105,7 +105,7 @@ public record WatchFilter(
     List<Change> changes(Collection<InstanceKey> keys, @Nullable CallerList before, CallerList now) {
         List<Change> changes = new ArrayList<>();
         for (InstanceKey key : keys) {
-            if (!namespace.contains(key) || !wantsApplication(key.app())) {
+            if (!namespace.contains(key) || !wantsApplication(StoredName.of(key))) {
                 continue;
             }
             LiveInstance was = before == null ? null : wanted(before.find(key));

@@ -3,6 +3,7 @@ package io.rollcall.server.platform.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -159,7 +160,7 @@ class AccessFileTest {
                             || List.of(rights.split(" ", -1)).contains(needed.name()));
         }
         assertThat(identity.roleText()).isEqualTo(role);
-        assertThat(identity.mayChange("ORDERS-2")).isEqualTo(rights.contains("REGISTER"));
-        assertThat(identity.mayChange("CART")).isEqualTo(rights.contains("OPERATE"));
+        assertThat(identity.mayChange(new StoredName("ORDERS-2"))).isEqualTo(rights.contains("REGISTER"));
+        assertThat(identity.mayChange(new StoredName("CART"))).isEqualTo(rights.contains("OPERATE"));
     }
 }

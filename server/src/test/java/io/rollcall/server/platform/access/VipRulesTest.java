@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Instant;
@@ -28,7 +29,9 @@ class VipRulesTest {
         }
         LoginTokens tokens = new LoginTokens(Config.of(Map.of()), () -> Instant.EPOCH, new SplittableRandom(1));
         return new VipRules(
-                isStrict, new Credentials(file, new ManualLoop(), tokens), List.of("STOCK", "ORDERS-EU")::contains);
+                isStrict,
+                new Credentials(file, new ManualLoop(), tokens),
+                List.of(new StoredName("STOCK"), new StoredName("ORDERS-EU"))::contains);
     }
 
     @ParameterizedTest

@@ -9,6 +9,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
@@ -111,7 +112,7 @@ class BorrowingTest {
                 .isNotNull()
                 .isSameAs(reader.list(new Namespace("dev-1")).version("orders"));
         assertThat(reader.list(cart).applications()).containsExactly("CART", "ORDERS");
-        assertThat(reader.own().instances(cart.stored("orders"))).isEmpty();
+        assertThat(reader.own().instances(StoredName.of(cart, "orders"))).isEmpty();
         assertThat(reader.own().size(cart)).isEqualTo(1);
     }
 

@@ -10,6 +10,7 @@ import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.read.CallerList;
@@ -80,7 +81,7 @@ class RankingTest {
         put("public", at("ORDERS", "10.0.0.2"));
         put("west", at("ORDERS", "10.1.0.1"));
         put("north", at("ORDERS", "10.2.0.1"));
-        views.setHeld(Map.of("ORDERS", Set.of("10.0.0.1", "gone")));
+        views.setHeld(Map.of(new StoredName("ORDERS"), Set.of("10.0.0.1", "gone")));
         assertOrders(Rank.OWN, "10.0.0.1", "10.0.0.2");
 
         put("public", at("ORDERS", "10.0.0.2").withStatus(InstanceStatus.DOWN));
@@ -98,7 +99,8 @@ class RankingTest {
         put("public", at("ORDERS", "10.0.0.1"));
         put("public", at("DEV-B/ORDERS", "10.0.0.2"));
 
-        views.setHeld(Map.of("ORDERS", Set.of("10.0.0.1"), "DEV-B/ORDERS", Set.of("10.0.0.2")));
+        views.setHeld(Map.of(
+                new StoredName("ORDERS"), Set.of("10.0.0.1"), new StoredName("DEV-B/ORDERS"), Set.of("10.0.0.2")));
 
         assertThat(reader.ranking(new Namespace("dev-b"), "orders"))
                 .contains(new Ranking("OWN_HELD", "dev-b", false, 1, 0, 0));
@@ -114,7 +116,7 @@ class RankingTest {
         assertThat(ids("canary")).containsExactly("10.1.0.3");
         assertThat(ranking("cart")).isEqualTo(new Ranking("NONE", null, false, 0, 0, 1));
 
-        views.setHeld(Map.of("CART-V2", Set.of("10.0.0.1")));
+        views.setHeld(Map.of(new StoredName("CART-V2"), Set.of("10.0.0.1")));
 
         assertThat(ids("cart")).containsExactly("10.1.0.1");
         assertThat(ids("canary")).containsExactly("10.1.0.2", "10.1.0.3");
@@ -184,7 +186,7 @@ class RankingTest {
         RemoteNamespace remote = random.nextBoolean() ? west : north;
         switch (random.nextInt(8)) {
             case 0 -> remote.setStale(random.nextBoolean());
-            case 1 -> views.setHeld(Map.of(instance.app(), Set.of(instance.id())));
+            case 1 -> views.setHeld(Map.of(new StoredName(instance.app()), Set.of(instance.id())));
             case 2 -> remote.remove(instance.key());
             case 3, 4 -> publisher.changed(live(instance).deleted(1));
             default ->

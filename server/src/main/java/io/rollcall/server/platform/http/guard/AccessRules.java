@@ -1,6 +1,7 @@
 package io.rollcall.server.platform.http.guard;
 
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.access.Verdict;
@@ -28,7 +29,7 @@ final class AccessRules {
         if (!caller.has(needed)) {
             why = caller.lacks(needed);
         } else if (app != null && !app.isBlank()) {
-            why = caller.refusalToChange(namespace.stored(app));
+            why = caller.refusalToChange(StoredName.of(namespace, app));
         } else {
             why = route.scope() == Scope.ANY ? null : caller.refusalToRead(namespace);
         }

@@ -2,11 +2,11 @@ package io.rollcall.server.protocol.nacos.grpc;
 
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.replication.wire.PeerAnswer;
-import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.cluster.PeerAnswers;
+import io.rollcall.server.cluster.PeerQuestion;
 import io.rollcall.server.cluster.Peers;
+import io.rollcall.server.cluster.TextCodec;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -24,8 +24,12 @@ public final class ClientMoves {
     /** The interval at which {@link #tick} must be called. */
     public static final Duration TICK = Duration.ofSeconds(1);
 
-    /** A node without a Nacos port, one that refuses lists, and earlier releases answer with the empty text. */
-    private static final String QUESTION = "nacos-connections";
+    /** A node gives no answer if it has no Nacos port, or refuses lists. */
+    private static final PeerQuestion<PeerQuestion.None, Integer> QUESTION = PeerQuestion.withoutParameters(
+            "nacos-connections",
+            TextCodec.of(
+                    String::valueOf,
+                    text -> text.matches("\\d{1,9}") ? Optional.of(Integer.valueOf(text)) : Optional.empty()));
 
     private final GrpcSessions sessions;
     private final BooleanSupplier mayBeRead;
@@ -43,8 +47,8 @@ public final class ClientMoves {
 
     /** Begins to tell the peers the number of connections. */
     public static ClientMoves start(GrpcSessions sessions, BooleanSupplier mayBeRead, Peers peers) {
-        peers.onInquiry(question ->
-                question.equals(QUESTION) && mayBeRead.getAsBoolean() ? Integer.toString(sessions.count()) : "");
+        peers.questions()
+                .answer(QUESTION, none -> mayBeRead.getAsBoolean() ? Optional.of(sessions.count()) : Optional.empty());
         return new ClientMoves(sessions, mayBeRead, peers);
     }
 
@@ -57,7 +61,7 @@ public final class ClientMoves {
             staying.forEach(GrpcSession::askToMove);
         } else if (++ticks % ConnectionBalance.ROUND.toSeconds() == 0
                 && balance.beginRound(newestStart(), sessions.count())) {
-            peers.inquire(new PeerRequest.Inquiry(QUESTION), answers -> shed(answers.values()));
+            peers.questions().ask(QUESTION, PeerQuestion.None.NONE, Runnable::run, this::shed);
         }
     }
 
@@ -67,13 +71,8 @@ public final class ClientMoves {
         return others.mapToLong(NodeId::incarnation).reduce(view.self().incarnation(), Math::max);
     }
 
-    private void shed(Collection<Optional<PeerAnswer.Insight>> answers) {
-        List<Integer> others = answers.stream()
-                .flatMap(Optional::stream)
-                .map(PeerAnswer.Insight::answer)
-                .filter(answer -> answer.matches("\\d{1,9}"))
-                .map(Integer::valueOf)
-                .toList();
+    private void shed(PeerAnswers<Integer> connections) {
+        List<Integer> others = List.copyOf(connections.byNode().values());
         List<GrpcSession> staying = sessions.staying();
         int moves = balance.moves(staying.size(), others);
         if (moves > 0) {

@@ -78,8 +78,8 @@ public final class ConnectionInstances {
             leases.naming.requireRightToChange(caller, service);
             next.values().forEach(instance -> leases.naming.requireAllowedAddress(instance, caller));
         }
-        List<Held> before =
-                List.copyOf(services.getOrDefault(service.stored(), Map.of()).values());
+        List<Held> before = List.copyOf(
+                services.getOrDefault(service.stored().text(), Map.of()).values());
         // New instances come first, so that subscribers never see an empty service in between.
         next.values().forEach(instance -> register(instance, caller));
         for (Held held : before) {
@@ -132,7 +132,7 @@ public final class ConnectionInstances {
         Held exact = held(Naming.key(service, named));
         return exact != null
                 ? exact
-                : services.getOrDefault(service.stored(), Map.of()).values().stream()
+                : services.getOrDefault(service.stored().text(), Map.of()).values().stream()
                         .filter(held -> held.versioned().ipAddr().equals(named.ip())
                                 && held.versioned().port().number() == named.port())
                         .min(Comparator.comparing(held -> held.versioned().id()))

@@ -4,6 +4,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.cluster.ClusterHolds;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.read.RegistryReader;
 import java.time.Duration;
@@ -27,31 +28,32 @@ public final class UnhealthyInstances {
     private final Registry registry;
     private final RegistryReader reader;
 
-    /** The ids, by the stored name of the application. */
-    private volatile Map<String, Set<String>> unhealthy = Map.of();
+    /** The ids, by application. */
+    private volatile Map<StoredName, Set<String>> unhealthy = Map.of();
 
     public UnhealthyInstances(Registry registry, RegistryReader reader) {
         this.registry = registry;
         this.reader = reader;
     }
 
-    public Set<String> of(String application) {
+    public Set<String> of(StoredName application) {
         return unhealthy.getOrDefault(application, Set.of());
     }
 
     /** Reports each application whose result has changed, once {@link #of} has it. */
     public void update(ClusterHolds.Held held, Consumer<String> changed) {
-        Map<String, Set<String>> before = unhealthy;
-        Map<String, Set<String>> now = held.isComplete() ? find(held.byHomes()) : Map.of();
+        Map<StoredName, Set<String>> before = unhealthy;
+        Map<StoredName, Set<String>> now = held.isComplete() ? find(held.byHomes()) : Map.of();
         unhealthy = now;
         Stream.concat(before.keySet().stream(), now.keySet().stream())
                 .filter(application -> !Objects.equals(before.get(application), now.get(application)))
+                .map(StoredName::text)
                 .sorted()
                 .forEach(changed);
     }
 
-    private Map<String, Set<String>> find(Map<String, Set<String>> held) {
-        Map<String, Set<String>> found = new HashMap<>();
+    private Map<StoredName, Set<String>> find(Map<StoredName, Set<String>> held) {
+        Map<StoredName, Set<String>> found = new HashMap<>();
         held.forEach((application, ids) -> {
             List<LiveInstance> instances = reader.own().instances(application);
             List<LiveInstance> renewing = instances.stream()

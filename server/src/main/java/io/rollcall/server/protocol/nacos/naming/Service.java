@@ -1,6 +1,7 @@
 package io.rollcall.server.protocol.nacos.naming;
 
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.protocol.nacos.mapping.ServiceName;
 
 /** A service of one namespace, in the spelling of the client. */
@@ -15,7 +16,7 @@ public record Service(Namespace namespace, ServiceName name) {
     }
 
     /** The stored name of the application, which is the same for all spellings. */
-    public String stored() {
-        return namespace.stored(name.vip());
+    public StoredName stored() {
+        return StoredName.of(namespace, name.vip());
     }
 }

@@ -4,6 +4,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.NoRoomException;
@@ -49,7 +50,7 @@ public final class ServiceListings {
     private final InstantSource wall;
     private final HeapBudget budget;
     private final RestartGrace grace;
-    private final Function<String, Set<String>> unhealthy;
+    private final Function<StoredName, Set<String>> unhealthy;
 
     /** By the stored name of the application. */
     private final DerivedCache<String, RenderedHosts> mapped;
@@ -64,13 +65,13 @@ public final class ServiceListings {
      */
     public record Summary(int instances, int healthy, boolean ephemeral, SortedSet<String> clusters) {}
 
-    /** @param unhealthy the ids of an application, given by its stored name, that are unhealthy in any status */
+    /** @param unhealthy the ids of an application that are unhealthy in any status */
     public ServiceListings(
             RegistryReader reader,
             InstantSource wall,
             HeapBudget budget,
             RestartGrace grace,
-            Function<String, Set<String>> unhealthy) {
+            Function<StoredName, Set<String>> unhealthy) {
         this.reader = reader;
         this.wall = wall;
         this.budget = budget;
@@ -138,7 +139,7 @@ public final class ServiceListings {
         if (version == null) {
             return RenderedHosts.NONE;
         }
-        String application = service.stored();
+        String application = service.stored().text();
         RenderedHosts before = Objects.requireNonNullElse(mapped.last(application), RenderedHosts.NONE);
         return mapped.get(
                 application,
@@ -150,7 +151,7 @@ public final class ServiceListings {
     private Set<String> held(CallerList list, Service service) {
         String application = InstanceKey.appName(service.name().vip());
         Namespace origin = list.origin(application);
-        Set<String> ids = origin == null ? Set.of() : unhealthy.apply(origin.stored(application));
+        Set<String> ids = origin == null ? Set.of() : unhealthy.apply(StoredName.of(origin, application));
         // The ids are up to a second older than the list, which may have lost its last other UP instance since.
         return ids.isEmpty() || hasOtherUp(list.instances(application), ids) ? ids : Set.of();
     }
@@ -205,7 +206,8 @@ public final class ServiceListings {
                 if (clusters.add(host.cluster)) {
                     grant.take(ENTRY_BYTES
                             + (long) NAME_CHARACTER_BYTES
-                                    * (host.cluster.length() + service.stored().length()));
+                                    * (host.cluster.length()
+                                            + service.stored().text().length()));
                 }
             }
             boolean ephemeral = hosts.stream().anyMatch(host -> host.isEphemeral);

@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.nacos.naming;
 
-import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.protocol.nacos.naming.NacosException.Code;
 import io.rollcall.server.registry.watch.CallerTable;
@@ -29,12 +28,11 @@ public record ServiceQuery(Service service, String clusters, boolean healthyOnly
     }
 
     public CallerTable.Interest interest(InetAddress address, @Nullable Identity identity) {
-        return CallerTable.Interest.of(
-                service.namespace(), Namespace.shown(service.stored()), address, identity, "Nacos");
+        return CallerTable.Interest.of(service.namespace(), service.stored().shown(), address, identity, "Nacos");
     }
 
     /** The approximate heap of this query. */
     public int bytes() {
-        return 350 + 2 * (service.stored().length() + clusters.length());
+        return 350 + 2 * (service.stored().text().length() + clusters.length());
     }
 }

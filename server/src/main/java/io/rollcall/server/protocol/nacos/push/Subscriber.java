@@ -216,7 +216,7 @@ public final class Subscriber {
         } catch (NoRoomException refused) {
             log.warn(
                     "Nacos subscribers of {} keep an old list for now: {}",
-                    subscription.query.service().stored(),
+                    subscription.query.service().stored().text(),
                     refused.getMessage());
         }
         askForTurn();

@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.v1.callers;
 
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.http.NodeState;
 import io.rollcall.server.protocol.v1.document.CallersDocument.Client;
 import io.rollcall.server.registry.read.RegistryReader;
@@ -30,12 +31,11 @@ final class CallerSearch {
     private final InstanceCounts calledBy = new InstanceCounts();
     private final InstanceCounts calls = new InstanceCounts();
 
-    /** @param application its stored name */
-    CallerSearch(String node, String application, RegistryReader reader) {
+    CallerSearch(String node, StoredName application, RegistryReader reader) {
         this.node = node;
         this.reader = reader;
-        name = Namespace.shown(application);
-        origin = Namespace.ofStored(application);
+        name = application.shown();
+        origin = application.namespace();
         for (LiveInstance instance : reader.list(origin).instances(name)) {
             aliases.addAll(Services.aliasesOf(name, instance.encoded().vips()));
             aliases.addAll(Services.aliasesOf(name, instance.encoded().secureVips()));

@@ -2,9 +2,10 @@ package io.rollcall.server.protocol.v1.callers;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.wire.PeerAnswer;
-import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.cluster.PeerQuestion;
+import io.rollcall.server.cluster.TextCodec;
 import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.config.Keys;
@@ -12,23 +13,25 @@ import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.v1.document.DocumentCodec;
 import io.rollcall.server.protocol.v1.document.Documents;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.glassfish.grizzly.http.server.Request;
 
 /** Asks all nodes for the callers of an application, and answers that question of the others. */
 @Path("api/v1/applications")
 public record CallersResource(NodeContext node) {
-    /** The stored name of the application follows. */
-    private static final String QUESTION = "callers-of ";
+    private static final PeerQuestion<StoredName, NodeCallers> QUESTION = new PeerQuestion<>(
+            "callers-of",
+            TextCodec.of(
+                    StoredName::text, text -> text.isBlank() ? Optional.empty() : Optional.of(new StoredName(text))),
+            new DocumentCodec<>(NodeCallers.class));
 
     /** An application without instances is no error, because clients may still ask for it. */
     @GET
@@ -40,25 +43,21 @@ public record CallersResource(NodeContext node) {
             throw ProblemException.badRequest(
                     "the name of an application has at most " + InstanceKey.MAX_LENGTH + " characters, and no slash");
         }
-        String application = namespace.stored(app);
+        StoredName application = StoredName.of(namespace, app);
         Identity asker = Admission.identity(request.getRequest());
-        CompletableFuture<Map<String, Optional<PeerAnswer.Insight>>> others = new CompletableFuture<>();
-        node.peers().inquire(new PeerRequest.Inquiry(QUESTION + application), others::complete);
-        return others.thenApplyAsync(
-                answers ->
+        return node.peers()
+                .questions()
+                .ask(QUESTION, application, node.http().workers().executor(WorkerPool.RESPONSES))
+                .thenApply(answers ->
                         Documents.response(new ClusterCallers(node.config().get(Keys.NAME), here(application), answers)
-                                .document(application, asker)),
-                node.http().workers().executor(WorkerPool.RESPONSES));
+                                .document(application, asker)));
     }
 
-    /** Returns the empty text for any other question. */
-    public String answer(String question) {
-        return question.startsWith(QUESTION)
-                ? Documents.tree(here(question.substring(QUESTION.length()))).toString()
-                : "";
+    public void answerPeers() {
+        node.peers().questions().answer(QUESTION, application -> Optional.of(here(application)));
     }
 
-    private NodeCallers here(String application) {
+    private NodeCallers here(StoredName application) {
         return new CallerSearch(node.config().get(Keys.NAME), application, node.reader())
                 .run(node.core().watches().callers(), node);
     }

@@ -1,15 +1,12 @@
 package io.rollcall.server.protocol.v1.callers;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.wire.PeerAnswer;
+import io.rollcall.server.cluster.PeerAnswers;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.protocol.v1.document.CallersDocument;
 import io.rollcall.server.protocol.v1.document.CallersDocument.Client;
-import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.registry.watch.CallerTable;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,7 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -37,21 +33,10 @@ final class ClusterCallers {
     private final List<InstanceCounts.AtNode> calls = new ArrayList<>();
     private final List<String> gaps = new ArrayList<>();
 
-    ClusterCallers(String node, NodeCallers own, Map<String, Optional<PeerAnswer.Insight>> others) {
+    ClusterCallers(String node, NodeCallers own, PeerAnswers<NodeCallers> others) {
         Map<String, NodeCallers> answers = new TreeMap<>(Map.of(node, own));
-        new TreeMap<>(others).forEach((name, insight) -> {
-            if (insight.isEmpty()) {
-                gaps.add("Node " + name + " did not answer, so its clients are missing.");
-                return;
-            }
-            try {
-                answers.put(
-                        name,
-                        Documents.read(Documents.parse(insight.get().answer().getBytes(UTF_8)), NodeCallers.class));
-            } catch (IOException unknownQuestion) {
-                gaps.add("Node " + name + " runs a release that does not list callers, so its clients are missing.");
-            }
-        });
+        answers.putAll(others.byNode());
+        others.missing().forEach(name -> gaps.add("Node " + name + " did not answer, so its clients are missing."));
         answers.forEach(this::add);
     }
 
@@ -80,8 +65,7 @@ final class ClusterCallers {
         }
     }
 
-    /** @param application its stored name */
-    CallersDocument document(String application, @Nullable Identity asker) {
+    CallersDocument document(StoredName application, @Nullable Identity asker) {
         Predicate<String> mayRead = namespace -> asker == null || asker.mayRead(new Namespace(namespace));
         List<Client> shown = callers.values().stream()
                 .filter(client -> mayRead.test(client.namespace()))
@@ -95,7 +79,7 @@ final class ClusterCallers {
         readers.forEach((protocol, all) -> wholeList.put(protocol, all.size()));
         Predicate<InstanceCounts.AtNode> isWholeList = call -> call.name().equals(CallerTable.ALL);
         return new CallersDocument(
-                Namespace.shown(application),
+                application.shown(),
                 shown,
                 wholeList,
                 allGaps,

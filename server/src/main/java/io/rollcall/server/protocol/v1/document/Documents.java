@@ -15,12 +15,9 @@ import io.rollcall.server.platform.memory.NoRoomException;
 import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Converts the records of this package to and from JSON. The components of a record are the fields of its document.
@@ -77,17 +74,6 @@ public final class Documents {
     /** Returns a missing node if there are no bytes. */
     public static JsonNode parse(byte[] json) throws IOException {
         return MAPPER.readTree(json);
-    }
-
-    /** Reads what another node has sent; empty if its release sends something else. */
-    public static <T extends Record> Optional<T> ofPeer(String text, Class<T> type) {
-        try {
-            return Optional.of(read(parse(text.getBytes(StandardCharsets.UTF_8)), type));
-        } catch (IOException unknown) {
-            LoggerFactory.getLogger(Documents.class)
-                    .debug("a peer sent a {} of another release", type.getSimpleName(), unknown);
-            return Optional.empty();
-        }
     }
 
     /** Converts a tree to a record, and throws if it is no such document. */

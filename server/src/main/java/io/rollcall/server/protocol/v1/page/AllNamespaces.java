@@ -5,6 +5,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.protocol.v1.why.OtherPlaces;
 import io.rollcall.server.registry.history.InstanceHistory.EventOf;
 import java.util.List;
@@ -32,7 +33,7 @@ record AllNamespaces(NodeContext node) {
                         node.core().replica().lastList().rememberedKeys(),
                         node.core().entries().checkProblems().keySet().stream(),
                         lost.map(EventOf::key)
-                                .filter(key -> instances(key.app()).isEmpty()))
+                                .filter(key -> instances(StoredName.of(key)).isEmpty()))
                 .flatMap(keys -> keys)
                 .map(key -> Namespace.of(key).name())
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -45,45 +46,44 @@ record AllNamespaces(NodeContext node) {
         return List.copyOf(troubled);
     }
 
-    private boolean hasNoneUp(String app) {
+    private boolean hasNoneUp(StoredName app) {
         return instances(app).stream().noneMatch(instance -> instance.status() == InstanceStatus.UP);
     }
 
-    /** Returns the stored names of the applications in other namespaces and groups with the same service name. */
-    Stream<String> otherPlaces(String wanted, Predicate<Namespace> mayRead) {
+    /** Returns the applications in other namespaces and groups with the same service name. */
+    Stream<StoredName> otherPlaces(StoredName wanted, Predicate<Namespace> mayRead) {
         return applications(mayRead).filter(app -> OtherPlaces.isElsewhere(wanted, app));
     }
 
-    /** Returns the stored names of the applications in the chosen namespaces. */
-    Stream<String> applications(Predicate<Namespace> isChosen) {
+    /** Returns the applications in the chosen namespaces. */
+    Stream<StoredName> applications(Predicate<Namespace> isChosen) {
         return node.reader().own().namespaces().keySet().stream()
                 .filter(isChosen)
                 .flatMap(this::applications);
     }
 
     /** Returns the first applications that have instances with all these words in their name and id. */
-    PageDocuments.Elsewhere search(Stream<String> applications, String filter) {
+    PageDocuments.Elsewhere search(Stream<StoredName> applications, String filter) {
         List<String> words = List.of(filter.strip().toLowerCase(Locale.ROOT).split("\\s+", -1));
         return new PageDocuments.Elsewhere(applications
-                .map(app -> new PageDocuments.Place(
-                        Namespace.ofStored(app).name(), Namespace.shown(app), matches(app, words)))
+                .map(app -> new PageDocuments.Place(app.namespace().name(), app.shown(), matches(app, words)))
                 .filter(place -> place.instances() > 0)
                 .limit(MOST_PLACES)
                 .toList());
     }
 
-    private int matches(String app, List<String> words) {
+    private int matches(StoredName app, List<String> words) {
         return (int) instances(app).stream()
-                .map(instance -> (Namespace.shown(app) + "\n" + instance.key().id()).toLowerCase(Locale.ROOT))
+                .map(instance -> (app.shown() + "\n" + instance.key().id()).toLowerCase(Locale.ROOT))
                 .filter(text -> words.stream().allMatch(text::contains))
                 .count();
     }
 
-    private Stream<String> applications(Namespace namespace) {
-        return node.reader().own().applications(namespace).stream().map(namespace::stored);
+    private Stream<StoredName> applications(Namespace namespace) {
+        return node.reader().own().applications(namespace).stream().map(app -> StoredName.of(namespace, app));
     }
 
-    private List<LiveInstance> instances(String app) {
+    private List<LiveInstance> instances(StoredName app) {
         return node.reader().own().instances(app);
     }
 }

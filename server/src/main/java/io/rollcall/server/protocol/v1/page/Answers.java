@@ -3,6 +3,7 @@ package io.rollcall.server.protocol.v1.page;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.feature.Finding;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.protocol.v1.findings.HoldRules;
 import io.rollcall.server.protocol.v1.why.Diagnosis;
@@ -88,7 +89,7 @@ record Answers(List<NodeAnswer> nodes, List<String> notAsked) {
                 .toList());
     }
 
-    PageDocuments.Story story(InstanceKey key, List<String> elsewhere, Instant now) {
+    PageDocuments.Story story(InstanceKey key, List<StoredName> elsewhere, Instant now) {
         List<NodeFindings> findings =
                 nodes.stream().map(node -> node.findings(key, elsewhere)).toList();
         Explanation explanation = Explanation.of(key, findings, List.of(), now);

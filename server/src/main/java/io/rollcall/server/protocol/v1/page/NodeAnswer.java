@@ -3,6 +3,7 @@ package io.rollcall.server.protocol.v1.page;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
@@ -35,7 +36,7 @@ record NodeAnswer(
             HistoryDocument history,
             List<String> story) {}
 
-    NodeFindings findings(InstanceKey key, List<String> elsewhere) {
+    NodeFindings findings(InstanceKey key, List<StoredName> elsewhere) {
         Findings found = Objects.requireNonNull(findings);
         Optional<InstanceFacts> facts = found.document == null || found.listed == null
                 ? Optional.empty()

@@ -32,7 +32,7 @@ public final class PagePart implements Feature.Part {
 
     @Override
     public void start() {
-        node.peers().onInquiry(queries::answer);
+        node.peers().questions().answer(PeerQueries.QUESTION, question -> Optional.of(local.answer(question)));
         lastHour.start();
     }
 }

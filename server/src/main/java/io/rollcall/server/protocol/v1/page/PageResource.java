@@ -5,6 +5,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.server.feature.Finding;
 import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
@@ -129,9 +130,9 @@ public final class PageResource {
         requireShort(filter);
         Namespace chosen = namespace(request);
         AllNamespaces all = new AllNamespaces(node);
-        Stream<String> applications = app.isBlank()
+        Stream<StoredName> applications = app.isBlank()
                 ? all.applications(mayRead(request).and(other -> !other.equals(chosen)))
-                : all.otherPlaces(chosen.stored(app), mayRead(request));
+                : all.otherPlaces(StoredName.of(chosen, app), mayRead(request));
         return Documents.response(all.search(applications, filter));
     }
 
@@ -175,11 +176,11 @@ public final class PageResource {
         }
         Question question = question(Question.Topic.STORY, app, List.of(id), "", request);
         InstanceKey key = question.keys().get(0);
-        List<String> elsewhere = node.registry().registered(key) != null
+        List<StoredName> elsewhere = node.registry().registered(key) != null
                 ? List.of()
                 : new AllNamespaces(node)
-                        .otherPlaces(key.app(), mayRead(request))
-                        .filter(other -> node.registry().registered(new InstanceKey(other, id)) != null)
+                        .otherPlaces(StoredName.of(key), mayRead(request))
+                        .filter(other -> node.registry().registered(new InstanceKey(other.text(), id)) != null)
                         .toList();
         return ask(
                 question,

@@ -3,6 +3,7 @@ package io.rollcall.server.protocol.v1.why;
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.registry.health.CheckState.Standing;
 import java.time.Duration;
@@ -177,12 +178,13 @@ public record Diagnosis(String cause, String next) {
 
     /** Explains why no node lists an instance. */
     private static Diagnosis ofMissing(InstanceKey key, NodeFindings node, List<PastEvent> past, Instant now) {
-        List<String> elsewhere = node.elsewhere();
+        List<StoredName> elsewhere = node.elsewhere();
         if (past.isEmpty() && !elsewhere.isEmpty()) {
             return new Diagnosis(
-                    "is not registered here, but " + OtherPlaces.describe(key.app(), elsewhere),
+                    "is not registered here, but " + OtherPlaces.describe(StoredName.of(key), elsewhere),
                     "Callers find only instances of their own namespace and group. To see it: rollcall why "
-                            + OtherPlaces.arguments(key.app(), elsewhere.get(0)) + " " + Words.argument(key.id()));
+                            + OtherPlaces.arguments(StoredName.of(key), elsewhere.get(0)) + " "
+                            + Words.argument(key.id()));
         }
         if (past.isEmpty()) {
             return new Diagnosis(
@@ -207,7 +209,7 @@ public record Diagnosis(String cause, String next) {
         // Stages often use the same ids, so what happened here comes first.
         String namesake = elsewhere.isEmpty()
                 ? ""
-                : ". An instance with this id is " + OtherPlaces.describe(key.app(), elsewhere);
+                : ". An instance with this id is " + OtherPlaces.describe(StoredName.of(key), elsewhere);
         String state = last.event().equals("HIDDEN") ? "is hidden. " : "is not registered. ";
         return new Diagnosis(state + ago(last, now) + ", it " + last.withAuthor() + namesake, next);
     }

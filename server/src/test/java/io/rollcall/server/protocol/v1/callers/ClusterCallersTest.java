@@ -3,13 +3,14 @@ package io.rollcall.server.protocol.v1.callers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.wire.PeerAnswer;
+import io.rollcall.server.cluster.PeerAnswers;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.protocol.v1.document.CallersDocument;
+import io.rollcall.server.protocol.v1.document.DocumentCodec;
 import io.rollcall.server.registry.watch.CallerTable.Interest;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ClusterCallersTest {
@@ -30,14 +31,16 @@ class ClusterCallersTest {
 
     @Test
     void the_clients_of_an_older_node_are_listed_without_their_applications() {
-        var older = new PeerAnswer.Insight(
-                """
+        var older = new DocumentCodec<>(NodeCallers.class)
+                .decode(
+                        """
                 {"callers": [{"address": "10.0.0.1", "identity": null, "protocol": "Nacos", "namespace": "public",
                   "readSecondsAgo": null, "nodes": ["b"]}], "wholeList": {}, "forgets": false, "cut": false}
                 """);
 
-        CallersDocument all =
-                new ClusterCallers("a", calledBy(1), Map.of("b", Optional.of(older))).document("ORDERS", null);
+        CallersDocument all = new ClusterCallers(
+                        "a", calledBy(1), new PeerAnswers<>(Map.of("b", older.orElseThrow()), List.of()))
+                .document(new StoredName("ORDERS"), null);
 
         assertThat(all.callers()).extracting(CallersDocument.Client::address).containsExactly("10.0.0.1");
         assertThat(all.calledBy()).containsExactly(new CallersDocument.Dependency("APP-0", "public", 1));
@@ -47,8 +50,9 @@ class ClusterCallersTest {
 
     @Test
     void a_node_limits_the_names_in_its_answer_and_says_so() {
-        CallersDocument all =
-                new ClusterCallers("a", calledBy(NodeCallers.MOST + 1), Map.of()).document("ORDERS", null);
+        CallersDocument all = new ClusterCallers(
+                        "a", calledBy(NodeCallers.MOST + 1), new PeerAnswers<>(Map.of(), List.of()))
+                .document(new StoredName("ORDERS"), null);
 
         assertThat(all.calledBy()).hasSize(NodeCallers.MOST);
         assertThat(all.gaps()).containsExactly("Node a has too many clients to count all by application.");

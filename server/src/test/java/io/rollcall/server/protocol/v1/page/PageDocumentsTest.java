@@ -9,6 +9,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.CommandRun;
+import io.rollcall.server.cluster.PeerQuestions;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.platform.http.AccessList;
@@ -149,10 +150,10 @@ class PageDocumentsTest {
 
     @Test
     void a_node_answers_a_question_of_a_later_release_with_nothing() {
-        PeerQueries queries = new PeerQueries(node.node, new LocalAnswers(node.node));
+        PeerQuestions questions = node.node.peers().questions();
 
-        assertThat(queries.answer("{\"topic\":\"LATER\"}")).isEmpty();
-        assertThat(queries.answer("{\"topic\":\"GLANCE\",\"namespace\":\"public\",\"later\":1}"))
+        assertThat(questions.dispatch("{\"topic\":\"LATER\"}")).isEmpty();
+        assertThat(questions.dispatch("{\"topic\":\"GLANCE\",\"namespace\":\"public\",\"later\":1}"))
                 .contains("steered");
     }
 

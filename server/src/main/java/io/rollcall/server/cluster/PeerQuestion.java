@@ -1,0 +1,41 @@
+package io.rollcall.server.cluster;
+
+import java.util.Optional;
+
+/**
+ * A question about the state of another node. It changes nothing there. Its text is the name, a blank and the parameters.
+ * Nodes of the last release use the same texts, so a name and its codecs must stay compatible.
+ */
+public record PeerQuestion<Q, A>(String name, TextCodec<Q> parameters, TextCodec<A> answer) {
+    /** The name of the one question whose whole text is a JSON object. */
+    public static final String JSON_OBJECT = "{";
+
+    /** The parameters of a question whose text is only its name. */
+    public enum None {
+        NONE
+    }
+
+    public static <A> PeerQuestion<None, A> withoutParameters(String name, TextCodec<A> answer) {
+        return new PeerQuestion<>(
+                name,
+                TextCodec.of(none -> "", text -> text.isEmpty() ? Optional.of(None.NONE) : Optional.empty()),
+                answer);
+    }
+
+    static String nameIn(String text) {
+        return text.startsWith(JSON_OBJECT) ? JSON_OBJECT : text.split(" ", 2)[0];
+    }
+
+    String encode(Q asked) {
+        return asked instanceof None ? name : prefix() + parameters.encode(asked);
+    }
+
+    /** @param text begins with the name */
+    Optional<Q> decode(String text) {
+        return parameters.decode(text.equals(name) ? "" : text.substring(prefix().length()));
+    }
+
+    private String prefix() {
+        return name.equals(JSON_OBJECT) ? "" : name + " ";
+    }
+}

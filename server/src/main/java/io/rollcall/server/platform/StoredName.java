@@ -1,0 +1,33 @@
+package io.rollcall.server.platform;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
+
+/**
+ * The name of an application with its {@link Namespace}, such as {@code DEV/ORDERS}. In {@code public}, it has the same text as
+ * the name that callers see, so only this type prevents a mix-up.
+ */
+public record StoredName(String text) {
+    /** @param application without a namespace, in any letter case */
+    public static StoredName of(Namespace namespace, String application) {
+        return new StoredName(namespace.stored(application));
+    }
+
+    public static StoredName of(InstanceKey stored) {
+        return new StoredName(stored.app());
+    }
+
+    public Namespace namespace() {
+        return Namespace.ofStored(text);
+    }
+
+    /** The name without its namespace, as answers show it. */
+    public String shown() {
+        return Namespace.shown(text);
+    }
+
+    @Override
+    public String toString() {
+        return text;
+    }
+}

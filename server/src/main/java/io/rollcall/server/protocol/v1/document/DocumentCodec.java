@@ -1,0 +1,28 @@
+package io.rollcall.server.protocol.v1.document;
+
+import io.rollcall.server.cluster.TextCodec;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Converts a record to the JSON of a question between peers, and back. Its first use loads the mapper. */
+public record DocumentCodec<T extends Record>(Class<T> type) implements TextCodec<T> {
+    private static final Logger log = LoggerFactory.getLogger(DocumentCodec.class);
+
+    @Override
+    public String encode(T document) {
+        return Documents.tree(document).toString();
+    }
+
+    @Override
+    public Optional<T> decode(String text) {
+        try {
+            return Optional.of(Documents.read(Documents.parse(text.getBytes(StandardCharsets.UTF_8)), type));
+        } catch (IOException unknown) {
+            log.debug("a peer sent a {} of another release", type.getSimpleName(), unknown);
+            return Optional.empty();
+        }
+    }
+}
