@@ -165,8 +165,10 @@ public final class Json {
     /** Returns the parser's message and position for the sender, without a copy of the document. */
     public static MalformedDocumentException malformed(IOException broken) {
         if (!(broken instanceof JsonProcessingException json)) {
-            return new MalformedDocumentException(
+            var unreadable = new MalformedDocumentException(
                     "cannot be read: " + Excerpt.of(String.valueOf(broken.getMessage()), 200));
+            unreadable.initCause(broken);
+            return unreadable;
         }
         JsonLocation at = json.getLocation();
         String where = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();

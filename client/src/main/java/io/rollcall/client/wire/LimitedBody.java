@@ -1,6 +1,5 @@
 package io.rollcall.client.wire;
 
-import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -44,7 +43,7 @@ public final class LimitedBody implements HttpResponse.BodySubscriber<byte[]> {
         if (subscription != null) {
             subscription.cancel();
         }
-        whole.onError(new IOException("the answer has more than " + maxBytes + " bytes"));
+        whole.onError(new TooLargeException("the answer", maxBytes));
     }
 
     @Override

@@ -43,7 +43,7 @@ public final class LimitedInputStream extends FilterInputStream {
     private void add(long bytes) throws IOException {
         count += bytes;
         if (count > maxBytes) {
-            throw new IOException("it has more than " + maxBytes + " bytes");
+            throw new TooLargeException("it", maxBytes);
         }
     }
 }

@@ -57,7 +57,7 @@ public final class MembershipChanges {
         adds.values().removeIf(CompletableFuture::isDone);
         CompletableFuture<MembershipResult> answer =
                 adds.computeIfAbsent(member, this::beginAdd).copy();
-        timers.after(ADD_WAIT, () -> answer.complete(new MembershipResult.Refused(MembershipResult.STILL_CATCHING_UP)));
+        timers.after(ADD_WAIT, () -> answer.complete(new MembershipResult.CatchingUp()));
         return answer;
     }
 

@@ -11,6 +11,5 @@ public sealed interface MembershipResult {
     record Refused(String why) implements MembershipResult {}
 
     /** The answer to an add that goes on. The same request waits for it again. */
-    String STILL_CATCHING_UP =
-            "the new member is still catching up, and is added when it has; repeat the request to wait for it";
+    record CatchingUp() implements MembershipResult {}
 }

@@ -63,7 +63,7 @@ class MembershipChangesTest {
             CompletableFuture<MembershipResult> repeated = changes.add(members.get(1));
             requests.settle();
 
-            assertThat(why(first.join())).isEqualTo(MembershipResult.STILL_CATCHING_UP);
+            assertThat(first.join()).isEqualTo(new MembershipResult.CatchingUp());
             assertThat(repeated.join()).isEqualTo(new MembershipResult.Done(List.of("n0", "n1")));
         }
     }

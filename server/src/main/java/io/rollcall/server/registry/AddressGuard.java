@@ -103,7 +103,7 @@ public final class AddressGuard {
                 ? "; set spring.cloud.nacos.discovery.ip, or spring.cloud.nacos.discovery.register-enabled=false to only"
                         + " call others"
                 : "; register an address in these networks, or add its network to that setting";
-        return new Outcome.Refused(Outcome.Reason.FORBIDDEN, why + advice);
+        return new Outcome.Refused(Outcome.Reason.ADDRESS_NOT_ALLOWED, why + advice);
     }
 
     /** Explains why an instance of this cluster could not register anew; empty if it could. */

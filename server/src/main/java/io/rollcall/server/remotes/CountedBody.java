@@ -1,6 +1,6 @@
 package io.rollcall.server.remotes;
 
-import java.io.IOException;
+import io.rollcall.client.wire.TooLargeException;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -37,7 +37,7 @@ final class CountedBody implements HttpResponse.BodySubscriber<byte[]> {
         if (totalBytes.addAndGet(
                         buffers.stream().mapToLong(ByteBuffer::remaining).sum())
                 > maxBytes) {
-            body.onError(new IOException("its answers have more than " + maxBytes + " bytes"));
+            body.onError(new TooLargeException("its list", maxBytes));
             cancel.run();
         } else {
             body.onNext(buffers);

@@ -4,14 +4,15 @@ import io.rollcall.client.RegistryReply;
 import io.rollcall.client.RegistryRequest;
 import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.ServerAddress;
-import io.rollcall.client.internal.http.HttpTransport;
+import io.rollcall.client.internal.http.HttpFailure;
 import io.rollcall.client.model.Applications;
 import io.rollcall.client.wire.LimitedBody;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.platform.Environment;
-import io.rollcall.server.platform.http.guard.HttpsGate;
 import io.rollcall.server.platform.http.outgoing.Received;
+import io.rollcall.server.platform.http.reply.ProblemCode;
+import io.rollcall.server.platform.http.reply.ReceivedProblem;
 import io.rollcall.server.platform.logging.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Shows Nacos servers to the Java client as servers without deltas and watches. The state is confined to one thread. */
@@ -46,6 +48,7 @@ final class NacosTransport implements RegistryTransport {
     private final Environment environment;
     private final long maxBytes;
     private final Consumer<String> notes;
+    private final Function<HttpFailure, String> failures;
 
     /** Each reader keeps the token of its login. */
     private final Map<ServerAddress, ServerReader> readers = new HashMap<>();
@@ -62,13 +65,15 @@ final class NacosTransport implements RegistryTransport {
             Executor thread,
             Environment environment,
             long maxBytes,
-            Consumer<String> notes) {
+            Consumer<String> notes,
+            Function<HttpFailure, String> failures) {
         this.access = access;
         this.http = http;
         this.thread = thread;
         this.environment = environment;
         this.maxBytes = maxBytes;
         this.notes = notes;
+        this.failures = failures;
     }
 
     @Override
@@ -149,13 +154,12 @@ final class NacosTransport implements RegistryTransport {
         try {
             Received<byte[]> response = exchange.get(limit.toMillis(), TimeUnit.MILLISECONDS);
             open.removeIf(CompletableFuture::isDone);
-            if (response.statusCode() == 403
-                    && HttpsGate.isRefusal(new String(response.body(), StandardCharsets.UTF_8))) {
+            if (response.statusCode() == 403 && ReceivedProblem.codeOf(response.body()) == ProblemCode.TLS_REQUIRED) {
                 throw failure(RemoteAccess.NEEDS_HTTPS);
             }
             return new ServerReader.Answer(response.statusCode(), response.body());
         } catch (ExecutionException failed) {
-            throw failure(HttpTransport.reasonOf(failed.getCause() == null ? failed : failed.getCause()));
+            throw failure(failures.apply(HttpFailure.of(failed)));
         } catch (TimeoutException late) {
             throw failure("no complete answer within " + limit.toMillis() + " ms");
         } catch (InterruptedException stopped) {

@@ -5,8 +5,10 @@ import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryReply;
 import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.ServerAddress;
+import io.rollcall.client.internal.http.HttpFailure;
 import io.rollcall.client.internal.http.HttpTransport;
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.tls.TlsFailure;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.client.tls.UnusableFileException;
 import io.rollcall.server.feature.ServerReader;
@@ -14,8 +16,9 @@ import io.rollcall.server.feature.http.RelayHeader;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.config.CredentialsFile;
 import io.rollcall.server.platform.config.InvalidConfigException;
-import io.rollcall.server.platform.http.guard.HttpsGate;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
+import io.rollcall.server.platform.http.reply.ProblemCode;
+import io.rollcall.server.platform.http.reply.ReceivedProblem;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -50,6 +54,7 @@ record RemoteAccess(
             new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(1)),
             new Backoff(Duration.ofMillis(250), Duration.ofSeconds(5)));
 
+    static final String MORE_HEAP = "; raise -Xmx in ROLLCALL_JAVA_OPTS";
     static final String NEEDS_HTTPS = "its port speaks TLS; use https in place of http";
 
     /** Asked for a region that it does not know, a Eureka server leaves out its copies of other regions. */
@@ -97,8 +102,14 @@ record RemoteAccess(
      *
      * @param maxBytes limit of one whole list
      * @param notes gets a sentence, or an empty text, after each reading of a Nacos server; on any thread
+     * @param listener gets the cause of a failed request before its reply; on any thread
      */
-    RegistryTransport transport(Environment environment, Loop loop, long maxBytes, Consumer<String> notes) {
+    RegistryTransport transport(
+            Environment environment, Loop loop, long maxBytes, Consumer<String> notes, Consumer<HttpFailure> listener) {
+        Function<HttpFailure, String> failures = failure -> {
+            listener.accept(failure);
+            return failure.why() + remedy(failure);
+        };
         Executor io = environment.threads("remote-" + remote.name() + "-io", 2);
         HttpClient.Builder http =
                 PeerHttpClient.settings(io).connectTimeout(environment.realLimit(CALLS.connectTimeout()));
@@ -108,23 +119,31 @@ record RemoteAccess(
         });
         if (remote.isNacos()) {
             Executor reading = environment.threads("remote-" + remote.name() + "-nacos", 1);
-            return new NacosTransport(this, http.build(), reading, environment, maxBytes, notes);
+            return new NacosTransport(this, http.build(), reading, environment, maxBytes, notes, failures);
         }
         HttpClient built = http.build();
         Executor requests = environment.threads("remote-" + remote.name() + "-request", REQUEST_THREADS);
-        return new HttpTransport(() -> built, requests, loop, CALLS, maxBytes, OWN_INSTANCES, headers.get());
+        return new HttpTransport(() -> built, requests, loop, CALLS, maxBytes, OWN_INSTANCES, headers.get(), failures);
+    }
+
+    private static String remedy(HttpFailure failure) {
+        if (failure.cause() == HttpFailure.Cause.TOO_LARGE) {
+            return MORE_HEAP;
+        }
+        return failure.tls() == TlsFailure.Cause.UNTRUSTED_CERTIFICATE ? "; name its CA with trusted-file=" : "";
     }
 
     /** Returns the reply, unless its status would hide that the URL has the wrong scheme. */
     static RegistryReply replyOf(RegistryTransport.Answer answer) {
-        return HttpsGate.isRefusal(answer.explanation()) ? new RegistryReply.Unreachable(NEEDS_HTTPS) : answer.reply();
+        boolean needsHttps = answer.reply() instanceof RegistryReply.Refused
+                && ReceivedProblem.codeOf(answer.explanation()) == ProblemCode.TLS_REQUIRED;
+        return needsHttps ? new RegistryReply.Unreachable(NEEDS_HTTPS) : answer.reply();
     }
 
     /** Returns the URL of a server, and why its reply has no list. */
     String explain(ServerAddress server, RegistryReply reply) {
         if (reply instanceof RegistryReply.Unreachable unreachable) {
-            boolean needsAuthority = unreachable.reason().startsWith("no CA");
-            return server + ": " + unreachable.reason() + (needsAuthority ? "; name its CA with trusted-file=" : "");
+            return server + ": " + unreachable.reason();
         }
         if (reply instanceof RegistryReply.Unreadable unreadable) {
             return server + " sends no list of a registry: " + unreadable.reason();

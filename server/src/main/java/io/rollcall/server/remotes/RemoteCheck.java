@@ -53,8 +53,8 @@ record RemoteCheck(List<Remote> remotes, ServerReader.Factory nacos) {
     }
 
     private static List<CompletableFuture<Finding>> ask(RemoteAccess access, Environment environment) {
-        RegistryTransport transport =
-                access.transport(environment, environment.loop("remote"), environment.heapBytes() / 8, note -> {});
+        RegistryTransport transport = access.transport(
+                environment, environment.loop("remote"), environment.heapBytes() / 8, note -> {}, failure -> {});
         List<CompletableFuture<Finding>> found = new ArrayList<>();
         for (ServerAddress server : access.servers()) {
             CompletableFuture<Finding> finding = new CompletableFuture<>();

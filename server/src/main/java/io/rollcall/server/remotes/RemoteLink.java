@@ -9,6 +9,7 @@ import io.rollcall.client.RegistryClient;
 import io.rollcall.client.RegistryReply;
 import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.ServerAddress;
+import io.rollcall.client.internal.http.HttpFailure;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.RegisteredInstance;
@@ -23,8 +24,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,11 +50,6 @@ final class RemoteLink implements ObservedTransport.Observer {
     /** A list takes several times its bytes once it is parsed, so a longer one could not be kept anyway. */
     private static final int HEAP_PER_LIST_BYTE = 3;
 
-    private static final String MORE_HEAP = "; raise -Xmx in ROLLCALL_JAVA_OPTS";
-
-    /** How each transport says that a list exceeds its limit. */
-    private static final Pattern TOO_LONG = Pattern.compile("more than \\d+ bytes");
-
     /** {@link Copy} has its own rule, which leaves out what the remote has borrowed. */
     private static final ClientSettings.Distrust NO_DISTRUST = new ClientSettings.Distrust(Duration.ZERO, TICK, 0);
 
@@ -67,6 +63,9 @@ final class RemoteLink implements ObservedTransport.Observer {
 
     /** Why each server failed last, by URL, until the remote is read again. */
     private final Map<String, String> failures = new ConcurrentSkipListMap<>();
+
+    /** The transport's thread sets this flag before {@link #failed} gets the reply. */
+    private final AtomicBoolean hasExceededLimit = new AtomicBoolean();
 
     private volatile @Nullable ObservedTransport transport;
 
@@ -115,9 +114,16 @@ final class RemoteLink implements ObservedTransport.Observer {
     }
 
     void start() {
-        RegistryTransport http = access.transport(environment, loop, maxListBytes(), text -> note = text);
+        RegistryTransport http =
+                access.transport(environment, loop, maxListBytes(), text -> note = text, this::noteCause);
         transport = new ObservedTransport(environment.remoteTransport(http), loop, this);
         connect();
+    }
+
+    private void noteCause(HttpFailure failure) {
+        if (failure.cause() == HttpFailure.Cause.TOO_LARGE) {
+            hasExceededLimit.set(true);
+        }
     }
 
     private long maxListBytes() {
@@ -223,9 +229,8 @@ final class RemoteLink implements ObservedTransport.Observer {
         }
         failedRequests++;
         lostNanos = loop.nanos();
-        String why = access.explain(server, reply);
-        isTooLong = TOO_LONG.matcher(why).find();
-        failures.put(server.toString(), isTooLong ? why + MORE_HEAP : why);
+        isTooLong = hasExceededLimit.getAndSet(false);
+        failures.put(server.toString(), access.explain(server, reply));
         if (isTooLong) {
             failedRequests = 0;
             failingSinceNanos = loop.nanos();
@@ -303,7 +308,7 @@ final class RemoteLink implements ObservedTransport.Observer {
 
     private void giveWay() {
         noRoom = "its instances need more than the " + (limits.heapBytes.getAsLong() >> 20)
-                + " MiB that the heap budget has left for them" + MORE_HEAP;
+                + " MiB that the heap budget has left for them" + RemoteAccess.MORE_HEAP;
         disconnect();
         loop.after(ROOM_RETRY, this::connect);
     }

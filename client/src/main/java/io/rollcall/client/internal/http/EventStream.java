@@ -1,5 +1,6 @@
 package io.rollcall.client.internal.http;
 
+import io.rollcall.client.wire.TooLargeException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -71,7 +72,7 @@ final class EventStream {
 
     private void append(GrowingBytes to, byte[] from, int start, int end, String what) throws IOException {
         if (to.size() + (long) end - start > limit) {
-            throw new IOException("a " + what + " of the stream has more than " + limit + " bytes");
+            throw new TooLargeException("a " + what + " of the stream", limit);
         }
         to.write(from, start, end - start);
     }
@@ -109,7 +110,7 @@ final class EventStream {
             case "event" -> type = text(text, from, Math.min(to, from + MAX_TYPE));
             case "id" -> {
                 if (to - from > MAX_ID) {
-                    throw new IOException("an id of the stream has more than " + MAX_ID + " bytes");
+                    throw new TooLargeException("an id of the stream", MAX_ID);
                 }
                 id = text(text, from, to);
             }

@@ -12,7 +12,6 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
-import io.rollcall.client.tls.TlsFailure;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.GzipInput;
@@ -22,23 +21,19 @@ import io.rollcall.client.wire.MalformedDocumentException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +60,7 @@ public final class HttpTransport implements RegistryTransport {
     private final long maxBodyBytes;
     private final String listQuery;
     private final Map<String, String> headers;
+    private final Function<HttpFailure, String> failures;
     private final EurekaPaths paths = new EurekaPaths();
 
     /**
@@ -76,6 +72,7 @@ public final class HttpTransport implements RegistryTransport {
      * @param maxBodyBytes largest accepted list of instances, compressed or not
      * @param listQuery added to the URLs of the list and the delta; empty, or with its question mark
      * @param headers added to each read and watch
+     * @param failures gets a failure before its reply or signal, which has no field for the cause; returns the reason in it
      */
     public HttpTransport(
             Supplier<HttpClient> http,
@@ -84,7 +81,8 @@ public final class HttpTransport implements RegistryTransport {
             ClientSettings.Calls calls,
             long maxBodyBytes,
             String listQuery,
-            Map<String, String> headers) {
+            Map<String, String> headers,
+            Function<HttpFailure, String> failures) {
         this.http = http;
         this.executor = executor;
         this.loop = loop;
@@ -92,6 +90,7 @@ public final class HttpTransport implements RegistryTransport {
         this.maxBodyBytes = maxBodyBytes;
         this.listQuery = listQuery;
         this.headers = Map.copyOf(headers);
+        this.failures = failures;
     }
 
     @Override
@@ -160,7 +159,7 @@ public final class HttpTransport implements RegistryTransport {
     }
 
     private Stream open(ServerAddress server, String path, Consumer<WatchSignal> signals) {
-        HttpWatch watch = new HttpWatch(loop, executor, maxBodyBytes, signals);
+        HttpWatch watch = new HttpWatch(loop, executor, maxBodyBytes, failures, signals);
         String url = root(server) + path;
         // No request timeout: some JDK versions would apply it to the body, which never ends.
         watch.start(
@@ -175,29 +174,8 @@ public final class HttpTransport implements RegistryTransport {
                 || request instanceof RegistryRequest.FetchDelta;
     }
 
-    /** Returns why a request got no answer, as a clause. */
-    public static String reasonOf(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        SSLException tls = TlsFailure.find(cause);
-        if (tls != null) {
-            return TlsFailure.explain(tls);
-        }
-        for (Throwable each = cause; each != null; each = each.getCause()) {
-            if (each instanceof UnresolvedAddressException) {
-                return "cannot connect, because its host name is unknown; check its URL";
-            }
-            if (each instanceof Error) {
-                return "the request failed in this process: " + each;
-            }
-        }
-        if (cause instanceof HttpConnectTimeoutException) {
-            return "cannot connect in time; check that its host is up, and that no firewall blocks it";
-        }
-        if (cause instanceof ConnectException) {
-            return "cannot connect; check its URL, and that it runs";
-        }
-        return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.toString();
+    private String reasonOf(Throwable failure) {
+        return failures.apply(HttpFailure.of(failure));
     }
 
     private HttpRequest.Builder httpRequest(ServerAddress server, URI base, RegistryRequest request) {
@@ -290,7 +268,12 @@ public final class HttpTransport implements RegistryTransport {
                 return new RegistryReply.Listed(EurekaJson.readApplications(unpacked(response)));
             }
         } catch (IOException | MalformedDocumentException | InvalidInstanceException broken) {
-            return newer ? new RegistryReply.Refused(409) : new RegistryReply.Unreadable(messageOf(broken));
+            if (newer) {
+                return new RegistryReply.Refused(409);
+            }
+            HttpFailure failure = HttpFailure.of(broken);
+            return new RegistryReply.Unreadable(
+                    failure.cause() == HttpFailure.Cause.TOO_LARGE ? failures.apply(failure) : messageOf(broken));
         }
         return header(response, "Content-Type").startsWith("text/html")
                 ? new RegistryReply.Unreadable("the answer to a write is a web page")

@@ -5,6 +5,7 @@ import io.rollcall.client.WatchSignal;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.MalformedDocumentException;
+import io.rollcall.client.wire.TooLargeException;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
@@ -21,6 +22,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +43,7 @@ public final class HttpWatch
     private final Loop loop;
     private final Executor executor;
     private final long maxSnapshotBytes;
+    private final Function<HttpFailure, String> failures;
     private final Consumer<WatchSignal> signals;
     private final EventStream events;
     private final AtomicBoolean ended = new AtomicBoolean();
@@ -54,10 +57,16 @@ public final class HttpWatch
     /** Whether an event was lost. No later event may follow, even if a full heap has no room for the last signal. */
     private boolean damaged;
 
-    public HttpWatch(Loop loop, Executor executor, long maxSnapshotBytes, Consumer<WatchSignal> signals) {
+    public HttpWatch(
+            Loop loop,
+            Executor executor,
+            long maxSnapshotBytes,
+            Function<HttpFailure, String> failures,
+            Consumer<WatchSignal> signals) {
         this.loop = loop;
         this.executor = executor;
         this.maxSnapshotBytes = maxSnapshotBytes;
+        this.failures = failures;
         this.signals = signals;
         this.events = new EventStream(Math.min(MAX_EVENT_BYTES, maxSnapshotBytes), new Decoder());
     }
@@ -190,7 +199,7 @@ public final class HttpWatch
 
     @Override
     public void onError(Throwable failure) {
-        end(new WatchSignal.Broken(HttpTransport.reasonOf(failure)));
+        end(new WatchSignal.Broken(failures.apply(HttpFailure.of(failure))));
     }
 
     @Override
@@ -207,7 +216,7 @@ public final class HttpWatch
                     WatchSignal.Snapshot part = RollcallJson.readSnapshot(data, id);
                     snapshotBytes += data.length;
                     if (snapshotBytes > maxSnapshotBytes) {
-                        throw new IOException("the snapshot has more than " + maxSnapshotBytes + " bytes");
+                        throw new TooLargeException("the snapshot", maxSnapshotBytes);
                     }
                     if (part.complete()) {
                         snapshotBytes = 0;

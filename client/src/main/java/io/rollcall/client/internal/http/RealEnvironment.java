@@ -101,7 +101,8 @@ public final class RealEnvironment {
                         "",
                         caller.isEmpty()
                                 ? Map.of()
-                                : Map.of(HttpTransport.APPLICATION_HEADER, HttpTransport.encode(caller))),
+                                : Map.of(HttpTransport.APPLICATION_HEADER, HttpTransport.encode(caller)),
+                        HttpFailure::why),
                 io,
                 callbacks::execute,
                 () -> close(http));

@@ -46,7 +46,7 @@ final class TimedRequest {
         try {
             return request.get();
         } catch (RuntimeException | Error failure) {
-            return unreachable(HttpTransport.reasonOf(failure));
+            return unreachable(HttpFailure.of(failure).why());
         }
     }
 

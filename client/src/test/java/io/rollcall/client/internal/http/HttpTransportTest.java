@@ -348,7 +348,15 @@ class HttpTransportTest {
         try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             listening.setSoTimeout((int) PATIENCE.toMillis());
             ClientSettings.Calls calls = settings().build().calls();
-            new HttpTransport(HttpClient::newHttpClient, environment.background(), loop, calls, length, "", Map.of())
+            new HttpTransport(
+                            HttpClient::newHttpClient,
+                            environment.background(),
+                            loop,
+                            calls,
+                            length,
+                            "",
+                            Map.of(),
+                            HttpFailure::why)
                     .send(at(listening.getLocalPort()), FETCH, answer::complete);
             try (Socket socket = listening.accept()) {
                 OutputStream out = socket.getOutputStream();

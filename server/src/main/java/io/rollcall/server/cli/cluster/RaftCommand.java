@@ -1,12 +1,12 @@
 package io.rollcall.server.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.raft.model.MembershipResult;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.Terminal;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeCommand;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.protocol.v1.document.RaftDocument;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -74,7 +74,7 @@ public final class RaftCommand {
                 try {
                     return node.ask("POST", "raft/members?member=" + NodeClient.path(member));
                 } catch (CommandFailedException refused) {
-                    if (!refused.getMessage().contains(MembershipResult.STILL_CATCHING_UP)) {
+                    if (refused.problem() != ProblemCode.MEMBER_CATCHING_UP) {
                         throw refused;
                     }
                     console.err().println("the new member is still catching up");

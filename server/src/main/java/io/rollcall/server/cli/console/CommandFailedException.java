@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.console;
 
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.logging.Secrets;
 
 /** A command failed. The message is one line: the cause, and what to do about it. */
@@ -13,24 +14,35 @@ public final class CommandFailedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final int exitCode;
+    private final ProblemCode problem;
 
     public CommandFailedException(String message) {
-        this(message, FAILED);
+        this(message, FAILED, ProblemCode.OTHER);
     }
 
-    private CommandFailedException(String message, int exitCode) {
+    private CommandFailedException(String message, int exitCode, ProblemCode problem) {
         super(Secrets.hide(message));
         this.exitCode = exitCode;
+        this.problem = problem;
     }
 
     /** Returns the failure of a command that reached a node, which refused the request or does not know a name. */
     public static CommandFailedException refused(String message) {
-        return new CommandFailedException(message, REFUSED);
+        return refused(message, ProblemCode.OTHER);
+    }
+
+    public static CommandFailedException refused(String message, ProblemCode problem) {
+        return new CommandFailedException(message, REFUSED, problem);
     }
 
     /** Returns the same failure with a longer explanation. */
     public CommandFailedException withMessage(String message) {
-        return new CommandFailedException(message, exitCode);
+        return new CommandFailedException(message, exitCode, problem);
+    }
+
+    /** The code of the node's refusal; {@code OTHER} for any other failure. */
+    public ProblemCode problem() {
+        return problem;
     }
 
     public int exitCode() {

@@ -6,7 +6,7 @@ import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
 import io.rollcall.server.feature.ServerReader;
-import io.rollcall.server.platform.http.guard.HttpsGate;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.protocol.nacos.mapping.ServiceName;
 import io.rollcall.server.protocol.nacos.servers.NacosReader;
 import java.net.http.HttpRequest;
@@ -37,7 +37,7 @@ final class NacosListings implements Supplier<Listing> {
         var exchange = http.start(request.build(), MAX_ANSWER_BYTES);
         return () -> {
             RegistryHttp.Answer answer = http.await(address, exchange);
-            if (answer.status() == 403 && HttpsGate.isRefusal(answer.bodyExcerpt())) {
+            if (answer.problem() == ProblemCode.TLS_REQUIRED) {
                 throw RegistryHttp.refused(address, answer);
             }
             return new ServerReader.Answer(answer.status(), answer.body());

@@ -9,7 +9,7 @@ import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
-import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -112,7 +112,7 @@ final class RegistrationSender {
             case 400, 409, 413, 422 ->
                 refused.put(instance.key(), "refused with " + answer.status() + answer.bodyExcerpt());
             default -> {
-                if (answer.status() != 403 || !answer.bodyExcerpt().contains(Keys.ADDRESSES_ALLOW.name())) {
+                if (answer.problem() != ProblemCode.ADDRESS_NOT_ALLOWED) {
                     return false;
                 }
                 refused.put(instance.key(), "addresses.allow refuses its address; import it with the role operate");

@@ -6,6 +6,7 @@ import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.OptionValue;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.logging.Words;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -209,7 +210,8 @@ public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddr
         }
         if (answer.status / 100 == 4) {
             String credentials = answer.status == 401 ? ", or name a --credentials-file" : "";
-            throw CommandFailedException.refused(address + " refuses: " + answer.detail() + credentials);
+            throw CommandFailedException.refused(
+                    address + " refuses: " + answer.detail() + credentials, answer.problem);
         }
         throw new CommandFailedException(address + " cannot answer now: " + answer.detail());
     }
@@ -222,7 +224,8 @@ public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddr
         } catch (IOException noJson) {
             throw notRollcall(address, answer.status() + " and no JSON");
         }
-        boolean isUnknownPath = json.path("title").asText().equals("Not Found");
+        ProblemCode problem = answer.problem();
+        boolean isUnknownPath = problem == ProblemCode.NO_SUCH_PATH;
         if (answer.status() / 100 != 2 && (!json.has("detail") || isUnknownPath)) {
             if (isUnknownPath && address.namespace().isPresent()) {
                 throw new CommandFailedException(
@@ -230,7 +233,7 @@ public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddr
             }
             throw notRollcall(address, Integer.toString(answer.status()));
         }
-        return new Answer(answer.status(), json);
+        return new Answer(answer.status(), problem, json);
     }
 
     private static CommandFailedException notRollcall(Object address, String what) {
@@ -255,7 +258,7 @@ public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddr
         return addresses.stream().map(RegistryAddress::toString).collect(Collectors.joining(","));
     }
 
-    private record Answer(int status, JsonNode json) {
+    private record Answer(int status, ProblemCode problem, JsonNode json) {
         String detail() {
             return Excerpt.of(Words.printable(json.path("detail").asText()), MAX_DETAIL_LENGTH);
         }

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.remote;
 
+import io.rollcall.client.wire.TooLargeException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -58,7 +59,7 @@ record PlainGet(URI uri, Optional<String> authorization, Duration connect, Durat
         try (InputStream in = status < 400 ? http.getInputStream() : http.getErrorStream()) {
             byte[] body = in == null || announced > mostBytes ? new byte[0] : in.readNBytes(mostBytes + 1);
             if (Math.max(announced, body.length) > mostBytes) {
-                throw new IOException("the answer has more than " + mostBytes + " bytes");
+                throw new TooLargeException("the answer", mostBytes);
             }
             if (body.length < announced) {
                 throw new IOException("it ends after " + body.length + " of " + announced + " bytes");

@@ -1,24 +1,22 @@
 package io.rollcall.server.cli.remote;
 
+import io.rollcall.client.internal.http.HttpFailure;
 import io.rollcall.client.tls.TlsFailure;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.GzipInput;
 import io.rollcall.client.wire.LimitedBody;
 import io.rollcall.client.wire.LimitedInputStream;
 import io.rollcall.server.cli.console.CommandFailedException;
-import io.rollcall.server.platform.http.guard.HttpsGate;
+import io.rollcall.server.platform.http.reply.ProblemCode;
+import io.rollcall.server.platform.http.reply.ReceivedProblem;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.ConnectException;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -30,7 +28,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** HTTP client of the commands. Limits time and size, and explains errors to the user. */
@@ -85,6 +82,10 @@ public final class RegistryHttp {
         public String bodyExcerpt() {
             String text = new String(body, StandardCharsets.UTF_8).strip();
             return text.isEmpty() || header("Content-Type").contains("html") ? "" : ": " + Excerpt.of(text, 300);
+        }
+
+        public ProblemCode problem() {
+            return status < 400 ? ProblemCode.OTHER : ReceivedProblem.codeOf(body);
         }
 
         public InputStream unpacked() throws IOException {
@@ -178,8 +179,7 @@ public final class RegistryHttp {
             throw new CommandFailedException(
                     address + " has not answered to the end within " + within.toSeconds() + " s");
         } catch (ExecutionException failed) {
-            throw new CommandFailedException(
-                    unreachable(address, failed.getCause() == null ? failed : failed.getCause()));
+            throw new CommandFailedException(unreachable(address, HttpFailure.of(failed)));
         } catch (InterruptedException stopped) {
             exchange.cancel(true);
             Thread.currentThread().interrupt();
@@ -187,32 +187,25 @@ public final class RegistryHttp {
         }
     }
 
-    private String unreachable(RegistryAddress address, Throwable cause) {
-        for (@Nullable Throwable each = cause; each != null; each = each.getCause()) {
-            if (each instanceof UnresolvedAddressException || each instanceof UnknownHostException) {
-                return "the host of " + address + " is not known: is its name right?";
-            }
-        }
-        if (cause instanceof HttpConnectTimeoutException) {
-            return "cannot connect to " + address + " within " + connect.toSeconds()
-                    + " s: is its host up, and no firewall between?";
-        }
-        if (cause instanceof ConnectException) {
-            return "cannot connect to " + address + ": does it run, and is its port right?";
-        }
-        SSLException tls = TlsFailure.find(cause);
-        if (tls != null) {
-            String why = TlsFailure.explain(tls);
-            return "cannot speak TLS with " + address + ": " + why
-                    + (why.endsWith("?") ? "" : ". --trusted-file names the CA of your own certificates");
-        }
-        return address + " gives no whole answer: "
-                + (cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage());
+    private String unreachable(RegistryAddress address, HttpFailure failure) {
+        return switch (failure.cause()) {
+            case UNKNOWN_HOST -> "the host of " + address + " is not known: is its name right?";
+            case CONNECT_TIMEOUT ->
+                "cannot connect to " + address + " within " + connect.toSeconds()
+                        + " s: is its host up, and no firewall between?";
+            case REFUSED -> "cannot connect to " + address + ": does it run, and is its port right?";
+            case TLS ->
+                "cannot speak TLS with " + address + ": " + failure.why()
+                        + (failure.tls() == TlsFailure.Cause.UNTRUSTED_CERTIFICATE
+                                ? ". --trusted-file names the CA of your own certificates"
+                                : "");
+            case ANSWER_TIMEOUT, TOO_LARGE, LOCAL, OTHER -> "the request to " + address + " failed: " + failure.why();
+        };
     }
 
     public static CommandFailedException refused(RegistryAddress address, Answer answer) {
         int status = answer.status();
-        if (HttpsGate.isRefusal(answer.bodyExcerpt())) {
+        if (answer.problem() == ProblemCode.TLS_REQUIRED) {
             return new CommandFailedException(address + " speaks TLS: use https in place of http");
         }
         String why =

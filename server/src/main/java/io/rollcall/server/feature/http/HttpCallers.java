@@ -5,6 +5,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.guard.ClientAddress;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.http.route.RawPath;
@@ -62,8 +63,7 @@ public final class HttpCallers {
     public static Caller eurekaServer(Registry registry, HttpRequestPacket request) {
         if (!ContextPath.namespace(request).isPublic()) {
             throw new ProblemException(
-                    403,
-                    "Not allowed",
+                    ProblemCode.NOT_ALLOWED,
                     "Eureka servers replicate only the namespace public; remove /ns/NAME from the peer's URL");
         }
         var sender = new EurekaPeerRequests.Sender(
@@ -72,8 +72,7 @@ public final class HttpCallers {
                 Admission.identity(request));
         if (!registry.eurekaPeers().accepts(sender)) {
             throw new ProblemException(
-                    403,
-                    "Not a known peer",
+                    ProblemCode.UNKNOWN_EUREKA_PEER,
                     "replicated requests are accepted only from the Eureka servers in eureka-peers, identified by their"
                             + " credentials or addresses, and in development mode from loopback");
         }

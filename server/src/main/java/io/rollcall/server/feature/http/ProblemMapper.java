@@ -60,7 +60,8 @@ public final class ProblemMapper implements ExceptionMapper<Throwable>, Containe
                     case 503 -> "there was no answer in time; whether it was done is not known";
                     default -> "the request cannot be answered as it is";
                 };
-        Response problem = new Problem(status.getStatusCode(), status.getReasonPhrase(), detail).response();
+        Response problem = Problem.ofStatus(status.getStatusCode(), status.getReasonPhrase(), detail)
+                .response();
         return allow == null
                 ? problem
                 : Response.fromResponse(problem).header("Allow", allow).build();

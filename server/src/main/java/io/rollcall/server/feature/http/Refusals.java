@@ -1,6 +1,7 @@
 package io.rollcall.server.feature.http;
 
 import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.registry.Outcome;
 
 /** Converts the refusals of the registry to the problem documents of HTTP. */
@@ -11,16 +12,20 @@ public final class Refusals {
     public static Problem problem(Outcome.Refused refused) {
         String why = refused.why();
         return switch (refused.reason()) {
-            case FORBIDDEN -> new Problem(403, "Not allowed", why);
-            case WRONG_MODE -> new Problem(409, "Kept in the other mode", why);
-            case PRECONDITION_FAILED -> new Problem(412, "Precondition failed", why);
+            case FORBIDDEN -> new Problem(ProblemCode.NOT_ALLOWED, why);
+            case ADDRESS_NOT_ALLOWED -> new Problem(ProblemCode.ADDRESS_NOT_ALLOWED, why);
+            case WRONG_MODE -> new Problem(ProblemCode.WRONG_MODE, why);
+            case PRECONDITION_FAILED -> new Problem(ProblemCode.PRECONDITION_FAILED, why);
             case FULL -> Problem.registryFull(why);
             case NOT_READY -> Problem.notReady(why);
-            case NO_QUORUM -> noQuorum(why + "; nothing was changed");
+            case NO_QUORUM -> new Problem(ProblemCode.NO_QUORUM, why + "; nothing was changed", 1);
             case IN_DOUBT ->
-                noQuorum(why + "; it may have been committed, or be yet: asking for the same again does no harm");
-            case DISK_FULL -> new Problem(507, "Insufficient storage", why);
-            case NO_STORE -> new Problem(503, "Persistent entries are out of service", why, 30);
+                new Problem(
+                        ProblemCode.IN_DOUBT,
+                        why + "; it may have been committed, or be yet: asking for the same again does no harm",
+                        1);
+            case DISK_FULL -> new Problem(ProblemCode.DISK_FULL, why);
+            case NO_STORE -> new Problem(ProblemCode.NO_STORE, why, 30);
         };
     }
 
@@ -30,9 +35,5 @@ public final class Refusals {
                 refused.reason() == Outcome.Reason.IN_DOUBT
                         ? new Outcome.Refused(Outcome.Reason.NO_QUORUM, refused.why())
                         : refused);
-    }
-
-    private static Problem noQuorum(String why) {
-        return new Problem(503, "Persistent entries are unavailable for now", why, 1);
     }
 }

@@ -1,6 +1,7 @@
 package io.rollcall.server.feature.http;
 
 import io.rollcall.client.wire.GzipInput;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.BodyLimit;
 import io.rollcall.server.registry.format.Rendering;
@@ -29,15 +30,14 @@ public final class RequestBodies {
             return Rendering.Format.XML;
         }
         throw new ProblemException(
-                415,
-                "Unsupported media type",
+                ProblemCode.UNSUPPORTED_MEDIA_TYPE,
                 "say Content-Type: application/json or application/xml, whichever the body is");
     }
 
     public static void requireJson(Request request) {
         if (!mediaType(request).equals("application/json")) {
             throw new ProblemException(
-                    415, "Unsupported media type", "say Content-Type: application/json, and send that");
+                    ProblemCode.UNSUPPORTED_MEDIA_TYPE, "say Content-Type: application/json, and send that");
         }
     }
 
@@ -70,7 +70,7 @@ public final class RequestBodies {
             case "ISO-8859-1" -> new String(plain, StandardCharsets.ISO_8859_1).getBytes(StandardCharsets.UTF_8);
             default ->
                 throw new ProblemException(
-                        415, "Unsupported media type", "a body is UTF-8, or ISO-8859-1 where its charset says so");
+                        ProblemCode.UNSUPPORTED_MEDIA_TYPE, "a body is UTF-8, or ISO-8859-1 where its charset says so");
         };
     }
 
@@ -79,13 +79,14 @@ public final class RequestBodies {
             return body;
         }
         if (!contentEncoding.equalsIgnoreCase("gzip")) {
-            throw new ProblemException(415, "Unsupported encoding", "a body may be plain or Content-Encoding: gzip");
+            throw new ProblemException(
+                    ProblemCode.UNSUPPORTED_ENCODING, "a body may be plain or Content-Encoding: gzip");
         }
         try (GzipInput in = new GzipInput(new ByteArrayInputStream(body), 8_192)) {
             byte[] plain = in.readNBytes(most + 1);
             if (plain.length > most) {
                 throw new ProblemException(
-                        413, "Body too large", "inflated, the body has more than " + most + " bytes");
+                        ProblemCode.BODY_TOO_LARGE, "inflated, the body has more than " + most + " bytes");
             }
             return plain;
         } catch (IOException broken) {

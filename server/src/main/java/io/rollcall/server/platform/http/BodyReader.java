@@ -1,6 +1,7 @@
 package io.rollcall.server.platform.http;
 
 import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ResponseTimeout;
 import java.io.IOException;
 import java.util.Arrays;
@@ -109,7 +110,7 @@ final class BodyReader implements ReadHandler, TimeoutHandler {
 
     @Override
     public boolean onTimeout(Response late) {
-        refuseOnce(new Problem(408, "Body too slow", "the body did not arrive within " + bodyMillis + " ms"));
+        refuseOnce(new Problem(ProblemCode.BODY_TOO_SLOW, "the body did not arrive within " + bodyMillis + " ms"));
         // The request has ended here. If this returned true, Grizzly would end it a second time.
         return false;
     }

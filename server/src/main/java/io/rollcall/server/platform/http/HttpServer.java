@@ -192,8 +192,9 @@ public final class HttpServer implements AutoCloseable {
         listener.setMaxRequestHeaders(100);
         listener.getKeepAlive().setMaxRequestsCount(-1);
         listener.getKeepAlive().setIdleTimeoutInSeconds((int) tuning.idle().toSeconds());
-        listener.setDefaultErrorPageGenerator((request, status, reason, description, exception) ->
-                new Problem(status, String.valueOf(reason), "the request could not be read").text());
+        listener.setDefaultErrorPageGenerator((request, status, reason, description, exception) -> Problem.ofStatus(
+                        status, String.valueOf(reason), "the request could not be read")
+                .text());
         TCPNIOTransport transport = listener.getTransport();
         transport.setReadTimeout(5, TimeUnit.SECONDS);
         transport.setWriteTimeout(10, TimeUnit.SECONDS);

@@ -9,6 +9,7 @@ import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.guard.ClientAddress;
 import io.rollcall.server.platform.http.guard.LoginChallenge;
 import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.DirectResource;
@@ -204,7 +205,7 @@ public record CatalogResource(NodeContext node, Catalog catalog, BlockingQueries
                 .startWatch(query.bytes() + queryBytes)
                 .or(() -> watches.reserve(address));
         if (full.isPresent()) {
-            return new Problem(503, "No room", full.get(), FULL_RETRY_SECONDS).reply();
+            return new Problem(ProblemCode.NO_ROOM_FOR_WATCHER, full.get(), FULL_RETRY_SECONDS).reply();
         }
         polled(request, query, time);
         BooleanSupplier hasAccess = Admission.whileCurrent(request, query.namespace());
@@ -242,7 +243,7 @@ public record CatalogResource(NodeContext node, Catalog catalog, BlockingQueries
     }
 
     private static Reply accessEnded() {
-        return new Problem(401, "Unknown credentials", "this password was removed while the request waited")
+        return new Problem(ProblemCode.UNKNOWN_CREDENTIALS, "this password was removed while the request waited")
                 .reply(Map.of(LoginChallenge.HEADER, LoginChallenge.PASSWORD));
     }
 }

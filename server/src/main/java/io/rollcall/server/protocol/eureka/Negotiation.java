@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.eureka;
 
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.feature.http.AcceptedTypes;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.registry.format.Answer;
@@ -43,7 +44,7 @@ final class Negotiation {
         int xml = accepted.of("application", "xml");
         if (json == 0 && xml == 0) {
             throw new ProblemException(
-                    406, "Not acceptable", "this is answered as application/json or application/xml");
+                    ProblemCode.NOT_ACCEPTABLE, "this is answered as application/json or application/xml");
         }
         return json > xml || (json == xml && jsonFirst) ? Rendering.Format.JSON : Rendering.Format.XML;
     }

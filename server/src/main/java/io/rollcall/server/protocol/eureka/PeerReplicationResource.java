@@ -11,6 +11,7 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.feature.http.HttpCallers;
 import io.rollcall.server.feature.http.RequestBodies;
 import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.BodyLimit;
 import io.rollcall.server.platform.http.route.RoutePolicy;
@@ -53,7 +54,7 @@ public record PeerReplicationResource(Registry registry, RegistryReader reader, 
     public Response batch(@Context Request request, byte[] body) {
         Caller peer = HttpCallers.eurekaServer(registry, request.getRequest());
         if (RequestBodies.format(request) != Rendering.Format.JSON) {
-            throw new ProblemException(415, "Unsupported media type", "a batch is application/json");
+            throw new ProblemException(ProblemCode.UNSUPPORTED_MEDIA_TYPE, "a batch is application/json");
         }
         List<BatchItem> items = BatchItem.readAll(RequestBodies.document(request, body));
         registry.eurekaPeers().countBatch(items.size(), body.length);

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.peers;
 
+import io.rollcall.client.internal.http.HttpFailure;
 import io.rollcall.replication.PeerReplicator;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.peer.PeerReply;
@@ -158,7 +159,8 @@ public final class HttpPeerTransport implements PeerTransport {
     }
 
     private PeerReply reply(OutgoingSession.Open open, long number, PeerHttpClient.Result result) {
-        if (result instanceof PeerHttpClient.Failure failure) {
+        if (result instanceof PeerHttpClient.Failed failed) {
+            HttpFailure failure = failed.failure();
             return new PeerReply.Failed(failure.why(), PeerErrors.cause(failure), loss(failure.cause()));
         }
         PeerHttpClient.Answer answer = (PeerHttpClient.Answer) result;
@@ -179,11 +181,11 @@ public final class HttpPeerTransport implements PeerTransport {
         }
     }
 
-    private static PeerReply.Loss loss(PeerHttpClient.Cause cause) {
+    private static PeerReply.Loss loss(HttpFailure.Cause cause) {
         return switch (cause) {
-            case LATE, UNREACHABLE -> PeerReply.Loss.SILENT;
-            case CUT -> PeerReply.Loss.REFUSED;
-            case UNSENT -> PeerReply.Loss.UNCLEAR;
+            case ANSWER_TIMEOUT, CONNECT_TIMEOUT -> PeerReply.Loss.SILENT;
+            case REFUSED, UNKNOWN_HOST, TLS, TOO_LARGE, OTHER -> PeerReply.Loss.REFUSED;
+            case LOCAL -> PeerReply.Loss.UNCLEAR;
         };
     }
 }

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.peers;
 
+import io.rollcall.client.internal.http.HttpFailure;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
@@ -105,7 +106,8 @@ final class OutgoingSession {
     }
 
     private static State state(PeerHttpClient.Result result, byte[] signing, NodeId sender, String nonce) {
-        if (result instanceof PeerHttpClient.Failure failure) {
+        if (result instanceof PeerHttpClient.Failed failed) {
+            HttpFailure failure = failed.failure();
             return new Closed(new PeerReply.Failed(failure.why(), PeerErrors.cause(failure), PeerReply.Loss.UNCLEAR));
         }
         PeerHttpClient.Answer answer = (PeerHttpClient.Answer) result;

@@ -1,10 +1,13 @@
 package io.rollcall.server.protocol.peers;
 
+import io.rollcall.client.internal.http.HttpFailure;
 import io.rollcall.client.tls.TlsFailure;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.peer.PeerReply.Cause;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
+import io.rollcall.server.platform.http.reply.ProblemCode;
+import io.rollcall.server.platform.http.reply.ReceivedProblem;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +46,7 @@ final class PeerErrors {
         return new PeerReply.Failed(why, cause, PeerReply.Loss.UNCLEAR);
     }
 
-    static Cause cause(PeerHttpClient.Failure failure) {
+    static Cause cause(HttpFailure failure) {
         TlsFailure.Cause tls = failure.tls();
         if (tls != null) {
             return switch (tls) {
@@ -54,9 +57,9 @@ final class PeerErrors {
             };
         }
         return switch (failure.cause()) {
-            case UNREACHABLE -> Cause.CONNECT_TIMEOUT;
-            case LATE -> Cause.ANSWER_TIMEOUT;
-            case CUT, UNSENT -> Cause.OTHER;
+            case CONNECT_TIMEOUT -> Cause.CONNECT_TIMEOUT;
+            case ANSWER_TIMEOUT -> Cause.ANSWER_TIMEOUT;
+            default -> Cause.OTHER;
         };
     }
 
@@ -73,9 +76,9 @@ final class PeerErrors {
         };
     }
 
-    /** The answer is not authenticated, so its title only selects one of two sentences. */
+    /** The answer is not authenticated, so its code only selects one of two sentences. */
     private static PeerReply.Failed forbidden(PeerHttpClient.Answer answer) {
-        return excerpt(answer.body().bytes()).contains("TLS required")
+        return ReceivedProblem.codeOf(answer.body().bytes()) == ProblemCode.TLS_REQUIRED
                 ? failed(Cause.NEEDS_TLS, "it answers https only (403): is the address to begin with https?")
                 : failed(
                         Cause.NO_CLUSTER,

@@ -7,6 +7,7 @@ import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.outgoing.PackedBody;
 import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.AnyMethod;
 import io.rollcall.server.platform.http.route.BodyLimit;
@@ -48,8 +49,7 @@ public record PeerResource(@Nullable PeerGate gate, Handler answers) implements 
     public @Nullable Reply refusal(Request request) {
         if (gate == null) {
             return new Problem(
-                            403,
-                            "No cluster",
+                            ProblemCode.NO_CLUSTER,
                             "this node takes part in no cluster: it was started without --cluster-secret-file")
                     .reply();
         }
@@ -59,8 +59,8 @@ public record PeerResource(@Nullable PeerGate gate, Handler answers) implements 
 
     private static Reply refusal(PeerRefusal why) {
         return why == PeerRefusal.TOO_MANY_HELLOS
-                ? new Problem(503, "Overloaded", why.reason(), 1).reply()
-                : new Problem(401, "Not a peer", why.reason())
+                ? new Problem(ProblemCode.OVERLOADED, why.reason(), 1).reply()
+                : new Problem(ProblemCode.NOT_A_PEER, why.reason())
                         .reply(Map.of(PeerHeaders.CHALLENGE, PeerHeaders.challenge(why)));
     }
 

@@ -12,6 +12,7 @@ import io.rollcall.server.feature.http.RequestBodies;
 import io.rollcall.server.platform.access.AuditedChange;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.BodyLimit;
 import io.rollcall.server.platform.http.route.ContextPath;
@@ -78,8 +79,7 @@ public record BackupResource(Registry registry, PersistentEntries entries, Pins 
         if (isRefused) {
             // Only the audit log names the namespace, because the caller must not learn of it.
             throw new ProblemException(
-                    403,
-                    "Not allowed",
+                    ProblemCode.NOT_ALLOWED,
                     "a backup contains all namespaces, and this login may not read all of them; use the role operate"
                             + " or read@*");
         }

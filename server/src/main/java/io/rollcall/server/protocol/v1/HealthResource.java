@@ -44,6 +44,7 @@ public record HealthResource(NodeState state, boolean showsAddresses) {
             json.writeStringField("type", Problem.TYPE);
             json.writeStringField("title", problem.title());
             json.writeNumberField("status", problem.status());
+            json.writeStringField("code", problem.code().name());
             json.writeStringField("detail", problem.detail());
             writeReasons(json, reasons);
         });

@@ -10,6 +10,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.registry.Mode;
@@ -33,7 +34,7 @@ public record InstanceResponses(Registry registry, RegistryReader reader) {
             String what = wanted == null
                     ? "instance "
                     : wanted == Mode.PERSISTENT ? "persistent entry " : "ephemeral instance ";
-            return new Problem(404, "No such instance", "there is no " + what + Namespace.shown(key)).response();
+            return new Problem(ProblemCode.NO_SUCH_INSTANCE, "there is no " + what + Namespace.shown(key)).response();
         }
         if (entry == null) {
             return Documents.response(document(held, null));

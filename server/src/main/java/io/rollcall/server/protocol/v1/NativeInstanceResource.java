@@ -15,6 +15,7 @@ import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.NodeState;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.InstanceRequest;
 import io.rollcall.server.platform.http.route.RoutePolicy;
@@ -198,6 +199,6 @@ public record NativeInstanceResource(
         }
         return outcome.isSuccess()
                 ? Response.noContent().build()
-                : new Problem(404, "No such instance", "there is no such instance here").response();
+                : new Problem(ProblemCode.NO_SUCH_INSTANCE, "there is no such instance here").response();
     }
 }

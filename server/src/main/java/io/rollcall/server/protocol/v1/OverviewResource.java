@@ -6,6 +6,7 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.feature.http.JsonResponse;
 import io.rollcall.server.feature.http.Parameters;
 import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
@@ -45,7 +46,7 @@ public record OverviewResource(Registry registry, RegistryReader reader, History
         boolean onlyOwn = Parameters.flag("own", own).orElse(false);
         String name = InstanceKey.appName(app);
         if (!reader.list(namespace).has(name)) {
-            throw new ProblemException(404, "No such application", "no instance of '" + name + "' is here");
+            throw new ProblemException(ProblemCode.NO_SUCH_APPLICATION, "no instance of '" + name + "' is here");
         }
         boolean showsAuthors = HistoryResource.showsAuthors(request);
         return JsonResponse.streamed(out -> {
@@ -63,7 +64,7 @@ public record OverviewResource(Registry registry, RegistryReader reader, History
     public Response ranking(@Context Namespace namespace, @PathParam("app") String app) {
         return Documents.response(reader.ranking(namespace, app)
                 .orElseThrow(() -> new ProblemException(
-                        404, "No fallback", "the setting 'fallback' has no rule for namespace " + namespace)));
+                        ProblemCode.NO_FALLBACK, "the setting 'fallback' has no rule for namespace " + namespace)));
     }
 
     /** The instances of an application that came and went lately, in the form of {@link HistoryResource}. */

@@ -11,6 +11,7 @@ import io.rollcall.server.feature.http.Refusals;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
@@ -119,7 +120,7 @@ public record RaftResource(PersistentEntries entries) {
     static PersistentStore store(PersistentEntries entries) {
         PersistentStore store = entries.store();
         if (store == null) {
-            throw new ProblemException(409, "No group", entries.missingBecause());
+            throw new ProblemException(ProblemCode.NO_RAFT_GROUP, entries.missingBecause());
         }
         return store;
     }
@@ -135,7 +136,13 @@ public record RaftResource(PersistentEntries entries) {
     private CompletionStage<Response> changed(CompletionStage<MembershipResult> result) {
         return result.thenApply(changed -> {
             if (changed instanceof MembershipResult.Refused refused) {
-                return new Problem(409, "The members stay as they are", refused.why()).response();
+                return new Problem(ProblemCode.MEMBERSHIP_REFUSED, refused.why()).response();
+            }
+            if (changed instanceof MembershipResult.CatchingUp) {
+                // The commands of earlier releases recognize this sentence.
+                String why = "the new member is still catching up, and is added when it has; repeat the request to"
+                        + " wait for it";
+                return new Problem(ProblemCode.MEMBER_CATCHING_UP, why).response();
             }
             List<String> members = ((MembershipResult.Done) changed).members();
             return Documents.response(new MemberNames(members));

@@ -16,6 +16,7 @@ import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
@@ -89,7 +90,7 @@ public record ValuesResource(Registry registry, RegistryReader reader) {
                     .thenAccept(outcome -> record(outcome, key, changed));
         }
         return done.thenApply(all -> changed.isEmpty()
-                ? new Problem(404, "No such instance", "no instance of '" + name + "' matches").response()
+                ? new Problem(ProblemCode.NO_SUCH_INSTANCE, "no instance of '" + name + "' matches").response()
                 : Documents.response(new ValuesDocument(changed)));
     }
 

@@ -11,6 +11,7 @@ import io.rollcall.server.platform.http.connections.ConnectionMemory;
 import io.rollcall.server.platform.http.connections.HangUps;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.ContextPath;
@@ -86,7 +87,7 @@ public record WatchResource(WatchHub hub, Executor longPolls) implements DirectR
                 .startWatch(filterBytes(request, asked.filter()) + CallerTable.Claim.bytes(asked.claim()))
                 .or(() -> hub.admit(asked.address()));
         if (full.isPresent()) {
-            return new Problem(503, "No room", full.get(), FULL_RETRY_SECONDS).reply();
+            return new Problem(ProblemCode.NO_ROOM_FOR_WATCHER, full.get(), FULL_RETRY_SECONDS).reply();
         }
         Response response = request.getResponse();
         response.setStatus(200);

@@ -6,6 +6,7 @@ import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.status.StatusState;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.measurement.TimeHistogram;
 import io.rollcall.server.platform.memory.Grant;
@@ -142,7 +143,7 @@ public final class EurekaLists {
     private AnswerRenderer.Plan currentPlan(Query query, Rendering rendering) {
         RegistryView view = view(query);
         if (version(query, view) == null) {
-            throw new ProblemException(404, "No such application", "its last instance has just left");
+            throw new ProblemException(ProblemCode.NO_SUCH_APPLICATION, "its last instance has just left");
         }
         return renderer.plan(plain(query), rendering, view);
     }

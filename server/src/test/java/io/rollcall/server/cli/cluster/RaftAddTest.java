@@ -7,22 +7,27 @@ import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.stubbing.Scenario;
-import io.rollcall.raft.model.MembershipResult;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.PatientMock;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RaftAddTest {
     @AutoClose
     private final PatientMock mock = new PatientMock();
 
-    @Test
-    void the_command_asks_again_while_the_new_member_catches_up() {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"code\":\"MEMBER_CATCHING_UP\",\"detail\":\"other words\"}",
+                "{\"detail\":\"the new member is still catching up, and is added when it has\"}"
+            })
+    void the_command_asks_again_while_the_new_member_catches_up(String problem) {
         mock.stubFor(post(anyUrl())
                 .inScenario("add")
                 .whenScenarioStateIs(Scenario.STARTED)
-                .willReturn(jsonResponse("{\"detail\":\"" + MembershipResult.STILL_CATCHING_UP + "\"}", 409))
+                .willReturn(jsonResponse(problem, 409))
                 .willSetStateTo("caught up"));
         mock.stubFor(post(anyUrl())
                 .inScenario("add")

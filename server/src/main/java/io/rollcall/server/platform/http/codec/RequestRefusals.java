@@ -87,7 +87,7 @@ final class RequestRefusals {
     static Reply.Whole problem(HttpResponsePacket response) {
         Object wrong = response.getRequest().getAttribute(WRONG_NAME);
         HttpStatus status = response.getHttpStatus();
-        return new Problem(
+        return Problem.ofStatus(
                         status.getStatusCode(),
                         status.getStatusCode() == 400 ? "Bad request" : status.getReasonPhrase(),
                         wrong == null ? "the request line or a header cannot be read" : wrong.toString())

@@ -6,6 +6,7 @@ import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.access.Verdict;
 import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.http.route.ReplicationHeaders;
 import io.rollcall.server.platform.http.route.Route;
@@ -33,7 +34,7 @@ final class AccessRules {
         } else {
             why = route.scope() == Scope.ANY ? null : caller.refusalToRead(namespace);
         }
-        return why == null ? null : new Problem(403, "Not allowed", why);
+        return why == null ? null : new Problem(ProblemCode.NOT_ALLOWED, why);
     }
 
     /** Names no URL for plain HTTP: the caller may have used https, with a proxy that ends TLS. */
@@ -50,12 +51,12 @@ final class AccessRules {
     static Problem refusal(Verdict.Refused why, Route route, HttpRequestPacket request) {
         return switch (why) {
             case NOTHING_SENT ->
-                new Problem(401, "Credentials needed", "this registry needs a login: " + howToLogIn(route, request));
-            case UNKNOWN -> new Problem(401, "Unknown credentials", "this name and password are not known here");
+                new Problem(
+                        ProblemCode.CREDENTIALS_NEEDED, "this registry needs a login: " + howToLogIn(route, request));
+            case UNKNOWN -> new Problem(ProblemCode.UNKNOWN_CREDENTIALS, "this name and password are not known here");
             case TOO_MANY_WRONG ->
                 new Problem(
-                        429,
-                        "Too many wrong passwords",
+                        ProblemCode.TOO_MANY_WRONG_PASSWORDS,
                         "too many wrong passwords for this name came from your address; try again in a minute",
                         LOCKED_SECONDS);
             case BUSY -> Problem.overloaded("too many passwords are waiting for their check");

@@ -1,6 +1,7 @@
 package io.rollcall.server.platform.http.guard;
 
 import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.wire.HeaderBytes;
 import java.util.List;
 import org.glassfish.grizzly.filterchain.BaseFilter;
@@ -39,7 +40,7 @@ public final class BrowserGate extends BaseFilter {
         if (refusal == null) {
             return context.getInvokeAction();
         }
-        return refusals.refuse(context, request, new Problem(403, "Foreign page", refusal).reply());
+        return refusals.refuse(context, request, new Problem(ProblemCode.FOREIGN_PAGE, refusal).reply());
     }
 
     private @Nullable String refusal(HttpRequestPacket request) {

@@ -3,6 +3,7 @@ package io.rollcall.server.platform.http.guard;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AuditLog;
 import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import org.glassfish.grizzly.filterchain.BaseFilter;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
 import org.glassfish.grizzly.filterchain.NextAction;
@@ -12,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers 403 to plain HTTP at a port that speaks TLS, except for health probes, which often know no certificate. */
 public final class HttpsGate extends BaseFilter {
-    private static final String USE_HTTPS = "this port speaks TLS: use https";
 
     private final AuditLog audit;
     private final @Nullable AccessControl access;
@@ -32,13 +32,11 @@ public final class HttpsGate extends BaseFilter {
                 || refusals.routes().of(request).isForAnyone()) {
             return context.getInvokeAction();
         }
-        Problem why = new Problem(403, "TLS required", USE_HTTPS + ", and replace a password that was sent without it");
+        // Earlier releases recognize this refusal by the words before the comma.
+        Problem why = new Problem(
+                ProblemCode.TLS_REQUIRED,
+                "this port speaks TLS: use https, and replace a password that was sent without it");
         AccessJournal.refused(audit, request, AccessJournal.claimedName(request, access), why);
         return refusals.refuse(context, request, why.reply());
-    }
-
-    /** Whether the text of an answer is this refusal. A missing right has the same status. */
-    public static boolean isRefusal(String answer) {
-        return answer.contains(USE_HTTPS);
     }
 }

@@ -1,6 +1,7 @@
 package io.rollcall.server.platform.http.outgoing;
 
 import io.rollcall.client.wire.GzipInput;
+import io.rollcall.client.wire.TooLargeException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -49,7 +50,7 @@ public record PackedBody(String encoding, byte[] bytes) {
         try (GzipInput in = new GzipInput(new ByteArrayInputStream(bytes), 8_192)) {
             byte[] message = in.readNBytes(most + 1);
             if (message.length > most) {
-                throw new IOException("unpacked, the body has more than " + most + " bytes");
+                throw new TooLargeException("unpacked, the body", most);
             }
             return message;
         }

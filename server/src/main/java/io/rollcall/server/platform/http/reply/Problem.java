@@ -10,12 +10,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A problem document (RFC 9457). All problems of a kind have the same title.
+ * A problem document (RFC 9457). Programs read the code, and people read the title and the detail.
  *
- * @param keepsConnection whether the connection stays open after a 503, which otherwise closes it
+ * @param retrySeconds 0 for no header {@code Retry-After}
  */
-public record Problem(int status, String title, String detail, int retrySeconds, boolean keepsConnection) {
-    /** The value of the header Connection with which a 503 keeps its connection. */
+public record Problem(ProblemCode code, int status, String title, String detail, int retrySeconds) {
+    /** The value of the header Connection with which a 503 keeps its connection. Any other 503 closes it. */
     public static final String KEEP_ALIVE = "keep-alive";
 
     /** Maximum length in characters. A detail can quote long texts from the request. */
@@ -30,42 +30,56 @@ public record Problem(int status, String title, String detail, int retrySeconds,
         detail = Excerpt.of(Secrets.hide(detail), LONGEST_DETAIL);
     }
 
-    public Problem(int status, String title, String detail, int retrySeconds) {
-        this(status, title, detail, retrySeconds, false);
+    public Problem(ProblemCode code, String detail, int retrySeconds) {
+        this(code, code.status, code.title, detail, retrySeconds);
     }
 
-    public Problem(int status, String title, String detail) {
-        this(status, title, detail, 0);
+    public Problem(ProblemCode code, String detail) {
+        this(code, detail, 0);
+    }
+
+    /** Describes a refusal for which Grizzly or Jersey has chosen the status. */
+    public static Problem ofStatus(int status, String title, String detail) {
+        ProblemCode code =
+                switch (status) {
+                    case 400 -> ProblemCode.BAD_REQUEST;
+                    case 404 -> ProblemCode.NO_SUCH_PATH;
+                    case 405 -> ProblemCode.METHOD_NOT_ALLOWED;
+                    case 406 -> ProblemCode.NOT_ACCEPTABLE;
+                    case 415 -> ProblemCode.UNSUPPORTED_MEDIA_TYPE;
+                    default -> ProblemCode.OTHER;
+                };
+        return new Problem(code, status, title, detail, 0);
     }
 
     public static Problem badRequest(String detail) {
-        return new Problem(400, "Bad request", detail);
+        return new Problem(ProblemCode.BAD_REQUEST, detail);
     }
 
     public static Problem notFound() {
-        return new Problem(404, "Not Found", "there is nothing at this path");
+        return new Problem(ProblemCode.NO_SUCH_PATH, "there is nothing at this path");
     }
 
     public static Problem wrongMethod(Collection<String> allowed) {
-        return new Problem(405, "Method Not Allowed", "this path takes " + String.join(", ", allowed));
+        return new Problem(ProblemCode.METHOD_NOT_ALLOWED, "this path takes " + String.join(", ", allowed));
     }
 
     public static Problem tooLarge(int mostBytes) {
-        return new Problem(413, "Body too large", "the body has more than " + mostBytes + " bytes");
+        return new Problem(ProblemCode.BODY_TOO_LARGE, "the body has more than " + mostBytes + " bytes");
     }
 
     /** The client should use another node, or try again soon. */
     public static Problem notReady(String why) {
-        return new Problem(503, "Not ready", why, 2);
+        return new Problem(ProblemCode.NOT_READY, why, 2);
     }
 
     /** The node still serves renewals and reads, also on this connection. */
     public static Problem registryFull(String why) {
-        return new Problem(503, "Registry full", why, 30, true);
+        return new Problem(ProblemCode.REGISTRY_FULL, why, 30);
     }
 
     public static Problem overloaded(String why) {
-        return new Problem(503, "Overloaded", why + "; try again", 1);
+        return new Problem(ProblemCode.OVERLOADED, why + "; try again", 1);
     }
 
     public static Problem tooManyRequests() {
@@ -73,13 +87,14 @@ public record Problem(int status, String title, String detail, int retrySeconds,
     }
 
     public static Problem internal() {
-        return new Problem(500, "Internal error", "a fault of this server; its log has the details");
+        return new Problem(ProblemCode.INTERNAL_ERROR, "a fault of this server; its log has the details");
     }
 
     public String text() {
         JsonStringEncoder encoder = JsonStringEncoder.getInstance();
         return "{\"type\":\"" + TYPE + "\",\"title\":\"" + String.valueOf(encoder.quoteAsString(title))
-                + "\",\"status\":" + status + ",\"detail\":\"" + String.valueOf(encoder.quoteAsString(detail)) + "\"}";
+                + "\",\"status\":" + status + ",\"code\":\"" + code + "\",\"detail\":\""
+                + String.valueOf(encoder.quoteAsString(detail)) + "\"}";
     }
 
     public Response response() {
@@ -95,7 +110,7 @@ public record Problem(int status, String title, String detail, int retrySeconds,
         if (retrySeconds > 0) {
             headers.put("Retry-After", String.valueOf(retrySeconds));
         }
-        if (keepsConnection) {
+        if (code == ProblemCode.REGISTRY_FULL) {
             headers.put("Connection", KEEP_ALIVE);
         }
         return headers;

@@ -11,8 +11,8 @@ public final class ProblemException extends RuntimeException {
         this.problem = problem;
     }
 
-    public ProblemException(int status, String title, String detail) {
-        this(new Problem(status, title, detail));
+    public ProblemException(ProblemCode code, String detail) {
+        this(new Problem(code, detail));
     }
 
     public static ProblemException badRequest(String detail) {

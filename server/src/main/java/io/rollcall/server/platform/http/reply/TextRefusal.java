@@ -2,14 +2,9 @@ package io.rollcall.server.platform.http.reply;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.StringJoiner;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.util.Header;
 
@@ -18,7 +13,6 @@ import org.glassfish.grizzly.http.util.Header;
  * JSON object. Pure functions.
  */
 public final class TextRefusal {
-    private static final JsonFactory JSON = new JsonFactory();
 
     private TextRefusal() {}
 
@@ -51,19 +45,8 @@ public final class TextRefusal {
     }
 
     private static String line(Reply.Whole problem) {
-        StringJoiner line = new StringJoiner(": ", "", "\n");
-        try (JsonParser parser =
-                JSON.createParser(UTF_8.decode(problem.body().duplicate()).toString())) {
-            parser.nextToken();
-            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-                String value = parser.nextTextValue();
-                if (name.equals("title") || name.equals("detail")) {
-                    line.add(value);
-                }
-            }
-        } catch (IOException malformed) {
-            throw new UncheckedIOException(malformed);
-        }
-        return line.toString();
+        Map<String, String> fields =
+                ReceivedProblem.fields(UTF_8.decode(problem.body().duplicate()).toString());
+        return fields.get("title") + ": " + fields.get("detail") + "\n";
     }
 }

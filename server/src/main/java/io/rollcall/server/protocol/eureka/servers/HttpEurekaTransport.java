@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.eureka.servers;
 
+import io.rollcall.client.internal.http.HttpFailure;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.MalformedDocumentException;
@@ -111,8 +112,9 @@ final class HttpEurekaTransport implements EurekaTransport {
     }
 
     private static EurekaReply reply(PeerHttpClient.Result result) {
-        if (result instanceof PeerHttpClient.Failure failure) {
-            return failure.cause() == PeerHttpClient.Cause.LATE
+        if (result instanceof PeerHttpClient.Failed failed) {
+            HttpFailure failure = failed.failure();
+            return failure.cause() == HttpFailure.Cause.ANSWER_TIMEOUT
                     ? new EurekaReply.Congested(failure.why())
                     : new EurekaReply.Unreachable(failure.why());
         }

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.eureka.servers;
 
+import io.rollcall.client.internal.http.HttpFailure;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
@@ -59,7 +60,8 @@ record RegistryDownload(PeerHttpClient client, Executor reading, Duration headWi
                     (response, failure) -> {
                         try {
                             if (response == null) {
-                                once.accept(RegistryCopy.failed(PeerHttpClient.why(failure)));
+                                once.accept(RegistryCopy.failed(
+                                        HttpFailure.of(failure).why()));
                             } else {
                                 open.set(response.body());
                                 once.accept(read(response));

@@ -8,6 +8,7 @@ import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.ReplicationCounters;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -102,7 +103,7 @@ final class LastHour {
                 || (caller.mayRead(Namespace.PUBLIC) && samples.stream().allMatch(Totals::isOnlyPublic));
         if (!mayRead) {
             throw new ProblemException(
-                    403, "Not allowed", "the plots add up all namespaces; they need the role operate or read@*");
+                    ProblemCode.NOT_ALLOWED, "the plots add up all namespaces; they need the role operate or read@*");
         }
         List<Totals> all = List.copyOf(samples);
         return new PageDocuments.Series(IntStream.range(1, all.size())

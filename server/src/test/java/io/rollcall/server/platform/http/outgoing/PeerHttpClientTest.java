@@ -5,20 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.http.Fault;
+import io.rollcall.client.internal.http.HttpFailure;
 import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TlsMock;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.InetAddress;
-import java.net.NoRouteToHostException;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.ServerSocket;
 import java.net.SocketAddress;
 import java.net.URI;
-import java.net.http.HttpConnectTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -67,21 +64,14 @@ class PeerHttpClientTest {
                 WireMock.any(WireMock.anyUrl()).willReturn(WireMock.aResponse().withFault(Fault.EMPTY_RESPONSE)));
         server.start();
 
-        assertThat(((PeerHttpClient.Failure) post(server.port(), AMPLE)).why())
+        assertThat(((PeerHttpClient.Failed) post(server.port(), AMPLE))
+                        .failure()
+                        .why())
                 .isEqualTo("no answer before it closed the connection: did it stop, or is it a port for https?");
     }
 
-    @Test
-    void a_failure_of_tls_is_explained_also_when_the_jdk_wraps_it() {
-        IOException wrapped = new IOException(
-                "HTTP/1.1 header parser received no bytes",
-                new SSLException("Unrecognized SSL message, plaintext connection?"));
-
-        assertThat(PeerHttpClient.why(wrapped)).isEqualTo("it speaks no TLS there: is it http in place of https?");
-    }
-
-    private PeerHttpClient.Cause causeAt(int port, Duration within) {
-        return ((PeerHttpClient.Failure) post(port, within)).cause();
+    private HttpFailure.Cause causeAt(int port, Duration within) {
+        return ((PeerHttpClient.Failed) post(port, within)).failure().cause();
     }
 
     /** A proxy selector that records the ports that it is asked about. Other threads of this process may ask too. */
@@ -115,12 +105,12 @@ class PeerHttpClientTest {
 
     @Test
     void a_process_that_accepts_a_request_and_does_not_answer_is_late() {
-        assertThat(causeAt(Ports.silent(), Duration.ofMillis(200))).isEqualTo(PeerHttpClient.Cause.LATE);
+        assertThat(causeAt(Ports.silent(), Duration.ofMillis(200))).isEqualTo(HttpFailure.Cause.ANSWER_TIMEOUT);
     }
 
     @Test
-    void a_closed_port_cuts_the_request() {
-        assertThat(causeAt(Ports.refusing(), AMPLE)).isEqualTo(PeerHttpClient.Cause.CUT);
+    void a_closed_port_refuses_the_request() {
+        assertThat(causeAt(Ports.refusing(), AMPLE)).isEqualTo(HttpFailure.Cause.REFUSED);
     }
 
     @Test
@@ -130,18 +120,7 @@ class PeerHttpClientTest {
                 ending.accept().close();
                 return null;
             });
-            assertThat(causeAt(ending.getLocalPort(), AMPLE)).isEqualTo(PeerHttpClient.Cause.CUT);
+            assertThat(causeAt(ending.getLocalPort(), AMPLE)).isEqualTo(HttpFailure.Cause.OTHER);
         }
-    }
-
-    @Test
-    void a_host_that_neither_accepts_nor_refuses_is_unreachable() {
-        assertThat(PeerHttpClient.cause(new HttpConnectTimeoutException("late")))
-                .isEqualTo(PeerHttpClient.Cause.UNREACHABLE);
-        ConnectException wrapped = new ConnectException("No route to host");
-        wrapped.initCause(new NoRouteToHostException());
-        assertThat(PeerHttpClient.cause(wrapped)).isEqualTo(PeerHttpClient.Cause.UNREACHABLE);
-        assertThat(PeerHttpClient.cause(new ConnectException("Connection refused")))
-                .isEqualTo(PeerHttpClient.Cause.CUT);
     }
 }

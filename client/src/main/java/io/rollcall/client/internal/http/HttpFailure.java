@@ -1,0 +1,94 @@
+package io.rollcall.client.internal.http;
+
+import io.rollcall.client.tls.TlsFailure;
+import io.rollcall.client.wire.TooLargeException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpTimeoutException;
+import java.nio.channels.UnresolvedAddressException;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why an HTTP request got no usable answer. Code decides by the cause, and never by the text.
+ *
+ * @param tls null unless the cause is {@link Cause#TLS}
+ * @param why a clause about the server, for people
+ */
+public record HttpFailure(Cause cause, TlsFailure.@Nullable Cause tls, String why) {
+    public enum Cause {
+        UNKNOWN_HOST,
+        REFUSED,
+        /** The connection was neither accepted nor refused, as when the host is off. */
+        CONNECT_TIMEOUT,
+        /** The answer was not complete in time. */
+        ANSWER_TIMEOUT,
+        TLS,
+        TOO_LARGE,
+        /** The request failed in this process, which says nothing about the server. */
+        LOCAL,
+        /** The connection was reset or closed, or the answer is broken. */
+        OTHER
+    }
+
+    public HttpFailure(Cause cause, String why) {
+        this(cause, null, why);
+    }
+
+    /** Searches the whole chain of causes, because the JDK's client wraps failures in ways that differ between versions. */
+    public static HttpFailure of(Throwable failure) {
+        SSLException tls = TlsFailure.find(failure);
+        if (tls != null) {
+            return new HttpFailure(Cause.TLS, TlsFailure.cause(tls), TlsFailure.explain(tls));
+        }
+        boolean isRefused = false;
+        for (Throwable each = failure; each != null; each = each.getCause()) {
+            if (each instanceof UnresolvedAddressException || each instanceof UnknownHostException) {
+                return new HttpFailure(
+                        Cause.UNKNOWN_HOST, "cannot connect, because its host name is unknown; check its URL and DNS");
+            }
+            if (each instanceof HttpConnectTimeoutException || each instanceof NoRouteToHostException) {
+                return new HttpFailure(
+                        Cause.CONNECT_TIMEOUT,
+                        "cannot connect in time; check that its host is up, and that no firewall blocks it");
+            }
+            if (each instanceof HttpTimeoutException) {
+                return new HttpFailure(Cause.ANSWER_TIMEOUT, "no answer in time");
+            }
+            if (each instanceof TooLargeException) {
+                return new HttpFailure(Cause.TOO_LARGE, String.valueOf(each.getMessage()));
+            }
+            if (each instanceof Error) {
+                return new HttpFailure(Cause.LOCAL, "the request failed in this process: " + each);
+            }
+            // The JDK also wraps an unknown host and a missing route in this type.
+            isRefused |= each instanceof ConnectException;
+        }
+        return isRefused
+                ? new HttpFailure(Cause.REFUSED, "cannot connect; check its URL, and that it runs")
+                : new HttpFailure(Cause.OTHER, describe(failure));
+    }
+
+    /** The JDK has no exception types for these cases, so its messages choose the hint. */
+    private static String describe(Throwable failure) {
+        Throwable wrapped = failure.getCause();
+        if (wrapped != null && (failure instanceof CompletionException || failure instanceof ExecutionException)) {
+            return describe(wrapped);
+        }
+        String message = failure.getMessage();
+        if (message == null || !(failure instanceof IOException)) {
+            return "no answer: " + failure;
+        }
+        if (message.startsWith("parsing HTTP")) {
+            return "no answer in HTTP: is it the Raft port, or one for https?";
+        }
+        return message.contains("received no bytes")
+                ? "no answer before it closed the connection: did it stop, or is it a port for https?"
+                : "no answer: " + message;
+    }
+}

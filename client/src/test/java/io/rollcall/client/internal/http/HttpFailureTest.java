@@ -1,0 +1,56 @@
+package io.rollcall.client.internal.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.of;
+
+import io.rollcall.client.internal.http.HttpFailure.Cause;
+import io.rollcall.client.tls.TlsFailure;
+import io.rollcall.client.wire.Json;
+import io.rollcall.client.wire.TooLargeException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpTimeoutException;
+import java.nio.channels.UnresolvedAddressException;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class HttpFailureTest {
+    static Stream<Arguments> failures() {
+        return Stream.of(
+                of(new ConnectException().initCause(new UnresolvedAddressException()), Cause.UNKNOWN_HOST),
+                of(new UnknownHostException("a"), Cause.UNKNOWN_HOST),
+                of(new ConnectException("Connection refused"), Cause.REFUSED),
+                of(new HttpConnectTimeoutException("late").initCause(new ConnectException()), Cause.CONNECT_TIMEOUT),
+                of(new ConnectException().initCause(new NoRouteToHostException()), Cause.CONNECT_TIMEOUT),
+                of(new HttpTimeoutException("late"), Cause.ANSWER_TIMEOUT),
+                of(Json.malformed(new TooLargeException("it", 5)), Cause.TOO_LARGE),
+                of(new IOException(new OutOfMemoryError()), Cause.LOCAL),
+                of(new IOException("the answer has more than 5 bytes"), Cause.OTHER));
+    }
+
+    @ParameterizedTest
+    @MethodSource("failures")
+    void the_exception_types_decide_the_cause(Throwable failure, Cause expected) {
+        assertThat(HttpFailure.of(failure).cause()).isEqualTo(expected);
+        assertThat(HttpFailure.of(new CompletionException(failure))).isEqualTo(HttpFailure.of(failure));
+    }
+
+    @Test
+    void a_failure_of_tls_is_explained_also_when_the_jdk_wraps_it() {
+        IOException wrapped = new IOException(
+                "HTTP/1.1 header parser received no bytes",
+                new SSLException("Unrecognized SSL message, plaintext connection?"));
+
+        assertThat(HttpFailure.of(wrapped))
+                .isEqualTo(new HttpFailure(
+                        Cause.TLS, TlsFailure.Cause.NO_TLS, "it speaks no TLS there: is it http in place of https?"));
+    }
+}

@@ -1,0 +1,68 @@
+package io.rollcall.server.platform.http.reply;
+
+import com.fasterxml.jackson.core.JsonToken;
+import io.rollcall.client.wire.Json;
+import io.rollcall.client.wire.MalformedDocumentException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds the code in another node's error answer. No other class may decide by the words of such an answer. */
+public final class ReceivedProblem {
+    /** Limits the work for the error page of another program. No refusal of a node is longer. */
+    private static final int MAX_BYTES = 8_192;
+
+    private ReceivedProblem() {}
+
+    public static ProblemCode codeOf(byte[] body) {
+        return codeOf(new String(body, 0, Math.min(body.length, MAX_BYTES), StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Returns {@link ProblemCode#OTHER} for an unknown code, and for the answer of another program.
+     *
+     * @param body a problem document, or its {@link TextRefusal}
+     */
+    public static ProblemCode codeOf(String body) {
+        Map<String, String> fields = fields(body);
+        String name = fields.get("code");
+        if (name != null) {
+            return first(code -> code.name().equals(name));
+        }
+        // Releases without codes send these words. They stay, whatever later messages say.
+        if (body.contains("this port speaks TLS: use https")) {
+            return ProblemCode.TLS_REQUIRED;
+        }
+        if (body.contains("addresses.allow permits only")) {
+            return ProblemCode.ADDRESS_NOT_ALLOWED;
+        }
+        if (body.contains("the new member is still catching up")) {
+            return ProblemCode.MEMBER_CATCHING_UP;
+        }
+        return first(code -> code.title.equals(fields.get("title")) || body.startsWith(code.title + ": "));
+    }
+
+    private static ProblemCode first(Predicate<ProblemCode> matches) {
+        return Stream.of(ProblemCode.values()).filter(matches).findFirst().orElse(ProblemCode.OTHER);
+    }
+
+    /** Returns the text fields of a JSON object, and none for any other body. */
+    static Map<String, String> fields(String body) {
+        try {
+            return Json.readObject(body.getBytes(StandardCharsets.UTF_8), parser -> {
+                Map<String, String> fields = new HashMap<>();
+                for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                    if (parser.nextToken() == JsonToken.VALUE_STRING) {
+                        fields.put(name, parser.getText());
+                    }
+                    parser.skipChildren();
+                }
+                return fields;
+            });
+        } catch (MalformedDocumentException noJson) {
+            return Map.of();
+        }
+    }
+}
