@@ -43,13 +43,6 @@ public record HttpAnswer(String head, byte[] body, Duration took) {
         return this;
     }
 
-    /** Like {@link #expectProblem}, but also accepts the plain text with which a node refuses Eureka's lists. */
-    public HttpAnswer expectRefusal(int status, String... words) {
-        return mediaType().equals("text/plain") && List.of(words).stream().allMatch(text()::contains)
-                ? expect(status)
-                : expectProblem(status, words);
-    }
-
     /** Returns the text of an expected answer, and names the request if the status is another one. */
     public String expect(int status, String request) throws IOException {
         if (status() != status) {

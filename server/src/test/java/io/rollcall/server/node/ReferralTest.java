@@ -62,7 +62,7 @@ class ReferralTest {
             assertThat(b.node.mayBeRead()).isFalse();
             time.pass(Duration.ofMillis(50));
         }
-        LISTS.forEach(path -> b.getJson(path).expectRefusal(503, "lacks its persistent entries", "ask another"));
+        LISTS.forEach(path -> b.getJson(path).expectProblem(503, "lacks its persistent entries", "ask another"));
 
         a.close();
         time.pass(ofSeconds(1));
@@ -120,7 +120,7 @@ class ReferralTest {
         time.pass(ofSeconds(1));
 
         assertThat(b.get("/health/ready").expect(503).text()).contains("another node has them");
-        b.getJson("/eureka/apps").expectRefusal(503, "lacks its persistent entries");
+        b.getJson("/eureka/apps").expectProblem(503, "lacks its persistent entries");
     }
 
     @Test

@@ -107,8 +107,8 @@ class PermissionsTest {
                             .as(route)
                             .isTrue();
                 }
-                send(node, "team", method, path).expectRefusal(403, "no rights in the namespace public", "dev,team-*");
-                send(node, "old", method, "/ns/team-a" + path).expectRefusal(403, "only in public");
+                send(node, "team", method, path).expectProblem(403, "no rights in the namespace public", "dev,team-*");
+                send(node, "old", method, "/ns/team-a" + path).expectProblem(403, "only in public");
             }
             send(node, "lead", "DELETE", "/api/v1/protection").expect(403);
             send(node, "lead", "DELETE", "/ns/dev/api/v1/protection").expect(204);

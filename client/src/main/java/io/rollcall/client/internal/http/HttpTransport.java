@@ -280,7 +280,7 @@ public final class HttpTransport implements RegistryTransport {
                 : new RegistryReply.Accepted();
     }
 
-    /** Reads a problem document, or the plain text with which a node refuses a list and Eureka a registration. */
+    /** Reads a problem document, or the plain text with which an older node refuses a list and Eureka a registration. */
     private static String explanation(HttpResponse<byte[]> response) {
         if (response.statusCode() < 400) {
             return "";

@@ -89,7 +89,7 @@ public final class HttpServer implements AutoCloseable {
         access = shared.access();
         this.endStreams = endStreams;
         grace = config.get(Keys.SHUTDOWN_GRACE);
-        ReplySender sender = new ReplySender(workers, inFlight, tuning, RouteTable::refusesInText);
+        ReplySender sender = new ReplySender(workers, inFlight, tuning, RouteTable::isEurekaList);
         AsyncResponses later = new AsyncResponses(
                 workers.executor(WorkerPool.RESPONSES), config.get(Keys.LIMIT_QUEUE), times.refusals);
         JerseyHandler jersey = new JerseyHandler(resources(endpoints), later, sender);

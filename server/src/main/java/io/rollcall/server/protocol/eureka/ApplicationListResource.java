@@ -41,7 +41,7 @@ public record ApplicationListResource(RegistryReader reader, Pollers pollers, Ca
             role = Role.READ,
             pool = WorkerPool.READS,
             needsSync = true,
-            refusesInText = true,
+            eurekaList = true,
             fastPath = CachedList.class)
     public Reply all(Request request, byte[] body) {
         Namespace namespace = ContextPath.namespace(request.getRequest());
@@ -58,7 +58,7 @@ public record ApplicationListResource(RegistryReader reader, Pollers pollers, Ca
             role = Role.READ,
             pool = WorkerPool.READS,
             needsSync = true,
-            refusesInText = true,
+            eurekaList = true,
             fastPath = CachedDelta.class)
     public Reply delta(Request request, byte[] body) {
         // After a 403, clients read the full list. Spring clients would try to decode a body, and stop refreshing.

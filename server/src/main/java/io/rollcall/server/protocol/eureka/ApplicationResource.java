@@ -45,7 +45,7 @@ public record ApplicationResource(Registry registry, RegistryReader reader, Call
             role = Role.READ,
             pool = WorkerPool.READS,
             needsSync = true,
-            refusesInText = true,
+            eurekaList = true,
             fastPath = CachedApplication.class)
     public Response application(@Context Namespace namespace, @PathParam("app") String app, @Context Request request) {
         callers.read(EurekaFeature.interest(request.getRequest(), app));

@@ -34,7 +34,7 @@ public record LookupResource(RegistryReader reader, CallerTable callers) {
     /** An unknown address is not an error: the answer has no instances. */
     @GET
     @Path("{kind:vips|svips}/{vip}")
-    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true, refusesInText = true)
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true, eurekaList = true)
     public Response virtualAddress(
             @Context Namespace namespace,
             @PathParam("kind") String kind,

@@ -41,7 +41,7 @@ class NotReadyTest {
         node.register("SHOP", "shop-1");
         node.state.mayBeRead(false);
 
-        assertRetry(node.get(path, "Accept", "application/json, application/problem+json"), "ask another");
+        assertRetry(node.get(path), "ask another");
         node.send("HEAD", path, "").expect(503);
 
         node.state.mayBeRead(true);
@@ -50,18 +50,15 @@ class NotReadyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/eureka/apps", "/eureka/v2/apps/delta", "/ns/dev/eureka/apps/SHOP", "/eureka/vips/shop"})
-    void a_eureka_list_is_refused_in_plain_text(String path) {
+    void the_refusal_of_a_eureka_list_is_a_problem_document_that_does_not_decode_as_a_list(String path) {
         node.state.mayBeRead(false);
 
         HttpAnswer answer = node.getJson(path).expect(503);
 
-        assertThat(answer.mediaType()).isEqualTo("text/plain");
-        assertThat(answer.text())
-                .startsWith("Not ready: ")
-                .contains("ask another")
-                .hasLineCount(1);
-        assertThat(answer.header("Retry-After")).isEqualTo("2");
-        node.getJson("/api/v1/applications").expectProblem(503);
+        assertRetry(answer, "ask another");
+        assertThat(answer.json().path("applications").asText()).isEqualTo("unavailable");
+        assertThat(answer.json().path("application").asText()).isEqualTo("unavailable");
+        assertThat(node.getJson("/api/v1/applications").expect(503).json().has("applications")).isFalse();
     }
 
     @ParameterizedTest

@@ -98,7 +98,7 @@ class OverloadOrderTest {
     }
 
     private static void assertRefused(HttpAnswer answer) {
-        answer.expectRefusal(503, "too many requests are waiting");
+        answer.expectProblem(503, "too many requests are waiting");
         assertThat(answer.header("Retry-After")).isEqualTo("1");
     }
 

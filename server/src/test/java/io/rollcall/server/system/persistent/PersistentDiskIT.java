@@ -123,7 +123,7 @@ class PersistentDiskIT {
             Eventually.asserted(() -> {
                 assertThat(c.raft().path("why").asText())
                         .contains("cannot write to the data directory", "Read-only file system");
-                c.getJson("/eureka/apps").expectRefusal(503, "lacks its persistent entries");
+                c.getJson("/eureka/apps").expectProblem(503, "lacks its persistent entries");
             });
             HttpAnswer refused = new LedgerEntry("more", 1).put(c).expect(503);
             assertThat(refused.detail()).contains("cannot write to the data directory", "Read-only file system");

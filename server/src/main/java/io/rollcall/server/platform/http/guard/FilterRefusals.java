@@ -2,7 +2,7 @@ package io.rollcall.server.platform.http.guard;
 
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.reply.ReplySender;
-import io.rollcall.server.platform.http.reply.TextRefusal;
+import io.rollcall.server.platform.http.reply.ListRefusal;
 import io.rollcall.server.platform.http.route.Route;
 import io.rollcall.server.platform.http.route.RouteTable;
 import io.rollcall.server.platform.http.wire.RequestDeadline;
@@ -24,7 +24,7 @@ public record FilterRefusals(RouteTable routes, LongSupplier nanos, long bodyMil
         boolean isFromPeer = route.isFromPeer(request);
         request.getResponse().setHeader(Header.Connection, "close");
         RequestDeadline.endWithin(context.getConnection(), bodyMillis);
-        ReplySender.sendFromFilter(context, request, route.refusesInText() ? TextRefusal.of(reply, request) : reply);
+        ReplySender.sendFromFilter(context, request, route.eurekaList() ? ListRefusal.of(reply) : reply);
         route.times().add(reply.status().getStatusCode(), isFromPeer, nanos.getAsLong() - began);
         return context.getStopAction();
     }

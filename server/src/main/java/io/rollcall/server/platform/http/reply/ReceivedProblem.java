@@ -23,7 +23,7 @@ public final class ReceivedProblem {
     /**
      * Returns {@link ProblemCode#OTHER} for an unknown code, and for the answer of another program.
      *
-     * @param body a problem document, or its {@link TextRefusal}
+     * @param body a problem document, or the plain text with which an older node refuses a Eureka list
      */
     public static ProblemCode codeOf(String body) {
         Map<String, String> fields = fields(body);
@@ -49,7 +49,7 @@ public final class ReceivedProblem {
     }
 
     /** Returns the text fields of a JSON object, and none for any other body. */
-    static Map<String, String> fields(String body) {
+    private static Map<String, String> fields(String body) {
         try {
             return Json.readObject(body.getBytes(StandardCharsets.UTF_8), parser -> {
                 Map<String, String> fields = new HashMap<>();

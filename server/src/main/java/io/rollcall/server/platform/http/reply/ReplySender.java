@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 
 /** Sends replies without blocking on slow clients: the unread part is queued as a reference to its bytes. */
 public record ReplySender(
-        Workers workers, InFlight inFlight, HttpTuning tuning, Predicate<HttpRequestPacket> refusesInText) {
+        Workers workers, InFlight inFlight, HttpTuning tuning, Predicate<HttpRequestPacket> isEurekaList) {
     private static final Logger log = LoggerFactory.getLogger(ReplySender.class);
 
     /** Unread bytes of a connection that delay its next request. Smaller answers are never refused. */
@@ -74,8 +74,8 @@ public record ReplySender(
                 whole = Problem.overloaded(unread.refuse()).reply();
             }
         }
-        if (isTextRefusal(request, whole.status().getStatusCode())) {
-            whole = TextRefusal.of(whole, request.getRequest());
+        if (isListRefusal(request, whole.status().getStatusCode())) {
+            whole = ListRefusal.of(whole);
         }
         response.setStatus(whole.status());
         whole.headers().forEach(response::setHeader);
@@ -101,9 +101,9 @@ public record ReplySender(
         endOnceRead(connection, response);
     }
 
-    /** Whether {@link #send} may convert a reply with this status to a {@link TextRefusal}. */
-    public boolean isTextRefusal(Request request, int status) {
-        return TextRefusal.isRefusal(status) && refusesInText.test(request.getRequest());
+    /** Whether {@link #send} may convert a reply with this status to a {@link ListRefusal}. */
+    public boolean isListRefusal(Request request, int status) {
+        return ListRefusal.isRefusal(status) && isEurekaList.test(request.getRequest());
     }
 
     /** Lets a suspended request wait without a thread, and sends its reply from a worker. */

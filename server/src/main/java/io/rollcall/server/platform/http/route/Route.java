@@ -28,7 +28,7 @@ public record Route(
         int mostBodyBytes,
         boolean needsSync,
         boolean worksWithoutEntries,
-        boolean refusesInText,
+        boolean eurekaList,
         String tokenHeader,
         RouteHandler handler,
         @Nullable FastPath fastPath,

@@ -34,8 +34,8 @@ public @interface RoutePolicy {
      */
     boolean worksWithoutEntries() default false;
 
-    /** Whether a refusal is plain text, for clients that decode every JSON body as a list. */
-    boolean refusesInText() default false;
+    /** Whether the route returns a Eureka list, so that {@code ListRefusal} extends its refusals. */
+    boolean eurekaList() default false;
 
     /**
      * A header that may carry a Bearer secret, for clients that cannot send it in the usual one; empty for none. A route

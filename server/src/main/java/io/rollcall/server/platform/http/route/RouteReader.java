@@ -74,7 +74,7 @@ public record RouteReader(
                     policy.body().bytes(config),
                     policy.needsSync(),
                     policy.worksWithoutEntries(),
-                    policy.refusesInText(),
+                    policy.eurekaList(),
                     policy.tokenHeader(),
                     handler,
                     verb.equals("HEAD") ? null : fastPath(policy, method),

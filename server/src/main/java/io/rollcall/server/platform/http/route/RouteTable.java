@@ -78,10 +78,10 @@ public final class RouteTable {
         return ROUTE.get(request);
     }
 
-    /** Whether the dispatcher has received the request for a route with {@link RoutePolicy#refusesInText}. */
-    public static boolean refusesInText(HttpRequestPacket request) {
+    /** Whether the dispatcher has received the request for a route with {@link RoutePolicy#eurekaList}. */
+    public static boolean isEurekaList(HttpRequestPacket request) {
         Route route = kept(request);
-        return route != null && route.refusesInText();
+        return route != null && route.eurekaList();
     }
 
     public Route find(HttpRequestPacket request) {

@@ -118,7 +118,7 @@ class TlsPortTest {
     void plain_http_is_refused_but_for_health_probes() {
         node.get("/health/live").expect(200);
         node.get("/actuator/health/readiness").expect(200);
-        node.get("/eureka/apps").expectRefusal(403, "this port speaks TLS: use https");
+        node.get("/eureka/apps").expectProblem(403, "this port speaks TLS: use https");
         node.put("/eureka/apps/SHOP/s-1").expect(403);
         node.post("/eureka/apps/SHOP", "{}").expect(403);
     }

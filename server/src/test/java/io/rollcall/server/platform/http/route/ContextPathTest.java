@@ -82,7 +82,7 @@ class ContextPathTest {
 
             node.get("/registry/health/live").expect(200);
             secured.get("/registry/eureka/apps")
-                    .expectRefusal(401, "use https://NAME:PASSWORD@", ":" + node.port() + "/registry/eureka/");
+                    .expectProblem(401, "use https://NAME:PASSWORD@", ":" + node.port() + "/registry/eureka/");
             secured.delete("/registry/eureka/apps/CART/c-1", "Authorization", AccessList.basic("orders"))
                     .expectProblem(403, "not CART");
         }

@@ -1,0 +1,42 @@
+package io.rollcall.server.platform.http.reply;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.StringJoiner;
+import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.glassfish.grizzly.http.util.Header;
+
+/**
+ * The {@link Problem} with which a node refuses a Eureka list. Higress decodes the body whatever the status is, and panics
+ * if the list is missing. A string in place of the list makes its decoder report an error instead. Pure functions.
+ */
+public final class ListRefusal {
+
+    private static final String NO_LIST = ",\"applications\":\"unavailable\",\"application\":\"unavailable\"}";
+
+    private ListRefusal() {}
+
+    /** Whether a well-formed request can get this status. */
+    public static boolean isRefusal(int status) {
+        return status >= 500 || status == 401 || status == 403 || status == 429;
+    }
+
+    /** Extends the problem document of a refusal. Returns other replies unchanged. */
+    public static Reply.Whole of(Reply.Whole reply) {
+        int status = reply.status().getStatusCode();
+        if (!isRefusal(status) || !Problem.CONTENT_TYPE.equals(reply.headers().get("Content-Type"))) {
+            return reply;
+        }
+        Map<String, String> headers = new LinkedHashMap<>(reply.headers());
+        headers.remove("Content-Length");
+        String problem = UTF_8.decode(reply.body().duplicate()).toString();
+        return Reply.of(status, headers, problem.replaceFirst("}$", NO_LIST).getBytes(UTF_8));
+    }
+}
