@@ -4,9 +4,9 @@ import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.Excerpt;
+import io.rollcall.replication.replica.status.StatusRules;
 import io.rollcall.replication.replica.status.StatusState;
 import io.rollcall.replication.replica.values.Marks;
-import io.rollcall.replication.replica.values.Overlay;
 import io.rollcall.server.platform.config.checks.CheckSpec;
 import io.rollcall.server.registry.compose.Origin;
 import io.rollcall.server.registry.persistent.EntryValues;
@@ -36,8 +36,8 @@ public enum ReservedMetadata {
     PROTOCOL(Destination.PROTOCOL, Writer.REGISTRATION, Nacos.HIDDEN),
     NACOS_WEIGHT(Destination.NACOS_WEIGHT, Writer.CLIENT, Nacos.HIDDEN, "set the weight itself"),
     NACOS_CLUSTER("nacos.cluster", Writer.CLIENT, Nacos.HIDDEN),
-    NACOS_HEALTHY(Overlay.HEALTHY, Writer.CLIENT, Nacos.HIDDEN),
-    NACOS_ENABLED(Overlay.ENABLED, Writer.CLIENT, Nacos.HIDDEN),
+    NACOS_HEALTHY(StatusRules.HEALTHY, Writer.CLIENT, Nacos.HIDDEN),
+    NACOS_ENABLED(StatusRules.ENABLED, Writer.CLIENT, Nacos.HIDDEN),
     /** Eureka's JSON marks empty metadata with it. */
     JAVA_CLASS("@class", Writer.REGISTRATION, Nacos.HIDDEN);
 

@@ -8,7 +8,6 @@ import io.rollcall.replication.record.Footprint;
 import io.rollcall.replication.replica.status.StatusRules;
 import io.rollcall.replication.replica.status.StatusState;
 import io.rollcall.replication.replica.values.OperatorValue;
-import io.rollcall.replication.replica.values.Overlay;
 import io.rollcall.replication.replica.values.ValueTable;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +49,7 @@ public final class ShownInstances implements ChangeListener {
 
     private static LiveInstance overlaid(LiveInstance stated, List<OperatorValue> over) {
         EncodedInstance encoded = EncodedInstance.of(
-                Overlay.apply(StatusState.unmarked(stated.encoded().instance()), over));
+                StatusRules.withValues(StatusState.unmarked(stated.encoded().instance()), over));
         InstanceStatus override = stated.overriddenStatus();
         return new LiveInstance(
                 stated.key(),

@@ -2,7 +2,6 @@ package io.rollcall.replication.replica.status;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.replication.replica.values.OperatorValue;
-import io.rollcall.replication.replica.values.Overlay;
 import java.util.List;
 
 /**
@@ -53,6 +52,6 @@ public record InstanceState(Instance registered, StatusState status, List<Operat
 
     /** The statement that callers get. */
     public Instance shown() {
-        return Overlay.apply(stated(), values);
+        return StatusRules.withValues(stated(), values);
     }
 }

@@ -4,13 +4,27 @@ import static io.rollcall.client.model.InstanceStatus.DOWN;
 import static io.rollcall.client.model.InstanceStatus.OUT_OF_SERVICE;
 import static io.rollcall.client.model.InstanceStatus.UP;
 
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.replica.values.Marks;
+import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.Overlay;
+import io.rollcall.replication.replica.values.ValueEdit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the status that callers see, for every kind of instance. */
 public final class StatusRules {
+
+    /** Metadata, always {@code false}, that keeps a flag which the status OUT_OF_SERVICE of the weight 0 hides. */
+    public static final String HEALTHY = "nacos.healthy";
+
+    public static final String ENABLED = "nacos.enabled";
+
     private StatusRules() {}
 
     /**
@@ -32,8 +46,43 @@ public final class StatusRules {
             return OUT_OF_SERVICE;
         }
         if (override == UP) {
-            return Overlay.hidesDown(statement) ? DOWN : UP;
+            return stated == OUT_OF_SERVICE && Marks.find(statement, HEALTHY).isPresent() ? DOWN : UP;
         }
         return stated == UP && health == DOWN ? DOWN : stated;
+    }
+
+    public static Instance withValues(Instance instance, List<OperatorValue> values) {
+        Map<String, String> pairs = new LinkedHashMap<>();
+        values.forEach(value -> pairs.put(value.name(), value.text()));
+        return values.isEmpty() ? instance : withValues(instance, new ValueEdit(pairs, Set.of(), false));
+    }
+
+    /** Returns the edited statement. Eureka clients know no weights, so the weight 0 states OUT_OF_SERVICE. */
+    public static Instance withValues(Instance instance, ValueEdit edit) {
+        Instance edited = Overlay.apply(ignoringWeight(instance), edit);
+        if (!Overlay.hasWeightZero(edited.metadata())) {
+            return edited;
+        }
+        return switch (edited.status()) {
+            case UP -> edited.withStatus(OUT_OF_SERVICE);
+            case DOWN -> edited.withStatus(OUT_OF_SERVICE).withMoreMetadata(Map.of(HEALTHY, "false"));
+            case OUT_OF_SERVICE -> edited.withMoreMetadata(Map.of(ENABLED, "false"));
+            default -> edited;
+        };
+    }
+
+    /** Restores the status that the weight 0 has replaced. */
+    private static Instance ignoringWeight(Instance instance) {
+        Map<String, String> metadata = instance.metadata();
+        if (instance.status() != OUT_OF_SERVICE) {
+            // Eureka's removal of an override has replaced the report that these flags belonged to.
+            return Marks.without(instance, Set.of(HEALTHY, ENABLED));
+        }
+        if (!Overlay.hasWeightZero(metadata)) {
+            return instance;
+        }
+        return metadata.containsKey(ENABLED)
+                ? Marks.without(instance, Set.of(ENABLED))
+                : Marks.without(instance, Set.of(HEALTHY)).withStatus(metadata.containsKey(HEALTHY) ? DOWN : UP);
     }
 }

@@ -8,9 +8,9 @@ import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.client.wire.WholeNumber;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.replication.replica.status.InstanceState;
+import io.rollcall.replication.replica.status.StatusRules;
 import io.rollcall.replication.replica.values.Marks;
 import io.rollcall.replication.replica.values.OperatorValue;
-import io.rollcall.replication.replica.values.Overlay;
 import io.rollcall.replication.replica.values.ValueEdit;
 import java.io.IOException;
 import java.math.RoundingMode;
@@ -65,7 +65,7 @@ public final class EntryValues {
             }
             json.writeEndObject();
         });
-        return Overlay.apply(registered, values)
+        return StatusRules.withValues(registered, values)
                 .withMoreMetadata(Map.of(MARK, new String(mark, StandardCharsets.UTF_8)));
     }
 
@@ -89,7 +89,9 @@ public final class EntryValues {
         });
         Instance unmarked = Marks.without(stored, Set.of(MARK));
         return InstanceState.of(
-                        values.isEmpty() ? unmarked : Overlay.apply(unmarked, new ValueEdit(hidden, added, false)))
+                        values.isEmpty()
+                                ? unmarked
+                                : StatusRules.withValues(unmarked, new ValueEdit(hidden, added, false)))
                 .with(values);
     }
 

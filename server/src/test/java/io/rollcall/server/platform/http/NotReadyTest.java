@@ -58,7 +58,8 @@ class NotReadyTest {
         assertRetry(answer, "ask another");
         assertThat(answer.json().path("applications").asText()).isEqualTo("unavailable");
         assertThat(answer.json().path("application").asText()).isEqualTo("unavailable");
-        assertThat(node.getJson("/api/v1/applications").expect(503).json().has("applications")).isFalse();
+        assertThat(node.getJson("/api/v1/applications").expect(503).json().has("applications"))
+                .isFalse();
     }
 
     @ParameterizedTest

@@ -1,8 +1,8 @@
 package io.rollcall.server.platform.http.guard;
 
+import io.rollcall.server.platform.http.reply.ListRefusal;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.reply.ReplySender;
-import io.rollcall.server.platform.http.reply.ListRefusal;
 import io.rollcall.server.platform.http.route.Route;
 import io.rollcall.server.platform.http.route.RouteTable;
 import io.rollcall.server.platform.http.wire.RequestDeadline;

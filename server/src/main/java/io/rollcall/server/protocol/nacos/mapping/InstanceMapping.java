@@ -13,9 +13,9 @@ import io.rollcall.client.model.Port;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.WritableText;
+import io.rollcall.replication.replica.status.StatusRules;
 import io.rollcall.replication.replica.values.Marks;
 import io.rollcall.replication.replica.values.OperatorValue;
-import io.rollcall.replication.replica.values.Overlay;
 import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.server.registry.ReservedMetadata;
 import io.rollcall.server.registry.ValueRules;
@@ -36,9 +36,9 @@ public final class InstanceMapping {
     private static final String CLUSTER = ReservedMetadata.NACOS_CLUSTER.key();
 
     /** Metadata that keeps a flag that the status OUT_OF_SERVICE hides. The value is {@code false}. */
-    private static final String HEALTHY = Overlay.HEALTHY;
+    private static final String HEALTHY = StatusRules.HEALTHY;
 
-    private static final String ENABLED = Overlay.ENABLED;
+    private static final String ENABLED = StatusRules.ENABLED;
 
     /** Spring Cloud Alibaba marks the port of HTTPS with this metadata. */
     private static final String SECURE = "secure";
