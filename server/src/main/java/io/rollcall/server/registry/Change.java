@@ -111,8 +111,15 @@ public sealed interface Change {
      */
     record ClearStatus(InstanceKey key, InstanceStatus status, OptionalLong dirty) implements Change {}
 
-    /** Adds metadata. A pair replaces an existing one of the same name. */
-    record PutMetadata(InstanceKey key, Map<String, String> pairs) implements Change {
+    /**
+     * Adds metadata. A pair replaces an existing one of the same name.
+     *
+     * @param weight the registry translates the pair {@code rollcall.weight} into this edit
+     */
+    record PutMetadata(InstanceKey key, Map<String, String> pairs, ValueEdit weight) implements Change {
+        public PutMetadata(InstanceKey key, Map<String, String> pairs) {
+            this(key, pairs, ValueEdit.NONE);
+        }
 
         public PutMetadata {
             pairs = Collections.unmodifiableMap(new LinkedHashMap<>(pairs));

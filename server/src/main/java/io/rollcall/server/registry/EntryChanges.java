@@ -9,14 +9,19 @@ import io.rollcall.replication.replica.status.InstanceState;
 import io.rollcall.replication.replica.status.StatusRules;
 import io.rollcall.replication.replica.status.StatusState;
 import io.rollcall.replication.replica.values.Marks;
+import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.server.platform.config.checks.CheckSpec;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.persistent.EntryProposals;
+import io.rollcall.server.registry.persistent.EntryValues;
 import io.rollcall.server.registry.persistent.StoredEntry;
 import java.net.InetAddress;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -57,41 +62,71 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
                     set.status() == InstanceStatus.UP ? replica.entryKeys().noted(set.key()) : null;
             InstanceStatus shown = StatusRules.shown(EncodedInstance.of(state.stated()), status.override(), health);
             return status.overriddenAsAtEureka(set.status(), shown)
+                    // A drain must outlast the next registration, which can report UP.
+                    .or(() -> Optional.of(shown)
+                            .filter(InstanceStatus.OUT_OF_SERVICE::equals)
+                            .map(status::overridden))
                     .map(state::withNewOverride)
                     .orElse(state);
         } else if (change instanceof Change.ClearStatus clear) {
             return state.with(status.clearedAsAtEureka(clear.status(), false));
         } else if (change instanceof Change.SetValues set) {
-            return edited(set.edit(), state);
+            return withRegistrarOfCheck(state, edited(set.edit(), state, ""), caller);
         } else if (change instanceof Change.PutMetadata put) {
-            return state.with(withMetadata(put.pairs(), state.registered()));
+            CheckSpec.requireNone(put.pairs());
+            return edited(put.weight(), state.with(withMetadata(put.pairs(), state.registered())), "");
         }
         throw new IllegalArgumentException("not a change of a persistent entry: " + change);
     }
 
     private InstanceState registered(Change.Register register, InstanceState state, Caller caller) {
-        Instance incoming = register.incoming().instance();
+        Instance incoming = ReservedMetadata.withoutMarks(register.incoming()).instance();
         InstanceStatus claimed = register.incoming().registration().overriddenStatus();
-        StatusState status = state.status()
-                .registered(incoming.status(), claimed, register.kind().setsStatus());
-        if (status.reported() != incoming.status()) {
-            history.statusIgnored(register.key(), caller.author());
-        }
-        InetAddress registrar = caller.address();
-        return state.with(ConsistencyRules.persistent(incoming, registrar == null ? null : registrar.getHostAddress()))
-                .with(status);
+        InstanceState after = state.with(registeredBy(caller, incoming))
+                .with(state.status().registered(incoming.status(), claimed, true));
+        String name = ReservedMetadata.OPERATOR_WEIGHT.key();
+        boolean hasWeightOfOperator = state.values().stream()
+                .anyMatch(value -> value.name().equals(name) && !value.author().equals(EntryValues.REGISTRATION));
+        ValueEdit weight = ValueRules.ofWeight(
+                        register.incoming().instance().metadata().getOrDefault(name, ""))
+                .orElseGet(() -> ValueRules.withoutWeight(ValueEdit.NONE));
+        return hasWeightOfOperator ? after : edited(weight, after, EntryValues.REGISTRATION);
     }
 
-    /** Removing a name without a value removes the registered metadata, because many entries have no client to do so. */
-    private InstanceState edited(ValueEdit edit, InstanceState state) {
+    private static Instance registeredBy(Caller caller, Instance instance) {
+        InetAddress registrar = caller.address();
+        return ConsistencyRules.persistent(instance, registrar == null ? null : registrar.getHostAddress());
+    }
+
+    /** A caller who changes the check chooses its target, so {@code health.allow} must judge that caller's address. */
+    private static InstanceState withRegistrarOfCheck(InstanceState before, InstanceState after, Caller caller) {
+        return check(before).equals(check(after)) ? after : after.with(registeredBy(caller, after.registered()));
+    }
+
+    private static Map<String, String> check(InstanceState state) {
+        Map<String, String> settings = new HashMap<>(state.registered().metadata());
+        settings.keySet().removeIf(name -> !CheckSpec.isSetting(name));
+        return settings;
+    }
+
+    /**
+     * The registration gets the metadata that cannot be values. Removing a name without a value removes the registered
+     * metadata, because many entries have no client to do so.
+     */
+    private InstanceState edited(ValueEdit edit, InstanceState state, String author) {
         Set<String> unregistered = new HashSet<>(edit.removed());
         state.values().forEach(value -> unregistered.remove(value.name()));
-        return state.with(Marks.without(state.registered(), unregistered))
-                .with(edit.applyTo(state.values(), "", history.now()));
+        Instance registered = Marks.without(state.registered(), unregistered);
+        Map<String, String> surplus = edit.surplus(state.values());
+        // An operator who repeats the registered weight becomes its author.
+        List<OperatorValue> kept = state.values().stream()
+                .filter(value -> value.author().equals(author) || !edit.set().containsKey(value.name()))
+                .toList();
+        return state.with(surplus.isEmpty() ? registered : withMetadata(surplus, registered))
+                .with(edit.removing(surplus.keySet()).applyTo(kept, author, history.now()));
     }
 
     private Instance withMetadata(Map<String, String> pairs, Instance registered) {
-        CheckSpec.requireNone(pairs);
         Instance merged = registered.withMoreMetadata(pairs);
         WritableText.requirePairs("metadata", merged.metadata());
         proposals.admitGrown(registered, merged);

@@ -8,6 +8,11 @@ import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.RegistryFullException;
 import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.replication.replica.status.InstanceState;
+import io.rollcall.replication.replica.values.ValueEdit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,11 +40,10 @@ record EphemeralOperations(Replica replica) {
     /** Prepares the operation. A registration is encoded here, before the replica's lock is taken. */
     private Supplier<RequestOutcome> operation(Change change, RequestOrigin origin) {
         if (change instanceof Change.Register register) {
+            RegisteredInstance sent = ReservedMetadata.withoutMarks(register.incoming());
             RegisteredInstance incoming = origin == RequestOrigin.EUREKA_PEER
-                    ? register.incoming()
-                    : new RegisteredInstance(
-                            ConsistencyRules.ephemeral(register.incoming().instance()),
-                            register.incoming().registration());
+                    ? sent
+                    : new RegisteredInstance(ConsistencyRules.ephemeral(sent.instance()), sent.registration());
             return replica.prepareRegistration(incoming, origin, register.kind());
         } else if (change instanceof Change.Cancel cancel) {
             return () -> replica.cancel(cancel.key(), origin);
@@ -54,11 +58,25 @@ record EphemeralOperations(Replica replica) {
         } else if (change instanceof Change.ClearStatus clear) {
             return () -> replica.clearStatus(clear.key(), clear.status(), clear.dirty(), origin);
         } else if (change instanceof Change.SetValues set) {
-            return () -> replica.editValues(set.key(), set.edit());
+            return () -> set.edit().lingers()
+                    ? edit(set.key(), Map.of(), set.edit(), origin)
+                    : replica.editValues(set.key(), set.edit());
         } else if (change instanceof Change.PutMetadata put) {
-            return () -> replica.putMetadata(put.key(), put.pairs(), origin);
+            return () -> put.weight().equals(ValueEdit.NONE)
+                    ? replica.putMetadata(put.key(), put.pairs(), origin)
+                    : edit(put.key(), put.pairs(), put.weight(), origin);
         }
         throw new IllegalArgumentException("not a change of an ephemeral instance: " + change);
+    }
+
+    /** Sets values for Nacos and Eureka, whose clients know no limits. The registration gets the pairs and the surplus. */
+    private RequestOutcome edit(InstanceKey key, Map<String, String> pairs, ValueEdit edit, RequestOrigin origin) {
+        InstanceState state = replica.entryKeys().stateOf(key);
+        Map<String, String> surplus = edit.surplus(state == null ? List.of() : state.values());
+        Map<String, String> registered = new LinkedHashMap<>(pairs);
+        registered.putAll(surplus);
+        RequestOutcome put = registered.isEmpty() ? RequestOutcome.DONE : replica.putMetadata(key, registered, origin);
+        return put instanceof RequestOutcome.Done ? replica.editValues(key, edit.removing(surplus.keySet())) : put;
     }
 
     private @Nullable Outcome check(InstanceKey key, Precondition.Registered wanted) {

@@ -85,10 +85,12 @@ public final class Registry {
         if (refusal == null && !Namespace.PUBLIC.contains(change.key())) {
             refusal = refusalOfCluster(change);
         }
-        if (refusal == null) {
-            refusal = refusalOfValues(change);
+        if (refusal != null) {
+            return refusal;
         }
-        return refusal != null ? refusal : route(ReservedMetadata.admit(change), caller);
+        Change admitted = ReservedMetadata.admit(change, caller);
+        refusal = refusalOfValues(admitted);
+        return refusal != null ? refusal : route(admitted, caller);
     }
 
     private Outcome route(Change change, Caller caller) {
@@ -108,6 +110,8 @@ public final class Registry {
         Map<String, String> added = Map.of();
         if (change instanceof Change.SetValues set && !entries.isPersistent(key)) {
             added = set.edit().set();
+        } else if (change instanceof Change.PutMetadata put && !entries.isPersistent(key)) {
+            added = put.weight().set();
         } else if (change instanceof Change.SetMode && change.mode() == Mode.EPHEMERAL && entries.isPersistent(key)) {
             added = values(key).stream().collect(Collectors.toMap(OperatorValue::name, OperatorValue::text));
         }
@@ -236,7 +240,7 @@ public final class Registry {
         return entry != null ? entry : replica.own(key);
     }
 
-    /** The operator's values of an instance, sorted by name. Those of a persistent entry have no author. */
+    /** The operator's values of an instance, sorted by name. Those of a persistent entry name no login. */
     public List<OperatorValue> values(InstanceKey key) {
         PersistentEntry entry = entries.entry(key);
         return entry == null ? replica.values(key) : EntryValues.of(entry);

@@ -7,10 +7,13 @@ import io.rollcall.client.wire.Excerpt;
 import io.rollcall.replication.replica.status.StatusRules;
 import io.rollcall.replication.replica.status.StatusState;
 import io.rollcall.replication.replica.values.Marks;
+import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.server.platform.config.checks.CheckSpec;
 import io.rollcall.server.registry.compose.Origin;
 import io.rollcall.server.registry.persistent.EntryValues;
 import io.rollcall.server.registry.view.Endpoint;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -33,7 +36,7 @@ public enum ReservedMetadata {
     ORIGIN(Origin.KEY, Writer.REGISTRY, Nacos.SHOWN),
     REPORT(StatusState.REPORTED, Writer.REGISTRY, Nacos.HIDDEN),
     VALUES(EntryValues.MARK, Writer.REGISTRY, Nacos.HIDDEN),
-    PROTOCOL(Destination.PROTOCOL, Writer.REGISTRATION, Nacos.HIDDEN),
+    PROTOCOL(Destination.PROTOCOL, Writer.CLIENT, Nacos.HIDDEN),
     NACOS_WEIGHT(Destination.NACOS_WEIGHT, Writer.CLIENT, Nacos.HIDDEN, "set the weight itself"),
     NACOS_CLUSTER("nacos.cluster", Writer.CLIENT, Nacos.HIDDEN),
     NACOS_HEALTHY(StatusRules.HEALTHY, Writer.CLIENT, Nacos.HIDDEN),
@@ -90,19 +93,24 @@ public enum ReservedMetadata {
     }
 
     /**
-     * Returns the change without the marks that it may not write. A backup keeps its marks.
+     * Turns the pair {@code rollcall.weight} into an operator's weight, which a Eureka server may not set.
      *
-     * @throws InvalidInstanceException if the change is meant to write one
+     * @throws InvalidInstanceException if the change is meant to write another mark
      */
-    static Change admit(Change change) {
-        if (change instanceof Change.Register register) {
-            return new Change.Register(
-                    withoutMarks(register.incoming()), register.mode(), register.precondition(), register.kind());
+    static Change admit(Change change, Caller caller) {
+        if (!(change instanceof Change.PutMetadata put)) {
+            return change;
         }
-        if (change instanceof Change.PutMetadata put) {
-            put.pairs().keySet().forEach(ReservedMetadata::requireWritableByClient);
+        Map<String, String> pairs = new LinkedHashMap<>(put.pairs());
+        String weight = caller.isEurekaServer() ? null : pairs.remove(OPERATOR_WEIGHT.key);
+        pairs.keySet().forEach(ReservedMetadata::requireWritableByClient);
+        if (weight == null) {
+            return put;
         }
-        return change;
+        ValueEdit edit = ValueRules.ofWeight(weight)
+                .orElseThrow(() -> new InvalidInstanceException(OPERATOR_WEIGHT.key + " is '" + Excerpt.of(weight)
+                        + "'; use a number that is at least 0, or none"));
+        return new Change.PutMetadata(put.key(), pairs, edit);
     }
 
     /** Removes what only this registry may write, because readers would believe it. */

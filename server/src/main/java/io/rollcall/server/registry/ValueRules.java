@@ -4,23 +4,26 @@ import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.WritableText;
 import io.rollcall.replication.replica.values.ValueEdit;
+import io.rollcall.server.platform.config.checks.CheckSpec;
 import java.math.BigDecimal;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Checks what an operator sets, for every protocol. Each method throws {@link InvalidInstanceException}. */
+/** Checks what an operator sets, for every protocol. Bad input causes an {@link InvalidInstanceException}. */
 public final class ValueRules {
 
     private ValueRules() {}
 
-    /** An edit that sets and removes metadata. */
-    public static ValueEdit metadata(Map<String, String> set, Set<String> removed, boolean lingers) {
-        Stream.concat(set.keySet().stream(), removed.stream()).forEach(ReservedMetadata::requireNameOfValue);
+    /** An edit that sets and removes metadata. A Nacos update lingers, and may name the settings of a health check. */
+    public static ValueEdit metadata(Map<String, String> set, Set<String> removed, boolean isOfNacos) {
+        Stream.concat(set.keySet().stream(), removed.stream())
+                .filter(name -> !(isOfNacos && CheckSpec.isSetting(name)))
+                .forEach(ReservedMetadata::requireNameOfValue);
         WritableText.requirePairs("metadata", set);
-        return new ValueEdit(set, removed, lingers);
+        return new ValueEdit(set, removed, isOfNacos);
     }
 
     /** The same edit, which also sets the weight. */
@@ -38,8 +41,18 @@ public final class ValueRules {
 
     /** The same edit, which also removes the weight. */
     public static ValueEdit withoutWeight(ValueEdit edit) {
-        Set<String> removed = new HashSet<>(edit.removed());
-        removed.add(Destination.OPERATOR_WEIGHT);
-        return new ValueEdit(edit.set(), removed, edit.lingers());
+        return edit.removing(Set.of(Destination.OPERATOR_WEIGHT));
+    }
+
+    /** Translates the metadata {@code rollcall.weight}. An empty text removes the weight. Empty if the text is invalid. */
+    static Optional<ValueEdit> ofWeight(String text) {
+        try {
+            return Optional.of(
+                    text.isEmpty() || text.equals("none")
+                            ? withoutWeight(ValueEdit.NONE)
+                            : withWeight(ValueEdit.NONE, Math.min(Double.parseDouble(text), Destination.MAX_WEIGHT)));
+        } catch (NumberFormatException | InvalidInstanceException invalid) {
+            return Optional.empty();
+        }
     }
 }

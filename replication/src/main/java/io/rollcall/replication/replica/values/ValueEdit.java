@@ -3,7 +3,9 @@ package io.rollcall.replication.replica.values;
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.InvalidInstanceException;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +23,8 @@ public record ValueEdit(Map<String, String> set, Set<String> removed, boolean li
 
     public static final int MAX_VALUES = 64;
 
+    public static final ValueEdit NONE = new ValueEdit(Map.of(), Set.of(), false);
+
     public ValueEdit {
         set = Collections.unmodifiableMap(new LinkedHashMap<>(set));
         removed = Set.copyOf(removed);
@@ -31,6 +35,40 @@ public record ValueEdit(Map<String, String> set, Set<String> removed, boolean li
         Map<String, String> more = new LinkedHashMap<>(set);
         more.put(OperatorValue.LINGERING_STATUS, "");
         return new ValueEdit(more, removed, lingers);
+    }
+
+    /** The same edit, which removes these names instead of setting them. */
+    public ValueEdit removing(Set<String> names) {
+        Map<String, String> fewer = new LinkedHashMap<>(set);
+        fewer.keySet().removeAll(names);
+        Set<String> more = new HashSet<>(removed);
+        more.addAll(names);
+        return new ValueEdit(fewer, more, lingers);
+    }
+
+    /**
+     * Returns the metadata that cannot be values after this edit, because of its names or of the limits. The registry's own
+     * values get room first, and then the present values.
+     */
+    public Map<String, String> surplus(List<OperatorValue> before) {
+        Map<String, String> rest = new LinkedHashMap<>();
+        before.forEach(value -> rest.put(value.name(), value.text()));
+        rest.keySet().removeAll(removed);
+        rest.putAll(set);
+        Set<String> names = new LinkedHashSet<>(List.of(Destination.OPERATOR_WEIGHT, OperatorValue.LINGERING_STATUS));
+        names.retainAll(rest.keySet());
+        names.addAll(rest.keySet());
+        int count = 0;
+        int characters = 0;
+        for (String name : names) {
+            int size = name.length() + rest.getOrDefault(name, "").length();
+            if (OperatorValue.isName(name) && count < MAX_VALUES && characters + size <= MAX_CHARACTERS) {
+                rest.remove(name);
+                count++;
+                characters += size;
+            }
+        }
+        return rest;
     }
 
     /**

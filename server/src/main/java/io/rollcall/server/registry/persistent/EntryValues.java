@@ -29,11 +29,15 @@ import org.jspecify.annotations.Nullable;
 public final class EntryValues {
     /**
      * Metadata that names the values, each with the registered text that it hides:
-     * {@code {"version":{"at":"1700000000000","lingers":"false","registered":"1"}}}. It has no authors, because members of
+     * {@code {"version":{"at":"1700000000000","lingers":"false","registered":"1"}}}. It names no logins, because members of
      * earlier releases show it to every reader.
      */
     public static final String MARK = "rollcall.values";
 
+    /** The author of a weight that came with a registration. The next registration replaces that weight. */
+    public static final String REGISTRATION = "its registration";
+
+    private static final String BY = "by";
     private static final String AT = "at";
     private static final String LINGERS = "lingers";
     private static final String REGISTERED = "registered";
@@ -58,6 +62,9 @@ public final class EntryValues {
                 json.writeObjectFieldStart(value.name());
                 json.writeStringField(AT, Long.toString(value.setAtMillis()));
                 json.writeStringField(LINGERS, Boolean.toString(value.lingers()));
+                if (value.author().equals(REGISTRATION)) {
+                    json.writeStringField(BY, REGISTRATION);
+                }
                 if (registered.metadata().containsKey(value.name())) {
                     json.writeStringField(REGISTERED, registered.metadata().get(value.name()));
                 }
@@ -80,7 +87,8 @@ public final class EntryValues {
             long at = WholeNumber.read(fields.getOrDefault(AT, "0"), RoundingMode.DOWN)
                     .orElse(0);
             String text = stored.metadata().getOrDefault(name, "");
-            OperatorValue value = new OperatorValue(name, text, "", at, Boolean.parseBoolean(fields.get(LINGERS)));
+            OperatorValue value = new OperatorValue(
+                    name, text, fields.getOrDefault(BY, ""), at, Boolean.parseBoolean(fields.get(LINGERS)));
             if (stored.metadata().containsKey(name) || !value.isShown()) {
                 values.add(value);
                 Optional.ofNullable(fields.get(REGISTERED))

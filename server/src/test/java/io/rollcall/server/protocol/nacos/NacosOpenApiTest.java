@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -119,6 +120,40 @@ class NacosOpenApiTest {
                 .forEach(answer -> answer.join().expect(200));
 
         assertThat(instance("GET", service, "").json().path("metadata")).hasSize(8);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void each_update_route_changes_the_check_and_takes_more_metadata_than_the_limit_of_values(boolean ephemeral) {
+        List<String> routes = OpenApiRoutes.ALL.stream()
+                .filter(route -> route.matches("(PUT|PATCH) .*ns/instance(/partial|/metadata/batch)?"))
+                .toList();
+        String many = IntStream.range(0, 80).mapToObj(i -> ",k" + i + "%3Dv").collect(Collectors.joining());
+        assertThat(routes).hasSize(10).allSatisfy(route -> {
+            String service = "many-" + ephemeral + routes.indexOf(route);
+            String target = "serviceName=" + service + (route.endsWith("batch") ? "" : "&ip=10.0.0.1&port=1");
+            instance("POST", service, "&ephemeral=" + ephemeral).expect(200);
+
+            send(route, target + "&metadata=rollcall.check%3Dnone" + many).expect(200);
+            instance("PUT", service, "&weight=2&enabled=false").expect(200);
+            instance("PUT", service, "&enabled=true").expect(200);
+
+            JsonNode host = instance("GET", service, "").json();
+            assertThat(host.path("metadata")).hasSize(81);
+            assertThat(host.at("/metadata/rollcall.check").asText()).isEqualTo("none");
+            assertThat(host.path("weight").asInt()).isEqualTo(2);
+        });
+    }
+
+    @Test
+    void an_update_with_an_invalid_check_changes_nothing() {
+        instance("POST", "unsound", "&ephemeral=false").expect(200);
+
+        instance("PUT", "unsound", "&enabled=false&metadata=a%3Db,rollcall.check%3Dping")
+                .expect(400);
+
+        assertThat(instance("GET", "unsound", "").json().path("metadata")).isEmpty();
+        assertThat(status("unsound")).isEqualTo(InstanceStatus.UP);
     }
 
     @Test

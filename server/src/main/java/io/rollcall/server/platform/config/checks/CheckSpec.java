@@ -52,10 +52,15 @@ public record CheckSpec(
         }
     }
 
-    /** Only a registration may configure health checks, because it also records the caller's address. */
+    /** Whether a metadata entry configures the health check. */
+    public static boolean isSetting(String name) {
+        return name.equals(CheckMetadata.KIND) || name.startsWith(CheckMetadata.SETTING);
+    }
+
+    /** Refuses the settings of a health check, for a request that does not record the caller's address. */
     public static void requireNone(Map<String, String> pairs) {
         for (String name : pairs.keySet()) {
-            if (name.equals(CheckMetadata.KIND) || name.startsWith(CheckMetadata.SETTING)) {
+            if (isSetting(name)) {
                 throw new InvalidInstanceException("the metadata entry " + name
                         + " of a persistent instance cannot be set by itself; register the instance with it");
             }

@@ -12,6 +12,7 @@ import io.rollcall.replication.replica.request.RegistrationKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.status.StatusState;
 import io.rollcall.replication.replica.values.ValueEdit;
+import io.rollcall.server.platform.config.checks.CheckSpec;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.protocol.nacos.mapping.InstanceMapping;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
@@ -151,7 +152,10 @@ public final class InstanceUpdates {
             return amend(service, key, update, caller, ATTEMPTS);
         }
         // The override UP would hide a failed check, so a checked entry is enabled in its registration.
-        boolean enablesReport = Boolean.TRUE.equals(update.enabled()) && !found.stated.enabled() && isChecked(key);
+        boolean setsCheck =
+                !found.stated.ephemeral() && update.added().keySet().stream().anyMatch(CheckSpec::isSetting);
+        boolean enablesReport =
+                Boolean.TRUE.equals(update.enabled()) && !found.stated.enabled() && (setsCheck || isChecked(key));
         ValueEdit edit =
                 InstanceMapping.values(update, found.stated, naming.registry().values(key));
         var result =

@@ -27,7 +27,6 @@ public final class NacosException extends RuntimeException {
         NOT_FOUND(404, 404, 20_004),
         SERVICE_EXISTS(400, 400, 21_007),
         SERVICE_NOT_EMPTY(400, 400, 21_009),
-        CONFLICT(409, 409, 20_005),
         NOT_IMPLEMENTED(501, 501, 30_000),
         FAILED(500, 500, 30_000),
         UNAVAILABLE(503, 503, 30_000);

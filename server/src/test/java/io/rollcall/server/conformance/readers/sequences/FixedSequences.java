@@ -57,6 +57,13 @@ public final class FixedSequences {
                 register 3 by=NATIVE persistent; register 3 status=OUT_OF_SERVICE; register 3 status=UP
                 """);
         all.put(
+                "a Eureka registration takes a persistent entry out of service and back, unless it is drained",
+                """
+                1 public
+                register 2 persistent; register 2 status=OUT_OF_SERVICE; register 2 status=UP
+                register 2 status=OUT_OF_SERVICE; eureka-override 2 status=OUT_OF_SERVICE; register 2 status=UP
+                """);
+        all.put(
                 "a node misses the removal of a weight, and starts first",
                 """
                 3 public

@@ -152,7 +152,7 @@ final class InstanceModel implements InstanceWriter.Listener {
         if (minuteEnds().hasPassed(now()) || isNewEntry) {
             status.endSettings(true);
         }
-        boolean setsReport = kind.isNacos() || kind == InstanceWriter.Kind.NATIVE;
+        boolean setsReport = status.isPersistent || kind.isNacos() || kind == InstanceWriter.Kind.NATIVE;
         awaitVerdict();
         boolean resists = isListed() && !setsReport && status.resists(claim);
         isOpen |= resists && (isRemembered() ? !isNewProcess : isHeld());

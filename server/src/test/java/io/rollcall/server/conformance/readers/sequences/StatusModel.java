@@ -148,6 +148,8 @@ final class StatusModel {
                 || !status(ownWeight, failsCheck()).equals(status)) {
             override(status);
             replaceReport(status);
+        } else if (isPersistent && status.equals(OUT)) {
+            override(OUT);
         }
     }
 

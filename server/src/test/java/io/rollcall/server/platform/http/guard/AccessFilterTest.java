@@ -50,8 +50,8 @@ class AccessFilterTest {
                 assertThat(answer.status()).isEqualTo(401);
                 assertThat(answer.header("WWW-Authenticate")).isEqualTo("Basic realm=\"rollcall\", charset=\"UTF-8\"");
                 assertThat(answer.header("Connection")).isEqualTo("close");
-                assertThat(answer.text())
-                        .endsWith(": this registry needs a login: put NAME:PASSWORD@ before the host in its URL\n");
+                assertThat(answer.detail())
+                        .isEqualTo("this registry needs a login: put NAME:PASSWORD@ before the host in its URL");
                 assertThat(connection.rest()).isEmpty();
             }
             assertThat(node.put(RENEWAL, "Authorization", AccessList.basic("orders", "old"))
