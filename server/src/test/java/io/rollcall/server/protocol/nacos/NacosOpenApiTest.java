@@ -146,6 +146,19 @@ class NacosOpenApiTest {
     }
 
     @Test
+    void an_update_of_the_metadata_secure_switches_the_port_of_a_persistent_entry() {
+        instance("POST", "vault", "&ephemeral=false").expect(200);
+
+        for (boolean secure : List.of(true, false)) {
+            instance("PUT", "vault", "&metadata=secure%3D" + secure).expect(200);
+
+            JsonNode listed = NODE.local.json("/eureka/apps/VAULT").at("/application/instance/0");
+            assertThat(listed.at("/securePort/@enabled").asBoolean()).isEqualTo(secure);
+            assertThat(listed.at("/port/@enabled").asBoolean()).isEqualTo(!secure);
+        }
+    }
+
+    @Test
     void an_update_with_an_invalid_check_changes_nothing() {
         instance("POST", "unsound", "&ephemeral=false").expect(200);
 

@@ -41,7 +41,7 @@ public final class InstanceMapping {
     private static final String ENABLED = StatusRules.ENABLED;
 
     /** Spring Cloud Alibaba marks the port of HTTPS with this metadata. */
-    private static final String SECURE = "secure";
+    static final String SECURE = "secure";
 
     private static final String BEAT_INTERVAL = "preserved.heart.beat.interval";
     private static final String BEAT_TIMEOUT = "preserved.heart.beat.timeout";

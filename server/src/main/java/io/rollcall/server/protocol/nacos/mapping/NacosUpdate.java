@@ -2,6 +2,8 @@ package io.rollcall.server.protocol.nacos.mapping;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,16 @@ public record NacosUpdate(
     /** Whether it names more than the health. */
     public boolean isOfOperator() {
         return weight != null || enabled != null || !added.isEmpty() || !removed.isEmpty();
+    }
+
+    /** The part that changes the metadata {@code secure} of an instance, and thereby the kind of its port. */
+    public Optional<NacosUpdate> ofPort(NacosInstance before) {
+        String name = InstanceMapping.SECURE;
+        String after = applyTo(before).metadata().get(name);
+        if (Objects.equals(after, before.metadata().get(name))) {
+            return Optional.empty();
+        }
+        return Optional.of(ofMetadata(after == null ? Map.of() : Map.of(name, after), Set.of(name)));
     }
 
     NacosInstance applyTo(NacosInstance before) {

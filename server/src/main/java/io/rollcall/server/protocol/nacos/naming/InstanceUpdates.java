@@ -166,6 +166,10 @@ public final class InstanceUpdates {
             result = then(result, () -> override(key, InstanceStatus.OUT_OF_SERVICE, caller)
                     .thenApply(found::after));
         }
+        Optional<NacosUpdate> ofPort = found.stated.ephemeral() ? Optional.empty() : update.ofPort(found.stated);
+        if (ofPort.isPresent()) {
+            result = then(result, () -> amend(service, key, ofPort.get(), caller, ATTEMPTS));
+        }
         if (enablesReport || Objects.equals(update.healthy(), !found.stated.healthy())) {
             NacosUpdate report =
                     new NacosUpdate(null, update.healthy(), enablesReport ? true : null, Map.of(), Set.of());
