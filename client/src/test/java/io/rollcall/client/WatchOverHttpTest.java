@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
-import io.rollcall.client.internal.http.HttpFailure;
+import io.rollcall.client.internal.http.FailureListener;
 import io.rollcall.client.internal.http.HttpWatch;
 import io.rollcall.client.internal.http.RealEnvironment;
 import io.rollcall.client.model.Instance;
@@ -240,7 +240,7 @@ class WatchOverHttpTest {
         ManualLoop loop = new ManualLoop();
         int[] requests = {0};
         int[] signalled = {0};
-        HttpWatch watch = new HttpWatch(loop, Runnable::run, MAX_BODY, HttpFailure::why, signal -> signalled[0]++);
+        HttpWatch watch = new HttpWatch(loop, Runnable::run, MAX_BODY, FailureListener.NONE, signal -> signalled[0]++);
         watch.onSubscribe(new Flow.Subscription() {
             @Override
             public void request(long count) {

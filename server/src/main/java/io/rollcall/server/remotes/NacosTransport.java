@@ -4,6 +4,7 @@ import io.rollcall.client.RegistryReply;
 import io.rollcall.client.RegistryRequest;
 import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.ServerAddress;
+import io.rollcall.client.internal.http.FailureListener;
 import io.rollcall.client.internal.http.HttpFailure;
 import io.rollcall.client.model.Applications;
 import io.rollcall.client.wire.LimitedBody;
@@ -34,7 +35,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Shows Nacos servers to the Java client as servers without deltas and watches. The state is confined to one thread. */
@@ -48,7 +48,7 @@ final class NacosTransport implements RegistryTransport {
     private final Environment environment;
     private final long maxBytes;
     private final Consumer<String> notes;
-    private final Function<HttpFailure, String> failures;
+    private final FailureListener failures;
 
     /** Each reader keeps the token of its login. */
     private final Map<ServerAddress, ServerReader> readers = new HashMap<>();
@@ -66,7 +66,7 @@ final class NacosTransport implements RegistryTransport {
             Environment environment,
             long maxBytes,
             Consumer<String> notes,
-            Function<HttpFailure, String> failures) {
+            FailureListener failures) {
         this.access = access;
         this.http = http;
         this.thread = thread;
@@ -159,7 +159,7 @@ final class NacosTransport implements RegistryTransport {
             }
             return new ServerReader.Answer(response.statusCode(), response.body());
         } catch (ExecutionException failed) {
-            throw failure(failures.apply(HttpFailure.of(failed)));
+            throw failure(failures.failed(HttpFailure.of(failed)));
         } catch (TimeoutException late) {
             throw failure("no complete answer within " + limit.toMillis() + " ms");
         } catch (InterruptedException stopped) {

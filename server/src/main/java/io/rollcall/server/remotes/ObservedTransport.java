@@ -49,8 +49,7 @@ final class ObservedTransport implements RegistryTransport {
 
     @Override
     public void send(ServerAddress server, RegistryRequest request, Consumer<RegistryReply> whenAnswered) {
-        transport.exchange(server, request, answer -> {
-            RegistryReply reply = RemoteAccess.replyOf(answer);
+        transport.send(server, request, reply -> {
             loop.execute(() -> observe(server, request instanceof RegistryRequest.FetchAll, reply));
             whenAnswered.accept(reply);
         });

@@ -5,6 +5,7 @@ import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryReply;
 import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.ServerAddress;
+import io.rollcall.client.internal.http.FailureListener;
 import io.rollcall.client.internal.http.HttpFailure;
 import io.rollcall.client.internal.http.HttpTransport;
 import io.rollcall.client.loop.Loop;
@@ -29,7 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -106,10 +106,7 @@ record RemoteAccess(
      */
     RegistryTransport transport(
             Environment environment, Loop loop, long maxBytes, Consumer<String> notes, Consumer<HttpFailure> listener) {
-        Function<HttpFailure, String> failures = failure -> {
-            listener.accept(failure);
-            return failure.why() + remedy(failure);
-        };
+        FailureListener failures = new Remedies(listener);
         Executor io = environment.threads("remote-" + remote.name() + "-io", 2);
         HttpClient.Builder http =
                 PeerHttpClient.settings(io).connectTimeout(environment.realLimit(CALLS.connectTimeout()));
@@ -126,18 +123,24 @@ record RemoteAccess(
         return new HttpTransport(() -> built, requests, loop, CALLS, maxBytes, OWN_INSTANCES, headers.get(), failures);
     }
 
-    private static String remedy(HttpFailure failure) {
-        if (failure.cause() == HttpFailure.Cause.TOO_LARGE) {
-            return MORE_HEAP;
+    /** Tells the operator how to correct a failure. */
+    private record Remedies(Consumer<HttpFailure> listener) implements FailureListener {
+        @Override
+        public String failed(HttpFailure failure) {
+            listener.accept(failure);
+            if (failure.tls() == TlsFailure.Cause.UNTRUSTED_CERTIFICATE) {
+                return failure.why() + "; name its CA with trusted-file=";
+            }
+            return failure.why() + (failure.cause() == HttpFailure.Cause.TOO_LARGE ? MORE_HEAP : "");
         }
-        return failure.tls() == TlsFailure.Cause.UNTRUSTED_CERTIFICATE ? "; name its CA with trusted-file=" : "";
-    }
 
-    /** Returns the reply, unless its status would hide that the URL has the wrong scheme. */
-    static RegistryReply replyOf(RegistryTransport.Answer answer) {
-        boolean needsHttps = answer.reply() instanceof RegistryReply.Refused
-                && ReceivedProblem.codeOf(answer.explanation()) == ProblemCode.TLS_REQUIRED;
-        return needsHttps ? new RegistryReply.Unreachable(NEEDS_HTTPS) : answer.reply();
+        /** The status 403 alone would hide that the URL has the wrong scheme. */
+        @Override
+        public RegistryReply refused(int status, byte[] body) {
+            return ReceivedProblem.codeOf(body) == ProblemCode.TLS_REQUIRED
+                    ? new RegistryReply.Unreachable(NEEDS_HTTPS)
+                    : new RegistryReply.Refused(status);
+        }
     }
 
     /** Returns the URL of a server, and why its reply has no list. */

@@ -58,10 +58,8 @@ record RemoteCheck(List<Remote> remotes, ServerReader.Factory nacos) {
         List<CompletableFuture<Finding>> found = new ArrayList<>();
         for (ServerAddress server : access.servers()) {
             CompletableFuture<Finding> finding = new CompletableFuture<>();
-            transport.exchange(
-                    server,
-                    new RegistryRequest.FetchAll(),
-                    answer -> finding.complete(judge(access, server, RemoteAccess.replyOf(answer))));
+            transport.send(
+                    server, new RegistryRequest.FetchAll(), reply -> finding.complete(judge(access, server, reply)));
             found.add(finding);
         }
         return found;

@@ -67,7 +67,7 @@ class BadInputTest {
                 .as("%s answered %s", bad, answer)
                 .isEqualTo("application/problem+json");
         JsonNode problem = answer.json();
-        assertThat(problem.fieldNames()).toIterable().containsExactly("type", "title", "status", "detail");
+        assertThat(problem.fieldNames()).toIterable().containsExactly("type", "title", "status", "code", "detail");
         assertThat(problem.get("status").asInt()).isEqualTo(answer.status());
         assertThat(problem.get("title").asText()).isNotBlank();
         assertThat(problem.get("detail").asText())

@@ -180,6 +180,19 @@ class RemotesTest {
     }
 
     @Test
+    void the_words_of_a_remote_do_not_decide_the_cause_of_a_failure() {
+        answer(okJson("{}").withHeader("Content-Encoding", "more than 5 bytes"));
+        try (LocalNode node = new LocalNode("remotes=west=" + url(), "remotes-poll=1s")) {
+            passUntil(node, () -> remote(node).path("failure").asText().contains("more than 5 bytes"));
+            assertThat(remote(node).path("failure").asText()).doesNotContain("-Xmx");
+
+            answer(okJson("{\"code\":\"TLS_REQUIRED\",\"detail\":\"other words\"}")
+                    .withStatus(403));
+            passUntil(node, () -> remote(node).path("failure").asText().endsWith(RemoteAccess.NEEDS_HTTPS));
+        }
+    }
+
+    @Test
     void a_eureka_server_sends_its_changes_as_deltas() {
         String delta = "/eureka/apps/delta?regions=no-region";
         answer(document("UP_1_", "", "a"));

@@ -32,7 +32,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +59,7 @@ public final class HttpTransport implements RegistryTransport {
     private final long maxBodyBytes;
     private final String listQuery;
     private final Map<String, String> headers;
-    private final Function<HttpFailure, String> failures;
+    private final FailureListener failures;
     private final EurekaPaths paths = new EurekaPaths();
 
     /**
@@ -72,7 +71,6 @@ public final class HttpTransport implements RegistryTransport {
      * @param maxBodyBytes largest accepted list of instances, compressed or not
      * @param listQuery added to the URLs of the list and the delta; empty, or with its question mark
      * @param headers added to each read and watch
-     * @param failures gets a failure before its reply or signal, which has no field for the cause; returns the reason in it
      */
     public HttpTransport(
             Supplier<HttpClient> http,
@@ -82,7 +80,7 @@ public final class HttpTransport implements RegistryTransport {
             long maxBodyBytes,
             String listQuery,
             Map<String, String> headers,
-            Function<HttpFailure, String> failures) {
+            FailureListener failures) {
         this.http = http;
         this.executor = executor;
         this.loop = loop;
@@ -175,7 +173,7 @@ public final class HttpTransport implements RegistryTransport {
     }
 
     private String reasonOf(Throwable failure) {
-        return failures.apply(HttpFailure.of(failure));
+        return failures.failed(HttpFailure.of(failure));
     }
 
     private HttpRequest.Builder httpRequest(ServerAddress server, URI base, RegistryRequest request) {
@@ -251,7 +249,7 @@ public final class HttpTransport implements RegistryTransport {
             return new RegistryReply.Unknown();
         }
         if (status != expected && !newer && !(status == 204 && request instanceof RegistryRequest.Cancel)) {
-            return new RegistryReply.Refused(status);
+            return failures.refused(status, response.body());
         }
         try {
             if (newer) {
@@ -273,7 +271,7 @@ public final class HttpTransport implements RegistryTransport {
             }
             HttpFailure failure = HttpFailure.of(broken);
             return new RegistryReply.Unreadable(
-                    failure.cause() == HttpFailure.Cause.TOO_LARGE ? failures.apply(failure) : messageOf(broken));
+                    failure.cause() == HttpFailure.Cause.TOO_LARGE ? failures.failed(failure) : messageOf(broken));
         }
         return header(response, "Content-Type").startsWith("text/html")
                 ? new RegistryReply.Unreadable("the answer to a write is a web page")

@@ -22,7 +22,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +42,7 @@ public final class HttpWatch
     private final Loop loop;
     private final Executor executor;
     private final long maxSnapshotBytes;
-    private final Function<HttpFailure, String> failures;
+    private final FailureListener failures;
     private final Consumer<WatchSignal> signals;
     private final EventStream events;
     private final AtomicBoolean ended = new AtomicBoolean();
@@ -61,7 +60,7 @@ public final class HttpWatch
             Loop loop,
             Executor executor,
             long maxSnapshotBytes,
-            Function<HttpFailure, String> failures,
+            FailureListener failures,
             Consumer<WatchSignal> signals) {
         this.loop = loop;
         this.executor = executor;
@@ -199,7 +198,7 @@ public final class HttpWatch
 
     @Override
     public void onError(Throwable failure) {
-        end(new WatchSignal.Broken(failures.apply(HttpFailure.of(failure))));
+        end(new WatchSignal.Broken(failures.failed(HttpFailure.of(failure))));
     }
 
     @Override

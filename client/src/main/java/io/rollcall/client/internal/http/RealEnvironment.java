@@ -102,7 +102,7 @@ public final class RealEnvironment {
                         caller.isEmpty()
                                 ? Map.of()
                                 : Map.of(HttpTransport.APPLICATION_HEADER, HttpTransport.encode(caller)),
-                        HttpFailure::why),
+                        FailureListener.NONE),
                 io,
                 callbacks::execute,
                 () -> close(http));

@@ -356,7 +356,7 @@ class HttpTransportTest {
                             length,
                             "",
                             Map.of(),
-                            HttpFailure::why)
+                            FailureListener.NONE)
                     .send(at(listening.getLocalPort()), FETCH, answer::complete);
             try (Socket socket = listening.accept()) {
                 OutputStream out = socket.getOutputStream();

@@ -6,7 +6,6 @@ import io.rollcall.client.wire.MalformedDocumentException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the code in another node's error answer. No other class may decide by the words of such an answer. */
@@ -16,21 +15,24 @@ public final class ReceivedProblem {
 
     private ReceivedProblem() {}
 
-    public static ProblemCode codeOf(byte[] body) {
-        return codeOf(new String(body, 0, Math.min(body.length, MAX_BYTES), StandardCharsets.UTF_8));
-    }
-
     /**
      * Returns {@link ProblemCode#OTHER} for an unknown code, and for the answer of another program.
      *
-     * @param body a problem document, or the plain text with which an older node refuses a Eureka list
+     * @param answer a problem document, or the plain text with which an older node refuses a Eureka list
      */
-    public static ProblemCode codeOf(String body) {
-        Map<String, String> fields = fields(body);
+    public static ProblemCode codeOf(byte[] answer) {
+        if (answer.length > MAX_BYTES) {
+            return ProblemCode.OTHER;
+        }
+        Map<String, String> fields = fields(answer);
         String name = fields.get("code");
         if (name != null) {
-            return first(code -> code.name().equals(name));
+            return Stream.of(ProblemCode.values())
+                    .filter(code -> code.name().equals(name))
+                    .findFirst()
+                    .orElse(ProblemCode.OTHER);
         }
+        String body = new String(answer, StandardCharsets.UTF_8);
         // Releases without codes send these words. They stay, whatever later messages say.
         if (body.contains("this port speaks TLS: use https")) {
             return ProblemCode.TLS_REQUIRED;
@@ -41,17 +43,13 @@ public final class ReceivedProblem {
         if (body.contains("the new member is still catching up")) {
             return ProblemCode.MEMBER_CATCHING_UP;
         }
-        return first(code -> code.title.equals(fields.get("title")) || body.startsWith(code.title + ": "));
-    }
-
-    private static ProblemCode first(Predicate<ProblemCode> matches) {
-        return Stream.of(ProblemCode.values()).filter(matches).findFirst().orElse(ProblemCode.OTHER);
+        return "Not Found".equals(fields.get("title")) ? ProblemCode.NO_SUCH_PATH : ProblemCode.OTHER;
     }
 
     /** Returns the text fields of a JSON object, and none for any other body. */
-    private static Map<String, String> fields(String body) {
+    private static Map<String, String> fields(byte[] body) {
         try {
-            return Json.readObject(body.getBytes(StandardCharsets.UTF_8), parser -> {
+            return Json.readObject(body, parser -> {
                 Map<String, String> fields = new HashMap<>();
                 for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
                     if (parser.nextToken() == JsonToken.VALUE_STRING) {

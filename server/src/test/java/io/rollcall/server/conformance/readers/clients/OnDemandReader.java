@@ -11,7 +11,7 @@ import io.rollcall.client.RegistryRequest;
 import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.WatchSignal;
-import io.rollcall.client.internal.http.HttpFailure;
+import io.rollcall.client.internal.http.FailureListener;
 import io.rollcall.client.internal.http.HttpWatch;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.testkit.JsonText;
@@ -94,7 +94,7 @@ final class OnDemandReader implements ListReader, RegistryTransport {
                         document.path("snapshot").asBoolean() ? "snapshot" : "changes",
                         ((ObjectNode) document).put("complete", true),
                         token);
-        new HttpWatch(loop, Runnable::run, Integer.MAX_VALUE, HttpFailure::why, signals)
+        new HttpWatch(loop, Runnable::run, Integer.MAX_VALUE, FailureListener.NONE, signals)
                 .onNext(List.of(ByteBuffer.wrap(EurekaJson.utf8(overview + event))));
     }
 

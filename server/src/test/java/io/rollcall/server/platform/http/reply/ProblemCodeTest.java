@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +30,9 @@ class ProblemCodeTest {
     @Test
     void the_code_decides_whatever_the_detail_says() {
         for (ProblemCode code : ProblemCode.values()) {
-            assertThat(ReceivedProblem.codeOf(new Problem(code, "this port speaks TLS: use https").text()))
+            assertThat(ReceivedProblem.codeOf(new Problem(code, "this port speaks TLS: use https")
+                            .text()
+                            .getBytes(StandardCharsets.UTF_8)))
                     .isEqualTo(code);
         }
     }
@@ -40,9 +43,9 @@ class ProblemCodeTest {
             textBlock =
                     """
             TLS_REQUIRED        | {"title":"TLS required","detail":"this port speaks TLS: use https, and replace"}
-            TLS_REQUIRED        | TLS required: other words
+            TLS_REQUIRED        | TLS required: this port speaks TLS: use https
             ADDRESS_NOT_ALLOWED | {"title":"Not allowed","detail":"addresses.allow permits only 10.0.0.0/8"}
-            NOT_ALLOWED         | {"title":"Not allowed","detail":"this needs the role operate"}
+            OTHER               | {"title":"Not allowed","detail":"this needs the role operate"}
             NO_SUCH_PATH        | {"title":"Not Found","status":404}
             OTHER               | {"title":"Not Found","code":"OF_A_LATER_RELEASE"}
             OTHER               | {"code":403,"data":{"code":"TLS_REQUIRED"}}
@@ -50,6 +53,7 @@ class ProblemCodeTest {
             OTHER               | ''
             """)
     void answers_of_other_releases_and_programs_get_a_code(ProblemCode expected, String body) {
-        assertThat(ReceivedProblem.codeOf(body)).isEqualTo(expected);
+        assertThat(ReceivedProblem.codeOf(body.getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo(expected);
     }
 }

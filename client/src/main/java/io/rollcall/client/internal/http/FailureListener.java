@@ -1,0 +1,21 @@
+package io.rollcall.client.internal.http;
+
+import io.rollcall.client.RegistryReply;
+
+/**
+ * Gets what the released types {@code RegistryReply} and {@code WatchSignal} have no field for. A transport calls it before it
+ * delivers the reply, on any thread.
+ */
+public interface FailureListener {
+    FailureListener NONE = new FailureListener() {};
+
+    /** Returns the reason for the reply or signal. */
+    default String failed(HttpFailure failure) {
+        return failure.why();
+    }
+
+    /** Returns the reply for an answer with an unexpected status. */
+    default RegistryReply refused(int status, byte[] body) {
+        return new RegistryReply.Refused(status);
+    }
+}
