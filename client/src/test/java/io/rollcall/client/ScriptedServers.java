@@ -25,7 +25,7 @@ public final class ScriptedServers implements RegistryTransport {
 
     private final Map<String, Function<RegistryRequest, RegistryReply>> servers = new HashMap<>();
     private final List<Asked> asked = new ArrayList<>();
-    private final List<Runnable> held = new ArrayList<>();
+    private final List<Runnable> deferred = new ArrayList<>();
     private final ManualLoop loop;
     private Predicate<String> holding = host -> false;
 
@@ -65,8 +65,8 @@ public final class ScriptedServers implements RegistryTransport {
     /** Sends the delayed answers, as the servers answer now. */
     void release() {
         holding = host -> false;
-        List<Runnable> all = List.copyOf(held);
-        held.clear();
+        List<Runnable> all = List.copyOf(deferred);
+        deferred.clear();
         all.forEach(Runnable::run);
     }
 
@@ -150,7 +150,7 @@ public final class ScriptedServers implements RegistryTransport {
                 servers.getOrDefault(host, any -> new RegistryReply.Unreachable("connection refused"))
                         .apply(request));
         if (holding.test(host)) {
-            held.add(answer);
+            deferred.add(answer);
         } else {
             answer.run();
         }

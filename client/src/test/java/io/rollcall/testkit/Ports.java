@@ -32,7 +32,7 @@ public final class Ports {
 
     private static final FileChannel RESERVATIONS = openReservations();
     // The garbage collector closes a socket without a reference.
-    private static final List<Closeable> HELD = new CopyOnWriteArrayList<>();
+    private static final List<Closeable> RESERVED = new CopyOnWriteArrayList<>();
 
     private static final Map<Integer, FileLock> LOCKS = new ConcurrentHashMap<>();
 
@@ -82,7 +82,7 @@ public final class Ports {
         try {
             // A socket that is only bound would do on Linux, but other systems may ignore a connection to it.
             InetAddress loopback = InetAddress.getLoopbackAddress();
-            return held(new Socket(loopback, silent(), loopback, 0)).getLocalPort();
+            return reserved(new Socket(loopback, silent(), loopback, 0)).getLocalPort();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -91,15 +91,15 @@ public final class Ports {
     /** Returns a port that takes up to 128 connections and never answers, until this JVM ends. */
     public static int silent() {
         try {
-            return held(new ServerSocket(0, 128, InetAddress.getLoopbackAddress()))
+            return reserved(new ServerSocket(0, 128, InetAddress.getLoopbackAddress()))
                     .getLocalPort();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
     }
 
-    private static <T extends Closeable> T held(T socket) {
-        HELD.add(socket);
+    private static <T extends Closeable> T reserved(T socket) {
+        RESERVED.add(socket);
         return socket;
     }
 

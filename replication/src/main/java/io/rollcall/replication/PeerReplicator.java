@@ -110,7 +110,7 @@ public final class PeerReplicator {
         } else if (answer instanceof Result.Conflict conflict) {
             // 409: the peer has a newer copy, which replaces the one here.
             replica.counters().count(ReplicationCounter.FORWARD_NEWER);
-            replica.peering().takeOverNewer(key, conflict.held());
+            replica.peering().takeOverNewer(key, conflict.stored());
         } else {
             replica.peering().takeOver(key, ReplicationCounter.TAKEOVER_UNANSWERED);
         }

@@ -49,11 +49,11 @@ final class Memory {
             server.awaitAnswer("/eureka/apps");
             grow(server, settings, 0, BASE);
             long base = server.usage().settledHeap();
-            int held = BASE;
+            int registered = BASE;
             for (int count : COUNTS) {
                 System.err.println("measuring: heap of " + side.label() + " with " + count + " instances");
-                grow(server, settings, held, count);
-                held = count;
+                grow(server, settings, registered, count);
+                registered = count;
                 List<Double> readings = new ArrayList<>();
                 for (int round = 0; round < settings.rounds(); round++) {
                     ask(server);

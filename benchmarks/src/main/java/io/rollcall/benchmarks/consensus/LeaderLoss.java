@@ -141,11 +141,11 @@ final class LeaderLoss {
         for (Server node : group.nodes()) {
             for (Map.Entry<Integer, Long> each : acknowledged.entrySet()) {
                 Instance instance = fleet.instance(each.getKey());
-                long held = node.read(LoadRequest.path(instance))
+                long stored = node.read(LoadRequest.path(instance))
                         .json()
                         .at("/instance/lastDirtyTimestamp")
                         .asLong();
-                if (held < each.getValue()) {
+                if (stored < each.getValue()) {
                     throw new IOException(
                             instance.key() + " at " + node.name() + " is older than the acknowledged write");
                 }

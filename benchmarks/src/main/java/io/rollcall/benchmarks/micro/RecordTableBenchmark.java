@@ -19,7 +19,7 @@ public class RecordTableBenchmark extends MicroBenchmark {
     private final Instance[] instances = fleet.all().toArray(new Instance[0]);
     private final EncodedInstance[] statements = new EncodedInstance[instances.length];
     private final RecordTable table = new RecordTable(new NodeId("self", 1), (before, now) -> {});
-    private final InstanceRecord[] held = new InstanceRecord[instances.length];
+    private final InstanceRecord[] stored = new InstanceRecord[instances.length];
     private long seq;
     private int turn;
 
@@ -27,8 +27,8 @@ public class RecordTableBenchmark extends MicroBenchmark {
     public void fill() {
         for (int i = 0; i < instances.length; i++) {
             statements[i] = EncodedInstance.of(instances[i]);
-            held[i] = record(instances[i].key(), statements[i], ++seq);
-            table.merge(held[i]);
+            stored[i] = record(instances[i].key(), statements[i], ++seq);
+            table.merge(stored[i]);
         }
     }
 
@@ -40,13 +40,13 @@ public class RecordTableBenchmark extends MicroBenchmark {
     @Benchmark
     public boolean mergeNewer() {
         int i = next();
-        held[i] = record(instances[i].key(), statements[i], ++seq);
-        return table.merge(held[i]);
+        stored[i] = record(instances[i].key(), statements[i], ++seq);
+        return table.merge(stored[i]);
     }
 
     /** A record that is already known. */
     @Benchmark
     public boolean mergeKnown() {
-        return table.merge(held[next()]);
+        return table.merge(stored[next()]);
     }
 }

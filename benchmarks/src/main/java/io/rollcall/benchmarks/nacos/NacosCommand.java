@@ -138,8 +138,8 @@ public record NacosCommand(NacosSettings settings) {
                 NacosConnection connection = side.connect(push -> {});
                 open.add(connection);
                 int service = i / INSTANCES_A_SERVICE;
-                join(connection.register("held-" + service, 1 + i % INSTANCES_A_SERVICE, 0));
-                join(connection.subscribe("held-" + Math.max(0, service - 1)));
+                join(connection.register("connected-" + service, 1 + i % INSTANCES_A_SERVICE, 0));
+                join(connection.subscribe("connected-" + Math.max(0, service - 1)));
             }
             Pace.pause(Duration.ofSeconds(settings.seconds()));
             String status = Files.readString(Path.of("/proc/" + side.usage().pid() + "/status"));

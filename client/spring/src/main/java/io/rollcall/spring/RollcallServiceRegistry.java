@@ -44,14 +44,14 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
     private final RegistryClient client;
     /** The timers of CompletableFuture use the common pool, which the application may occupy. */
     private final ThreadLoop timers = new ThreadLoop("rollcall-registration");
-    /** Calls about the current registration. Held until it is known what the last run has left in the registry. */
-    private HeldCalls calls = new HeldCalls();
+    /** Calls about the current registration. Deferred until it is known what the last run has left in the registry. */
+    private DeferredCalls calls = new DeferredCalls();
 
     private @Nullable Instance registered;
     private OwnStatus status = OwnStatus.AT_START;
     private volatile CompletableFuture<Void> accepted = CompletableFuture.completedFuture(null);
 
-    // Held calls use the following fields, and must not take the lock.
+    // Deferred calls use the following fields, and must not take the lock.
     /** The override that this application has set, in this run or by the drain of a killed one. */
     private volatile InstanceStatus ownOverride = InstanceStatus.UNKNOWN;
     /** Whether calls that have not ended yet may fail without a reason to worry. */
@@ -98,7 +98,7 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
         int number = overrides.incrementAndGet();
         CompletableFuture<Void> answered = new CompletableFuture<>();
         accepted = answered;
-        HeldCalls next = new HeldCalls();
+        DeferredCalls next = new DeferredCalls();
         calls = next;
         next.run(() -> {
             boolean killedWhileDraining = known(instance.key())

@@ -196,9 +196,9 @@ public final class EntryTable {
     public void load(Path snapshot) throws IOException {
         AtomicLong total = new AtomicLong(bytes());
         StoreCopy copy = SnapshotFile.read(snapshot, read -> {
-            PersistentEntry held = get(read.key());
-            if (held != null && held.equals(read)) {
-                return Optional.of(held);
+            PersistentEntry stored = get(read.key());
+            if (stored != null && stored.equals(read)) {
+                return Optional.of(stored);
             }
             // Keeps nothing more once the heap is full, but counts on, so that the message names the whole size.
             return heap.whyTooSmall(total.addAndGet(bytes(read))).isEmpty() ? Optional.of(read) : Optional.empty();

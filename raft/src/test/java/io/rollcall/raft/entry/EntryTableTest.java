@@ -25,7 +25,7 @@ class EntryTableTest {
         return table.apply(new Batch(BatchId.NONE, 100, List.of(command))).get(0);
     }
 
-    private PersistentEntry held() {
+    private PersistentEntry stored() {
         return Objects.requireNonNull(table.get(KEY));
     }
 
@@ -34,8 +34,8 @@ class EntryTableTest {
         assertThat(apply(Command.register(X, Expected.ANYTHING))).isEqualTo(new Committed(1, 1));
         apply(new Command.SetOverride(KEY, InstanceStatus.OUT_OF_SERVICE, Expected.version(1)));
         assertThat(apply(Command.register(OTHER_X, Expected.version(2)))).isEqualTo(new Committed(3, 3));
-        assertThat(held().override()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
-        assertThat(held().instance()).isEqualTo(OTHER_X);
+        assertThat(stored().override()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        assertThat(stored().instance()).isEqualTo(OTHER_X);
     }
 
     private List<ProposeResult> apply(long proposer, long number, Command... commands) {
@@ -59,7 +59,7 @@ class EntryTableTest {
         assertThat(apply(7, 2, new Command.Cancel(KEY, Expected.ANYTHING)))
                 .as("given up")
                 .isEmpty();
-        assertThat(held().instance()).isEqualTo(X);
+        assertThat(stored().instance()).isEqualTo(X);
     }
 
     @Test
@@ -101,7 +101,7 @@ class EntryTableTest {
         assertThat(apply(Command.register(OTHER_X, Expected.ABSENT))).isEqualTo(new Conflict(1));
         assertThat(apply(Command.adopt(X))).isEqualTo(new Conflict(1));
         assertThat(apply(new Command.Cancel(KEY, Expected.version(2)))).isEqualTo(new Conflict(1));
-        assertThat(held().instance()).isEqualTo(X);
+        assertThat(stored().instance()).isEqualTo(X);
     }
 
     @Test
@@ -122,7 +122,7 @@ class EntryTableTest {
         apply(Command.register(X, Expected.ANYTHING));
         apply(new Command.Cancel(KEY, Expected.ANYTHING));
         apply(Command.register(X, Expected.ANYTHING));
-        assertThat(held().version()).isEqualTo(3);
+        assertThat(stored().version()).isEqualTo(3);
         assertThat(apply(new Command.Cancel(KEY, Expected.version(1)))).isEqualTo(new Conflict(3));
     }
 

@@ -25,7 +25,7 @@ public final class Linearizability {
     private Linearizability() {}
 
     /** A state of the search: the operations that are already ordered, and the value after them. */
-    private record Place(BitSet done, @Nullable String held) {}
+    private record Place(BitSet done, @Nullable String stored) {}
 
     /**
      * The places that the search has reached. A place adds nothing if an earlier one differs only by having used fewer
@@ -45,7 +45,8 @@ public final class Linearizability {
             known.andNot(unknown);
             BitSet unused = (BitSet) unknown.clone();
             unused.andNot(place.done());
-            List<BitSet> earlier = byKnown.computeIfAbsent(new Place(known, place.held()), first -> new ArrayList<>());
+            List<BitSet> earlier =
+                    byKnown.computeIfAbsent(new Place(known, place.stored()), first -> new ArrayList<>());
             if (earlier.stream().anyMatch(done -> !done.intersects(unused))) {
                 return false;
             }
@@ -104,11 +105,11 @@ public final class Linearizability {
                 i < operations.size() && operations.get(i).invoked() <= firstReturn;
                 i = place.done().nextClearBit(i + 1)) {
             Operation operation = operations.get(i);
-            if (isPossible(operation, place.held()) && isWorthwhile(operations, place, i)) {
+            if (isPossible(operation, place.stored()) && isWorthwhile(operations, place, i)) {
                 BitSet done = (BitSet) place.done().clone();
                 done.set(i);
-                Place then = new Place(done, after(operation, place.held()));
-                if (operation.outcome() != Outcome.UNKNOWN && Objects.equals(then.held(), place.held())) {
+                Place then = new Place(done, after(operation, place.stored()));
+                if (operation.outcome() != Outcome.UNKNOWN && Objects.equals(then.stored(), place.stored())) {
                     // A read or failed operation that fits here changes nothing, so trying it later cannot help.
                     return List.of(then);
                 }
@@ -130,8 +131,8 @@ public final class Linearizability {
         if (unknown.outcome() != Outcome.UNKNOWN) {
             return true;
         }
-        @Nullable String then = after(unknown, place.held());
-        if (Objects.equals(then, place.held())) {
+        @Nullable String then = after(unknown, place.stored());
+        if (Objects.equals(then, place.stored())) {
             return false;
         }
         boolean explains = false;
@@ -149,15 +150,15 @@ public final class Linearizability {
             } else if (sees(other, then)) {
                 return true;
             } else {
-                explains |= makesPossible(other, place.held(), then);
+                explains |= makesPossible(other, place.stored(), then);
             }
         }
         return then == null || (explains && isFirstUnseen(operations, place, index));
     }
 
-    /** Whether the result of an operation is possible with {@code then} but not with {@code held}. */
-    private static boolean makesPossible(Operation operation, @Nullable String held, String then) {
-        return operation.outcome() != Outcome.UNKNOWN && !isPossible(operation, held) && isPossible(operation, then);
+    /** Whether the result of an operation is possible with {@code then} but not with {@code stored}. */
+    private static boolean makesPossible(Operation operation, @Nullable String stored, String then) {
+        return operation.outcome() != Outcome.UNKNOWN && !isPossible(operation, stored) && isPossible(operation, then);
     }
 
     private static boolean isFirstUnseen(List<Operation> operations, Place place, int index) {
@@ -181,25 +182,25 @@ public final class Linearizability {
         };
     }
 
-    private static boolean isPossible(Operation operation, @Nullable String held) {
+    private static boolean isPossible(Operation operation, @Nullable String stored) {
         if (operation.outcome() == Outcome.UNKNOWN) {
             return true;
         }
         boolean done = operation.outcome() == Outcome.DONE;
         return switch (operation.kind()) {
-            case READ -> Objects.equals(held, operation.value());
+            case READ -> Objects.equals(stored, operation.value());
             case WRITE -> done;
-            case SWAP -> Objects.equals(held, operation.expected()) == done;
-            case CANCEL -> (held != null) == done;
+            case SWAP -> Objects.equals(stored, operation.expected()) == done;
+            case CANCEL -> (stored != null) == done;
         };
     }
 
-    private static @Nullable String after(Operation operation, @Nullable String held) {
+    private static @Nullable String after(Operation operation, @Nullable String stored) {
         if (operation.outcome() == Outcome.NOT_DONE || operation.kind() == Kind.READ) {
-            return held;
+            return stored;
         }
         return switch (operation.kind()) {
-            case SWAP -> Objects.equals(held, operation.expected()) ? operation.value() : held;
+            case SWAP -> Objects.equals(stored, operation.expected()) ? operation.value() : stored;
             case CANCEL -> null;
             default -> operation.value();
         };

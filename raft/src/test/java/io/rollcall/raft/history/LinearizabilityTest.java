@@ -49,7 +49,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void a_swap_tells_what_was_held() {
+    void a_swap_tells_what_was_stored() {
         Operation swap = new Operation(3, 4, Kind.SWAP, "b", "a", Outcome.DONE);
         Operation failed = new Operation(3, 4, Kind.SWAP, "b", "a", Outcome.NOT_DONE);
         assertExplained(write(1, 2, "a"), swap, read(5, 6, "b"));

@@ -71,12 +71,12 @@ final class HistoryClient implements Runnable {
     private boolean step() {
         String key = keys.get(random.nextInt(keys.size()));
         String value = "c" + number + "." + ++asked;
-        Known held = known.get(key);
+        Known stored = known.get(key);
         int dice = random.nextInt(20);
         if (dice < 8) {
             return read(key);
-        } else if (dice < 12 && held != null) {
-            return change(key, Kind.SWAP, "swap " + key + " " + value + " " + held.version(), value, held.value());
+        } else if (dice < 12 && stored != null) {
+            return change(key, Kind.SWAP, "swap " + key + " " + value + " " + stored.version(), value, stored.value());
         } else if (dice < 14) {
             return change(key, Kind.SWAP, "create " + key + " " + value, value, null);
         } else if (dice < 17) {
@@ -93,7 +93,7 @@ final class HistoryClient implements Runnable {
             return false;
         }
         String[] words = said.split(" ", -1);
-        if (words[0].equals("held")) {
+        if (words[0].equals("stored")) {
             known.put(key, new Known(words[1], words[2]));
             record(key, Operation.read(invoked, returned, words[1]));
         } else {

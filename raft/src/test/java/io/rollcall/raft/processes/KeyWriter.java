@@ -24,7 +24,7 @@ final class KeyWriter implements Runnable {
     private final int number;
     private final String member;
     private final Random random;
-    private final Map<String, Held> keys = new TreeMap<>();
+    private final Map<String, Stored> keys = new TreeMap<>();
     /** The read lock is held while a write is in flight. */
     private final ReadWriteLock gate = new ReentrantReadWriteLock(true);
 
@@ -40,7 +40,7 @@ final class KeyWriter implements Runnable {
     }
 
     /** The last acknowledged value of a key, and the later values with an unknown outcome. */
-    private static final class Held {
+    private static final class Stored {
         private @Nullable String acknowledged;
         private final List<String> maybe = new ArrayList<>();
 
@@ -73,13 +73,13 @@ final class KeyWriter implements Runnable {
             return false;
         }
         synchronized (this) {
-            Held held = keys.computeIfAbsent(key, unseen -> new Held());
+            Stored stored = keys.computeIfAbsent(key, unseen -> new Stored());
             if (said != null && said.startsWith("done")) {
                 acknowledged++;
-                held.acknowledged = value;
-                held.maybe.clear();
+                stored.acknowledged = value;
+                stored.maybe.clear();
             } else {
-                held.maybe.add(value);
+                stored.maybe.add(value);
             }
         }
         return true;
@@ -107,13 +107,15 @@ final class KeyWriter implements Runnable {
      * members that received these writes were killed, so no write can take effect later.
      */
     synchronized void requireIn(Map<String, String> entries) {
-        keys.forEach((key, held) -> {
+        keys.forEach((key, stored) -> {
             @Nullable String value = entries.get(key);
-            assertThat(held.allows(value))
-                    .as("%s holds %s; acknowledged was %s, then perhaps %s", key, value, held.acknowledged, held.maybe)
+            assertThat(stored.allows(value))
+                    .as(
+                            "%s holds %s; acknowledged was %s, then perhaps %s",
+                            key, value, stored.acknowledged, stored.maybe)
                     .isTrue();
-            held.acknowledged = value;
-            held.maybe.clear();
+            stored.acknowledged = value;
+            stored.maybe.clear();
         });
         assertThat(entries.keySet().stream().filter(key -> key.startsWith("w" + number + "-")))
                 .allMatch(keys::containsKey);

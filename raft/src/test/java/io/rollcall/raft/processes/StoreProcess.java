@@ -124,8 +124,8 @@ final class StoreProcess {
 
     private CompletableFuture<String> read(String id) {
         return reads == Reads.AT_ONCE
-                ? CompletableFuture.completedFuture(held(id))
-                : store.barrier().thenApply(result -> result instanceof ProposeResult.Committed ? held(id) : "fail");
+                ? CompletableFuture.completedFuture(stored(id))
+                : store.barrier().thenApply(result -> result instanceof ProposeResult.Committed ? stored(id) : "fail");
     }
 
     private static CompletableFuture<String> told(CompletableFuture<ProposeResult> asked) {
@@ -151,9 +151,9 @@ final class StoreProcess {
                 + now.appliedIndex();
     }
 
-    private String held(String id) {
+    private String stored(String id) {
         PersistentEntry entry = store.get(key(id));
-        return entry == null ? "nothing" : "held " + value(entry) + " " + entry.version();
+        return entry == null ? "nothing" : "stored " + value(entry) + " " + entry.version();
     }
 
     /** All entries, decoded: {@code seq key=value:version ...}. */

@@ -77,7 +77,7 @@ public record Reconciler(ReplicaState state, Coverage coverage, RecordMerger mer
         return new Listed.OfOverride(override.key(), override.status(), override.stamp(), override.dot());
     }
 
-    private @Nullable RegistryRecord held(RecordName name) {
+    private @Nullable RegistryRecord stored(RecordName name) {
         return name.of() == RecordName.Of.INSTANCE
                 ? state.table().instance(name.key())
                 : state.table().override(name.key());
@@ -195,13 +195,13 @@ public record Reconciler(ReplicaState state, Coverage coverage, RecordMerger mer
     public PeerAnswer.Repaired repair(PeerRequest.Repair theirs) {
         streams.merge(theirs.records());
         for (RecordName name : theirs.absent()) {
-            RegistryRecord mine = held(name);
+            RegistryRecord mine = stored(name);
             if (mine != null && mine.isLive() && isCovered(theirs.vector(), mine)) {
                 merger.drop(mine);
             }
         }
         List<RegistryRecord> wanted = theirs.wanted().stream()
-                .flatMap(name -> Stream.ofNullable(held(name)))
+                .flatMap(name -> Stream.ofNullable(stored(name)))
                 .toList();
         return new PeerAnswer.Repaired(firstOf(wanted));
     }

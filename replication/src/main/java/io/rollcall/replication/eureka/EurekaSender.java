@@ -196,10 +196,10 @@ final class EurekaSender {
         int status = result.status();
         server.itemFailures.merge(item.action() + " " + status, 1L, Long::sum);
         boolean heartbeat = item instanceof EurekaItem.Heartbeat;
-        LiveInstance held = heartbeat && status == 404 ? replica.get(item.key()) : null;
-        if (held != null) {
+        LiveInstance stored = heartbeat && status == 404 ? replica.get(item.key()) : null;
+        if (stored != null) {
             server.count("registeredAnew");
-            offer(item.key(), TargetState.REGISTER, held.encoded().lease());
+            offer(item.key(), TargetState.REGISTER, stored.encoded().lease());
         } else if (heartbeat && status == 409) {
             // Ignore an equal copy, which contains no newer change of the client, and a copy that cannot be parsed.
             boolean adopted = result.theirs()

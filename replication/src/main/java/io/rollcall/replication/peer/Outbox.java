@@ -250,8 +250,8 @@ public final class Outbox {
 
     /** Discards all writes; the peer detects the gap and pulls. Returns whether there were any. */
     boolean drop() {
-        boolean held = queued() > 0;
-        if (held) {
+        boolean hadWrites = queued() > 0;
+        if (hadWrites) {
             lostSince = lostUpTo == 0 ? oldest() : lostSince;
             lostUpTo = offered;
         }
@@ -262,7 +262,7 @@ public final class Outbox {
         inFull.clear();
         sent = offered;
         sending = offered;
-        return held;
+        return hadWrites;
     }
 
     /**

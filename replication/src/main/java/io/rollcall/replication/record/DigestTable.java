@@ -52,11 +52,11 @@ public final class DigestTable implements RecordTable.Observer {
     }
 
     /** Computes the sums of all stored records again with another key. */
-    public void rekey(DigestKey newKey, Iterable<? extends RegistryRecord> held) {
+    public void rekey(DigestKey newKey, Iterable<? extends RegistryRecord> stored) {
         key = newKey;
         root = 0;
         Arrays.fill(sums, 0);
-        held.forEach(record -> add(record, 1));
+        stored.forEach(record -> add(record, 1));
     }
 
     public DigestKey key() {

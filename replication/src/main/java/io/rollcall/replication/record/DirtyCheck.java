@@ -2,24 +2,24 @@ package io.rollcall.replication.record;
 
 import java.util.OptionalLong;
 
-/** Compares the {@code lastDirtyTimestamp} that was sent with the one that is held, as a Eureka server does. */
+/** Compares the {@code lastDirtyTimestamp} that was sent with the one that is stored, as a Eureka server does. */
 public enum DirtyCheck {
     /** Both sides have the same registration. */
     SAME,
     /** The sender has a newer registration. The answer 404 makes it send that registration. */
     NEWER_404,
-    /** The sender has an older registration. The answer 409 makes it pull the held one back. */
+    /** The sender has an older registration. The answer 409 makes it pull the stored one back. */
     OLDER_409;
 
-    public static DirtyCheck of(long sent, long held) {
-        if (sent == held) {
+    public static DirtyCheck of(long sent, long stored) {
+        if (sent == stored) {
             return SAME;
         }
-        return sent > held ? NEWER_404 : OLDER_409;
+        return sent > stored ? NEWER_404 : OLDER_409;
     }
 
     /** A request without a timestamp conflicts with nothing. */
-    public static DirtyCheck of(OptionalLong sent, long held) {
-        return of(sent.orElse(held), held);
+    public static DirtyCheck of(OptionalLong sent, long stored) {
+        return of(sent.orElse(stored), stored);
     }
 }

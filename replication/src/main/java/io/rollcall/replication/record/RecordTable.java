@@ -145,16 +145,16 @@ public final class RecordTable {
 
     private <R extends RegistryRecord> boolean merge(List<ConcurrentHashMap<InstanceKey, R>> buckets, R arriving) {
         Map<InstanceKey, R> bucket = buckets.get(Bucket.of(arriving.key()));
-        R held = bucket.get(arriving.key());
-        if (held != null && !arriving.isNewerThan(held)) {
+        R stored = bucket.get(arriving.key());
+        if (stored != null && !arriving.isNewerThan(stored)) {
             return false;
         }
         bucket.put(arriving.key(), arriving);
-        if (held != null) {
-            stream(held.dot().writer()).remove(held);
+        if (stored != null) {
+            stream(stored.dot().writer()).remove(stored);
         }
         stream(arriving.dot().writer()).add(arriving);
-        notifyObservers(held, arriving);
+        notifyObservers(stored, arriving);
         return true;
     }
 

@@ -201,15 +201,15 @@ public sealed interface PeerAnswer {
             record NotFound() implements Result {}
 
             /** 409: the answering node has a newer copy, which it returns. */
-            record Conflict(InstanceRecord held) implements Result {}
+            record Conflict(InstanceRecord stored) implements Result {}
 
             private static Result read(MessageReader in) throws IOException {
                 return switch (in.index("result", 3)) {
                     case 0 -> new Renewed();
                     case 1 -> new NotFound();
                     default -> {
-                        if (RecordLayout.read(in) instanceof InstanceRecord held) {
-                            yield new Conflict(held);
+                        if (RecordLayout.read(in) instanceof InstanceRecord stored) {
+                            yield new Conflict(stored);
                         }
                         throw in.refusal("an override stands where an instance should");
                     }
@@ -220,7 +220,7 @@ public sealed interface PeerAnswer {
                 int number = this instanceof Renewed ? 0 : this instanceof NotFound ? 1 : 2;
                 out.constant("result", number, getClass().getSimpleName());
                 if (this instanceof Conflict newer) {
-                    RecordLayout.write(newer.held, out);
+                    RecordLayout.write(newer.stored, out);
                 }
             }
         }

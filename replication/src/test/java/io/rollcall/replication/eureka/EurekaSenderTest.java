@@ -205,9 +205,9 @@ class EurekaSenderTest {
         rig.node.renew("a");
         rig.pass(600);
 
-        var held = rig.node.shown("a");
-        assertThat(held.encoded().lastDirtyTimestamp()).isEqualTo(START + 9);
-        assertThat(held.overriddenStatus()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        var stored = rig.node.shown("a");
+        assertThat(stored.encoded().lastDirtyTimestamp()).isEqualTo(START + 9);
+        assertThat(stored.overriddenStatus()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         rig.pass(2_000);
         assertThat(eureka.items()).as("not sent back").containsExactly("Heartbeat a");
         assertThat(rig.view().counters()).containsEntry("pulledBack", 1L);

@@ -39,7 +39,7 @@ class FullComparisonTest {
 
     @Test
     void instances_of_the_server_are_learned_with_their_origin() {
-        eureka.held.put(
+        eureka.stored.put(
                 OLD,
                 List.of(claiming(
                         up("theirs", 0).withStatus(InstanceStatus.OUT_OF_SERVICE), InstanceStatus.OUT_OF_SERVICE)));
@@ -57,7 +57,7 @@ class FullComparisonTest {
     @Test
     void instances_that_the_server_lacks_are_sent_in_batches() {
         rig.many(600);
-        eureka.held.put(OLD, List.of(registered(up("i0", 0))));
+        eureka.stored.put(OLD, List.of(registered(up("i0", 0))));
         compare();
 
         assertThat(eureka.items()).hasSize(599).doesNotContain("Register i0").doesNotHaveDuplicates();
@@ -80,7 +80,7 @@ class FullComparisonTest {
     void the_newer_registration_wins_in_both_directions() {
         rig.node.register(up("ours", 9));
         rig.node.register(up("theirs", 0));
-        eureka.held.put(OLD, List.of(registered(up("ours", 0)), registered(up("theirs", 9))));
+        eureka.stored.put(OLD, List.of(registered(up("ours", 0)), registered(up("theirs", 9))));
         compare();
 
         assertThat(rig.node.shown("theirs").encoded().lastDirtyTimestamp()).isEqualTo(START + 9);
@@ -91,7 +91,7 @@ class FullComparisonTest {
     void an_instance_replaced_by_a_persistent_entry_is_not_cancelled_there_and_does_not_return() {
         rig.node.register(up("moved", 0));
         rig.replica.entryKeys().supersede(key("moved"));
-        eureka.held.put(OLD, List.of(registered(up("moved", 0))));
+        eureka.stored.put(OLD, List.of(registered(up("moved", 0))));
         compare();
 
         assertThat(rig.replica.get(key("moved"))).isNull();
@@ -102,7 +102,7 @@ class FullComparisonTest {
     void an_instance_cancelled_here_is_cancelled_there_and_does_not_return() {
         rig.node.register(up("gone", 0));
         rig.node.cancel("gone");
-        eureka.held.put(OLD, List.of(registered(up("gone", 0))));
+        eureka.stored.put(OLD, List.of(registered(up("gone", 0))));
         compare();
 
         assertThat(rig.replica.get(key("gone"))).isNull();
@@ -113,7 +113,7 @@ class FullComparisonTest {
     void a_possibly_outdated_answer_does_not_restore_an_evicted_instance() {
         rig.node.register(up("silent", 0));
         rig.pass(100_000);
-        eureka.held.put(OLD, List.of(registered(up("silent", 0))));
+        eureka.stored.put(OLD, List.of(registered(up("silent", 0))));
         compare();
         assertThat(rig.replica.get(key("silent"))).isNull();
 
@@ -129,7 +129,7 @@ class FullComparisonTest {
         rig.node.register(up("a", 0));
         rig.node.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
         rig.node.register(up("b", 0));
-        eureka.held.put(
+        eureka.stored.put(
                 OLD,
                 List.of(
                         registered(up("a", 0)),
@@ -141,7 +141,7 @@ class FullComparisonTest {
 
     @Test
     void instances_learned_from_one_server_are_not_sent_to_another() {
-        eureka.held.put(OLD, List.of(registered(up("theirs", 0))));
+        eureka.stored.put(OLD, List.of(registered(up("theirs", 0))));
         compare();
         rig.peers.peers(Set.of(OLD, new PeerAddress("http://old-2:8761/eureka/")));
         rig.pass(2_000);
@@ -155,7 +155,7 @@ class FullComparisonTest {
         compare();
         assertThat(rig.view().comparison().failure()).isEqualTo("403: not ready");
         eureka.unreadable = "";
-        eureka.held.put(OLD, List.of(registered(up("theirs", 0))));
+        eureka.stored.put(OLD, List.of(registered(up("theirs", 0))));
         rig.pass(2_000);
         assertThat(rig.replica.get(key("theirs"))).isNotNull();
     }
@@ -172,7 +172,7 @@ class FullComparisonTest {
             rig.pass(20_000);
         }
         assertThat(eureka.reads).isEqualTo(1);
-        eureka.held.put(OLD, List.of(registered(up("gone", 0)), registered(up("kept", 0))));
+        eureka.stored.put(OLD, List.of(registered(up("gone", 0)), registered(up("kept", 0))));
         eureka.backOnline();
         eureka.forget();
         rig.node.renew("kept");
@@ -184,7 +184,7 @@ class FullComparisonTest {
 
     @Test
     void an_instance_is_known_only_through_eureka_servers_while_its_client_renews_there() {
-        eureka.held.put(OLD, List.of(registered(up("mover", 0))));
+        eureka.stored.put(OLD, List.of(registered(up("mover", 0))));
         compare();
         assertThat(onlyThroughPeers("mover")).isTrue();
         rig.node.renew("mover");

@@ -24,7 +24,7 @@ final class ScriptedEureka implements EurekaTransport {
     private final Rig rig;
     final List<Arrived> arrived = new ArrayList<>();
     private final Deque<Function<List<EurekaItem>, EurekaReply>> script = new ArrayDeque<>();
-    final Map<PeerAddress, List<RegisteredInstance>> held = new HashMap<>();
+    final Map<PeerAddress, List<RegisteredInstance>> stored = new HashMap<>();
     String unreadable = "";
     int reads;
 
@@ -46,7 +46,7 @@ final class ScriptedEureka implements EurekaTransport {
     public void read(PeerAddress from, Consumer<RegistryCopy> whenDone) {
         reads++;
         RegistryCopy copy = unreadable.isEmpty()
-                ? new RegistryCopy(held.getOrDefault(from, List.of()), "", 1_000)
+                ? new RegistryCopy(stored.getOrDefault(from, List.of()), "", 1_000)
                 : RegistryCopy.failed(unreadable);
         rig.loop.after(LATENCY, () -> whenDone.accept(copy));
     }

@@ -152,7 +152,7 @@ class LeaseBookTest {
                 now += random.nextLong(0, SECOND / 2);
                 long at = now;
                 String id = "i" + random.nextInt(8);
-                Lease held = leases.get(id);
+                Lease stored = leases.get(id);
                 switch (random.nextInt(4)) {
                     case 0 -> {
                         int seconds = random.nextInt(2, 8);
@@ -160,9 +160,9 @@ class LeaseBookTest {
                         dueTimes.put(id, at + Math.min(seconds, 5) * SECOND);
                     }
                     case 1 -> {
-                        if (held != null) {
-                            assertThat(wheel.renew(held, at)).isTrue();
-                            dueTimes.put(id, at + held.duration().toNanos());
+                        if (stored != null) {
+                            assertThat(wheel.renew(stored, at)).isTrue();
+                            dueTimes.put(id, at + stored.duration().toNanos());
                         }
                     }
                     case 2 -> {

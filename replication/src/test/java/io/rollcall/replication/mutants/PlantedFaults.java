@@ -79,7 +79,7 @@ final class PlantedFaults {
                         ".thenComparing(Version::cancelled, java.util.Comparator.reverseOrder())"),
                 Mutant.of(
                                 "hash-not-compared",
-                                "content that is sent by hash is assumed to equal the held content",
+                                "content that is sent by hash is assumed to equal the stored content",
                                 "PeerStreams.java",
                                 "return content != null && content.contentHash() == named.version().contentHash() ? content : null;",
                                 "return content;")
@@ -122,8 +122,8 @@ final class PlantedFaults {
                         "outbox-dropped-without-gap",
                         "a dropped outbox leaves no gap for the peer to notice",
                         "Outbox.java",
-                        "sent = offered; sending = offered; return held;",
-                        "sending = offered; return held;"),
+                        "sent = offered; sending = offered; return hadWrites;",
+                        "sending = offered; return hadWrites;"),
                 Mutant.of(
                                 "coalesced-late",
                                 "a newer write goes to the end, and the older one's place counts as sent",
@@ -199,8 +199,8 @@ final class PlantedFaults {
                         "superseded-only-at-home",
                         "a node that is not the home of an instance does not supersede it",
                         "ModeChanges.java",
-                        "if (held != null)",
-                        "if (held != null && state.table().isHome(held))"));
+                        "if (stored != null)",
+                        "if (stored != null && state.table().isHome(stored))"));
     }
 
     /** Records that a peer has deleted and forgotten. */

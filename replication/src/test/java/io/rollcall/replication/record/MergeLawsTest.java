@@ -32,11 +32,11 @@ class MergeLawsTest {
             content.put("instance " + key, table.instance(key));
             content.put("override " + key, table.override(key));
         }
-        content.put("streams", held(table));
+        content.put("streams", stored(table));
         return content;
     }
 
-    private static List<RegistryRecord> held(RecordTable table) {
+    private static List<RegistryRecord> stored(RecordTable table) {
         assertThat(table.isBelowFloor(Vector.EMPTY)).as("nothing was collected").isFalse();
         return table.since(Vector.EMPTY, Integer.MAX_VALUE);
     }
@@ -72,8 +72,8 @@ class MergeLawsTest {
         RecordTable first = merged(generator.records(8));
         RecordTable second = merged(generator.records(8));
         RecordTable third = merged(generator.records(8));
-        RecordTable left = merged(held(merged(held(first), held(second))), held(third));
-        RecordTable right = merged(held(first), held(merged(held(second), held(third))));
+        RecordTable left = merged(stored(merged(stored(first), stored(second))), stored(third));
+        RecordTable right = merged(stored(first), stored(merged(stored(second), stored(third))));
         assertThat(content(left)).isEqualTo(content(right));
     }
 
@@ -88,22 +88,22 @@ class MergeLawsTest {
     void the_streams_contain_exactly_the_stored_records(long seed) {
         RecordGenerator generator = new RecordGenerator(seed);
         RecordTable table = merged(generator.records(30));
-        List<RegistryRecord> held = new ArrayList<>();
+        List<RegistryRecord> stored = new ArrayList<>();
         for (InstanceKey key : RecordGenerator.KEYS) {
             InstanceRecord instance = table.instance(key);
             if (instance != null) {
-                held.add(instance);
+                stored.add(instance);
             }
             OverrideRecord override = table.override(key);
             if (override != null) {
-                held.add(override);
+                stored.add(override);
             }
         }
-        assertThat(held(table)).containsExactlyInAnyOrderElementsOf(held);
+        assertThat(stored(table)).containsExactlyInAnyOrderElementsOf(stored);
         List<InstanceRecord> live = table.allLive().toList();
         assertThat(live).allMatch(InstanceRecord::isLive);
         assertThat(live)
-                .containsExactlyInAnyOrderElementsOf(held.stream()
+                .containsExactlyInAnyOrderElementsOf(stored.stream()
                         .filter(record -> record.isLive() && record instanceof InstanceRecord)
                         .map(InstanceRecord.class::cast)
                         .toList());

@@ -68,7 +68,7 @@ class StreamTest {
 
     /** A reader that polls from time to time. */
     private static final class Reader {
-        final Map<String, RegistryRecord> held = new TreeMap<>();
+        final Map<String, RegistryRecord> stored = new TreeMap<>();
         Vector seen = Vector.EMPTY;
     }
 
@@ -94,8 +94,8 @@ class StreamTest {
         assertThat(table.isBelowFloor(reader.seen)).as(when).isEqualTo(below);
         if (below) {
             // A full copy as in the protocol: all records, and the vector of the same moment.
-            reader.held.clear();
-            reader.held.putAll(current);
+            reader.stored.clear();
+            reader.stored.putAll(current);
             reader.seen = table.vector();
             return;
         }
@@ -107,10 +107,10 @@ class StreamTest {
                         .sorted((a, b) -> Long.compare(a.dot().seq(), b.dot().seq()))
                         .toList());
         for (RegistryRecord told : missing) {
-            assertThat(reader.held.put(slot(told), told)).as(when).isNotEqualTo(told);
+            assertThat(reader.stored.put(slot(told), told)).as(when).isNotEqualTo(told);
         }
         reader.seen = table.vector();
-        Map<String, RegistryRecord> live = new TreeMap<>(reader.held);
+        Map<String, RegistryRecord> live = new TreeMap<>(reader.stored);
         live.values().removeIf(record -> !record.isLive());
         Map<String, RegistryRecord> expected = new TreeMap<>(current);
         expected.values().removeIf(record -> !record.isLive());

@@ -1,5 +1,6 @@
 package io.rollcall.server.cluster;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param urls without credentials
  * @param state the name of a {@link State}; newer nodes may know more
  * @param instances the copies that this node lists
- * @param held those of them that the remote has not listed since it seemed to restart
+ * @param retained those of them that the remote has not listed since it seemed to restart. In JSON, the field
+ *     keeps its released name
  * @param readMillisAgo null if the remote has never been read
  * @param failure why the remote cannot be read; null if it can
  * @param note a sentence about what the copy leaves out
@@ -21,7 +23,7 @@ public record RemoteReport(
         List<String> urls,
         String state,
         int instances,
-        int held,
+        @JsonProperty("held") int retained,
         @Nullable Long readMillisAgo,
         @Nullable String failure,
         @Nullable String note,

@@ -70,8 +70,8 @@ public final class AddressGuard {
     }
 
     private boolean hasRivalAtAnotherNode(Instance instance) {
-        LiveInstance held = replica.get(instance.key());
-        return held != null && !held.lease().isHome() && !hasAddressOf(held, instance);
+        LiveInstance stored = replica.get(instance.key());
+        return stored != null && !stored.lease().isHome() && !hasAddressOf(stored, instance);
     }
 
     /**
@@ -87,11 +87,11 @@ public final class AddressGuard {
                 .map(why -> refuse(instance, why, caller.author()));
     }
 
-    private static boolean hasAddressOf(@Nullable LiveInstance held, Instance instance) {
-        if (held == null) {
+    private static boolean hasAddressOf(@Nullable LiveInstance stored, Instance instance) {
+        if (stored == null) {
             return false;
         }
-        Instance known = held.encoded().instance();
+        Instance known = stored.encoded().instance();
         return known.ipAddr().equals(instance.ipAddr()) && known.hostName().equals(instance.hostName());
     }
 

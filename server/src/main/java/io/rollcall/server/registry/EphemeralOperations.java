@@ -80,11 +80,11 @@ record EphemeralOperations(Replica replica) {
     }
 
     private @Nullable Outcome check(InstanceKey key, Precondition.Registered wanted) {
-        LiveInstance held = replica.registered(key);
-        if (held == null) {
+        LiveInstance stored = replica.registered(key);
+        if (stored == null) {
             return new Outcome.NotFound();
         }
-        long dirty = held.encoded().lastDirtyTimestamp();
+        long dirty = stored.encoded().lastDirtyTimestamp();
         return dirty == wanted.lastDirtyTimestamp()
                 ? null
                 : new Outcome.Refused(

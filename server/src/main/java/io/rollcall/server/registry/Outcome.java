@@ -18,7 +18,7 @@ public sealed interface Outcome {
     record NotFound() implements Outcome {}
 
     /** This node has a newer registration than the Eureka server that renews. */
-    record Conflict(LiveInstance held) implements Outcome {}
+    record Conflict(LiveInstance stored) implements Outcome {}
 
     /** The change failed. {@code why} is a text for the caller. */
     record Refused(Reason reason, String why) implements Outcome {}
@@ -84,7 +84,7 @@ public sealed interface Outcome {
         if (outcome instanceof RequestOutcome.Done) {
             return new Done();
         } else if (outcome instanceof RequestOutcome.Conflict newer) {
-            return new Conflict(newer.held());
+            return new Conflict(newer.stored());
         }
         return outcome instanceof RequestOutcome.NotReady not
                 ? new Refused(Reason.NOT_READY, not.why())

@@ -73,10 +73,10 @@ public final class Permissions {
     /**
      * Null if the caller may make a change.
      *
-     * @param held finds the present instance of a key
+     * @param stored finds the present instance of a key
      */
     Outcome.@Nullable Refused refusal(
-            Caller caller, Change change, Function<InstanceKey, @Nullable LiveInstance> held) {
+            Caller caller, Change change, Function<InstanceKey, @Nullable LiveInstance> stored) {
         Outcome.Refused refusal = refusal(caller, change.key());
         Identity identity = caller.identity();
         if (refusal != null || identity == null) {
@@ -87,7 +87,7 @@ public final class Permissions {
         }
         if (change instanceof Change.SetMode move && move.mode() == Mode.PERSISTENT) {
             // A persistent entry would keep a foreign virtual address for ever.
-            LiveInstance present = held.apply(move.key());
+            LiveInstance present = stored.apply(move.key());
             return present == null
                     ? null
                     : refusal(caller, identity, present.encoded().instance());

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Copy {
     /** The time within which the clients of a restarted server register again. */
-    static final Duration HOLD = Duration.ofSeconds(LeaseTerms.DEFAULT.durationSeconds());
+    static final Duration RETENTION = Duration.ofSeconds(LeaseTerms.DEFAULT.durationSeconds());
 
     /** Estimates for an instance that is parsed in the client, and encoded in the view. */
     private static final int INSTANCE_BYTES = 1_024;
@@ -50,7 +50,7 @@ final class Copy {
     /** All that the client or the view has. */
     private final Map<InstanceKey, Entry> entries = new HashMap<>();
 
-    private final Set<InstanceKey> held = new LinkedHashSet<>();
+    private final Set<InstanceKey> retained = new LinkedHashSet<>();
     private Loop.Timer release = () -> {};
 
     /** The applications that may get instances; null for all. Later pages would bring only a part of a dropped one. */
@@ -58,7 +58,7 @@ final class Copy {
 
     private volatile long bytes;
     private volatile int shown;
-    private volatile int heldCount;
+    private volatile int retainedCount;
 
     /** When the remote last confirmed the content, to any node; null while there is no copy. */
     private volatile @Nullable Long confirmedNanos;
@@ -86,8 +86,8 @@ final class Copy {
         return shown;
     }
 
-    int held() {
-        return heldCount;
+    int retained() {
+        return retainedCount;
     }
 
     @Nullable
@@ -138,7 +138,7 @@ final class Copy {
                 : offered.stream().filter(each -> wanted.test(each.key().app())).toList();
         List<InstanceKey> gone = new ArrayList<>();
         for (InstanceKey key : removed) {
-            if (!held.contains(key) && forget(key)) {
+            if (!retained.contains(key) && forget(key)) {
                 gone.add(key);
             }
         }
@@ -207,23 +207,23 @@ final class Copy {
      * Keeps what the first list after a lost connection lacks, if that is more than half: the remote has probably
      * restarted. Call it before the changes that lead to this list.
      */
-    void holdIfRestarted(List<RegisteredInstance> listed) {
+    void retainIfRestarted(List<RegisteredInstance> listed) {
         Set<InstanceKey> own = new HashSet<>();
         listed.stream().filter(Copy::isOriginal).forEach(instance -> own.add(instance.key()));
         if (own.size() * 2L >= shown) {
             return;
         }
-        int before = held.size();
+        int before = retained.size();
         entries.entrySet().stream()
                 .filter(entry -> entry.getValue().isShown && !own.contains(entry.getKey()))
                 .map(Map.Entry::getKey)
                 .sorted()
-                .forEach(held::add);
-        heldCount = held.size();
+                .forEach(retained::add);
+        retainedCount = retained.size();
         // A remote that restarts again and again must not keep the same instances listed.
-        if (held.size() > before) {
+        if (retained.size() > before) {
             release.cancel();
-            release = loop.after(HOLD, () -> remove(held));
+            release = loop.after(RETENTION, () -> remove(retained));
         }
     }
 
@@ -246,8 +246,8 @@ final class Copy {
 
     /** Returns whether the instance was shown. */
     private boolean forget(InstanceKey key) {
-        held.remove(key);
-        heldCount = held.size();
+        retained.remove(key);
+        retainedCount = retained.size();
         Entry entry = entries.remove(key);
         if (entry != null) {
             count(entry, -1);

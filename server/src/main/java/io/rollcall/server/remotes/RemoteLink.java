@@ -240,7 +240,7 @@ final class RemoteLink implements ObservedTransport.Observer {
     @Override
     public void listed(List<RegisteredInstance> all) {
         if (hasFailedSinceRead()) {
-            copy.holdIfRestarted(all);
+            copy.retainIfRestarted(all);
         }
     }
 
@@ -367,7 +367,7 @@ final class RemoteLink implements ObservedTransport.Observer {
                 access.remote().urls(),
                 state.name(),
                 isHidden ? 0 : copy.shown(),
-                copy.held(),
+                copy.retained(),
                 read == null ? null : Duration.ofNanos(loop.nanos() - read).toMillis(),
                 failure,
                 note.isEmpty() ? null : note,

@@ -427,7 +427,7 @@ public class LocalNode implements HttpTarget, AutoCloseable {
     }
 
     /** Returns an instance that the node must have. */
-    public LiveInstance held(InstanceKey key) {
+    public LiveInstance stored(InstanceKey key) {
         return Objects.requireNonNull(registry.registered(key), key::toString);
     }
 

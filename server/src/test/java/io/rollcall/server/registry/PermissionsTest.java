@@ -150,7 +150,7 @@ class PermissionsTest {
         try (LocalNode node = node()) {
             Instance instance = DEV.stored(LocalNode.instance("ORDERS", "o-1"));
             InstanceKey key = node.register(instance);
-            LiveInstance before = node.held(key);
+            LiveInstance before = node.stored(key);
             List<Change> changes = List.of(
                     new Change.Register(instance.withStatus(InstanceStatus.DOWN), null),
                     new Change.Cancel(key),
@@ -171,7 +171,7 @@ class PermissionsTest {
             assertForbidden(
                     node.registry.apply(new Change.Restore(instance, null, Precondition.NONE), caller("operate")));
 
-            assertThat(node.held(key)).isSameAs(before);
+            assertThat(node.stored(key)).isSameAs(before);
             assertThat(node.registry.permissions().refusalToRead(caller(null), DEV))
                     .isPresent();
             assertThat(node.registry.permissions().refusalToRead(caller("read@dev"), DEV))

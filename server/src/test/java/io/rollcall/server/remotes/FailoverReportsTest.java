@@ -83,7 +83,7 @@ class FailoverReportsTest {
         assertThat(CommandRun.at(east, "why", "orders", "in-east").out()).contains("End the drain", "served from west");
         assertThat(CommandRun.at(east, "override", "orders", "in-east", "none").code())
                 .isZero();
-        assertThat(east.held(own).status()).isEqualTo(InstanceStatus.UP);
+        assertThat(east.stored(own).status()).isEqualTo(InstanceStatus.UP);
     }
 
     @Test

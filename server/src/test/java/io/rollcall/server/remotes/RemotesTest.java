@@ -279,7 +279,7 @@ class RemotesTest {
             awaitState(node, "POLLED");
             assertThat(ids(node)).containsExactly("a");
 
-            node.pass(Copy.HOLD);
+            node.pass(Copy.RETENTION);
             assertThat(ids(node)).isEmpty();
         }
     }

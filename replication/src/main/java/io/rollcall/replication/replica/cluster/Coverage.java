@@ -55,8 +55,8 @@ public final class Coverage {
     }
 
     /** Whether a node that covers the record {@code live} has deleted it: it holds nothing, or an older tombstone. */
-    static boolean isDeleted(RegistryRecord live, @Nullable RegistryRecord held) {
-        return live.isLive() && (held == null || (!held.isLive() && live.isNewerThan(held)));
+    static boolean isDeleted(RegistryRecord live, @Nullable RegistryRecord stored) {
+        return live.isLive() && (stored == null || (!stored.isLive() && live.isNewerThan(stored)));
     }
 
     public boolean isRetired(NodeId writer) {

@@ -88,8 +88,8 @@ public record PeerStreams(
     }
 
     private @Nullable EncodedInstance contentOf(OutboxItem.Write.ByHash named) {
-        InstanceRecord held = state.table().live(named.key());
-        EncodedInstance content = held == null ? null : held.encoded();
+        InstanceRecord stored = state.table().live(named.key());
+        EncodedInstance content = stored == null ? null : stored.encoded();
         return content != null && content.contentHash() == named.version().contentHash() ? content : null;
     }
 

@@ -38,7 +38,7 @@ public record RecordMerger(
         BiConsumer<InstanceRecord, InstanceRecord> takenOver) {
     private static final Logger log = LoggerFactory.getLogger(RecordMerger.class);
 
-    /** Merges a record if it is newer than the one held. A live record that was deleted here is refused. */
+    /** Merges a record if it is newer than the one stored. A live record that was deleted here is refused. */
     public void merge(RegistryRecord arriving) {
         InstanceKey key = arriving.key();
         Dot dot = arriving.dot();
@@ -94,12 +94,12 @@ public record RecordMerger(
         if (!(arriving instanceof OverrideRecord removal) || removal.isLive() || !Piece.isPiece(removal.key())) {
             return false;
         }
-        OverrideRecord held = state.table().override(removal.key());
-        if (held == null || !held.isLive() || held.stamp() != removal.stamp()) {
+        OverrideRecord stored = state.table().override(removal.key());
+        if (stored == null || !stored.isLive() || stored.stamp() != removal.stamp()) {
             return false;
         }
         // An operator's removal has the time of its request as its stamp, so it still wins.
-        writer.restoreOverride(held.key(), held.status(), held.stamp() + 1);
+        writer.restoreOverride(stored.key(), stored.status(), stored.stamp() + 1);
         return true;
     }
 
@@ -122,19 +122,19 @@ public record RecordMerger(
     }
 
     /** Removes a live record that a peer covers but does not have, because it was deleted there. */
-    public void drop(RegistryRecord held) {
-        InstanceKey key = held.key();
+    public void drop(RegistryRecord stored) {
+        InstanceKey key = stored.key();
         LiveInstance before = state.live().get(key);
-        if (held instanceof InstanceRecord instance) {
+        if (stored instanceof InstanceRecord instance) {
             if (before != null && isRenewedSinceRemoval(before.lease())) {
                 refute(instance.version(), before);
                 return;
             }
-            state.table().remove(held);
+            state.table().remove(stored);
             publisher.remove(key);
         } else {
             InstanceKey valued = state.values().instanceOf(key);
-            state.table().remove(held);
+            state.table().remove(stored);
             publisher.overrideChanged(key);
             if (valued != null) {
                 publisher.valuesChanged(valued);

@@ -53,10 +53,12 @@ public record ClientOperations(
             RegistrationKind kind) {
         InstanceKey key = incoming.key();
         LiveInstance before = state.live().get(key);
-        InstanceRecord held = state.table().instance(key);
+        InstanceRecord stored = state.table().instance(key);
         long dirty = writer.limitTimestamp(
-                arriving.lastDirtyTimestamp(), held, before == null || !arriving.equals(before.encoded()));
-        if (before != null && held != null && DirtyCheck.of(dirty, timestamp(before, held)) == DirtyCheck.OLDER_409) {
+                arriving.lastDirtyTimestamp(), stored, before == null || !arriving.equals(before.encoded()));
+        if (before != null
+                && stored != null
+                && DirtyCheck.of(dirty, timestamp(before, stored)) == DirtyCheck.OLDER_409) {
             state.count(ReplicationCounter.OLDER_REGISTRATION, key);
             if (origin == RequestOrigin.CLIENT) {
                 ignoredAddresses.ignored(
@@ -64,7 +66,7 @@ public record ClientOperations(
             }
             renewals.renew(before, origin);
         } else {
-            admit(key, arriving, held, origin, admission);
+            admit(key, arriving, stored, origin, admission);
             boolean hadGone = identity.isSynced() && lifetimes.registers(key, arriving, kind);
             boolean replacesStatus = kind.setsStatus() || hadGone || origin == RequestOrigin.EUREKA_PEER;
             StatusState status = status(incoming, before, replacesStatus);
@@ -90,7 +92,7 @@ public record ClientOperations(
     void admit(
             InstanceKey key,
             EncodedInstance encoded,
-            @Nullable InstanceRecord held,
+            @Nullable InstanceRecord stored,
             RequestOrigin origin,
             GrowthLimits admission) {
         if (Piece.isPiece(key)) {
@@ -104,15 +106,15 @@ public record ClientOperations(
         }
         LiveInstance replaced = state.live().remembered(key);
         long added = Footprint.of(key, encoded)
-                - (replaced == null ? Footprint.of(held) : Footprint.of(key, replaced.encoded()));
+                - (replaced == null ? Footprint.of(stored) : Footprint.of(key, replaced.encoded()));
         if (added > 0) {
-            admission.admit(key, added, replaced == null && (held == null || !held.isLive()), origin);
+            admission.admit(key, added, replaced == null && (stored == null || !stored.isLive()), origin);
         }
     }
 
     /** Returns the client's own timestamp, if it was not too far ahead. After a tombstone, the version's is later. */
-    private static long timestamp(LiveInstance before, InstanceRecord held) {
-        return Math.min(before.encoded().lastDirtyTimestamp(), held.version().dirty());
+    private static long timestamp(LiveInstance before, InstanceRecord stored) {
+        return Math.min(before.encoded().lastDirtyTimestamp(), stored.version().dirty());
     }
 
     private StatusState status(RegisteredInstance incoming, @Nullable LiveInstance before, boolean setsStatus) {
@@ -137,37 +139,37 @@ public record ClientOperations(
         if (before == null || !encoded.equals(before.encoded())) {
             return false;
         }
-        InstanceRecord held = state.table().requireInstance(before.key());
-        return (state.table().isHome(held) || isSentToHome(held, origin)) && renewals.renew(before, origin);
+        InstanceRecord stored = state.table().requireInstance(before.key());
+        return (state.table().isHome(stored) || isSentToHome(stored, origin)) && renewals.renew(before, origin);
     }
 
     /** Writes a statement with this node as the home. */
     void write(InstanceKey key, EncodedInstance encoded, long dirty, RequestOrigin origin) {
         LiveInstance before = state.live().get(key);
-        InstanceRecord held = state.table().instance(key);
-        if (held != null && held.isLive() && !state.table().isHome(held)) {
+        InstanceRecord stored = state.table().instance(key);
+        if (stored != null && stored.isLive() && !state.table().isHome(stored)) {
             state.count(ReplicationCounter.TAKEOVER_REGISTERED, key);
         }
         Lease lease = publisher.startLease(key, encoded, before);
         long lastRenewal = before == null ? 0 : before.lease().renewedAt();
-        writer.writeEncoded(key, encoded, dirty, held, state.table().self(), lease, ActionType.ADDED);
+        writer.writeEncoded(key, encoded, dirty, stored, state.table().self(), lease, ActionType.ADDED);
         Renewals.recordSender(lease, lastRenewal, state.now(), origin);
     }
 
     /** Whether the home receives this request as well: a Eureka server sends it to every node. */
-    private boolean isSentToHome(InstanceRecord held, RequestOrigin origin) {
-        NodeId home = held.version().home();
+    private boolean isSentToHome(InstanceRecord stored, RequestOrigin origin) {
+        NodeId home = stored.version().home();
         return origin == RequestOrigin.EUREKA_PEER && !cluster.isFormerIncarnation(home) && cluster.isAlive(home);
     }
 
     public RequestOutcome cancel(InstanceKey key, RequestOrigin origin) {
         LiveInstance before = state.live().present(key);
-        InstanceRecord held = state.table().live(key);
-        if (held != null) {
+        InstanceRecord stored = state.table().live(key);
+        if (stored != null) {
             // A node could refute the eviction of a long lease by a request that it received hours ago.
             boolean refutable =
                     origin == RequestOrigin.EUREKA_PEER && state.longLease(key).isZero();
-            writer.remove(held, refutable ? TombstoneReason.EVICT : TombstoneReason.CANCEL);
+            writer.remove(stored, refutable ? TombstoneReason.EVICT : TombstoneReason.CANCEL);
         } else {
             remembered.cancel(key, origin);
         }
@@ -199,22 +201,23 @@ public record ClientOperations(
 
     public RequestOutcome putMetadata(
             InstanceKey key, Map<String, String> pairs, RequestOrigin origin, GrowthLimits admission) {
-        return change(ClientChange.Kind.METADATA_SET, key, origin, held -> {
-            Instance merged = held.encoded().instance().withMoreMetadata(pairs);
+        return change(ClientChange.Kind.METADATA_SET, key, origin, stored -> {
+            Instance merged = stored.encoded().instance().withMoreMetadata(pairs);
             WritableText.requirePairs("metadata", merged.metadata());
-            if (EncodedInstance.of(merged).equals(held.encoded())) {
+            if (EncodedInstance.of(merged).equals(stored.encoded())) {
                 return;
             }
-            EncodedInstance encoded = Reports.statement(merged, Reports.of(held, state.table()));
-            if (encoded.members().length > held.encoded().members().length) {
+            EncodedInstance encoded = Reports.statement(merged, Reports.of(stored, state.table()));
+            if (encoded.members().length > stored.encoded().members().length) {
                 admission.admitGrown(encoded.members().length);
             }
             InstanceRecord record = state.table().live(key);
             admit(key, encoded, record, origin, admission);
             if (record == null) {
-                remembered.register(held, encoded);
+                remembered.register(stored, encoded);
             } else {
-                Lease lease = state.table().isHome(record) ? publisher.startLease(key, encoded, held) : held.lease();
+                Lease lease =
+                        state.table().isHome(record) ? publisher.startLease(key, encoded, stored) : stored.lease();
                 Version version = record.version();
                 writer.writeEncoded(key, encoded, version.dirty(), record, version.home(), lease, ActionType.ADDED);
             }
@@ -224,11 +227,11 @@ public record ClientOperations(
     /** Changes a live or remembered instance. At its home, the request also renews the lease, as in a Eureka server. */
     RequestOutcome change(
             ClientChange.Kind kind, InstanceKey key, RequestOrigin origin, Consumer<LiveInstance> change) {
-        LiveInstance held = state.live().present(key);
-        if (held == null || (held.lease().isHome() && !renewals.renew(held, origin))) {
+        LiveInstance stored = state.live().present(key);
+        if (stored == null || (stored.lease().isHome() && !renewals.renew(stored, origin))) {
             return RequestOutcome.NOT_FOUND;
         }
-        change.accept(held);
+        change.accept(stored);
         notifier.changed(kind, Objects.requireNonNull(state.live().present(key)), origin);
         return RequestOutcome.DONE;
     }

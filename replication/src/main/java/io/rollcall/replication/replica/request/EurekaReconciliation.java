@@ -20,12 +20,12 @@ public record EurekaReconciliation(
         ReplicaState state, RecordWriter writer, NodeIdentity identity, ClientOperations clients) {
     public boolean adoptNewer(RegisteredInstance theirs, GrowthLimits admission) {
         InstanceKey key = theirs.key();
-        LiveInstance held = state.live().get(key);
-        if (held == null
+        LiveInstance stored = state.live().get(key);
+        if (stored == null
                 || identity.fenced() != null
                 || DirtyCheck.of(
                                 theirs.instance().lastDirtyTimestamp(),
-                                held.encoded().lastDirtyTimestamp())
+                                stored.encoded().lastDirtyTimestamp())
                         != DirtyCheck.NEWER_404) {
             return false;
         }
@@ -56,11 +56,11 @@ public record EurekaReconciliation(
         if (!record.isLive()) {
             return record.version().cancelled() ? Result.CANCELLED_HERE : Result.AGREED;
         }
-        LiveInstance held = state.live().get(key);
-        boolean same = held != null
-                && DirtyCheck.of(dirty, held.encoded().lastDirtyTimestamp()) == DirtyCheck.SAME
-                && held.status() == theirs.instance().status()
-                && held.overriddenStatus() == theirs.registration().overriddenStatus();
+        LiveInstance stored = state.live().get(key);
+        boolean same = stored != null
+                && DirtyCheck.of(dirty, stored.encoded().lastDirtyTimestamp()) == DirtyCheck.SAME
+                && stored.status() == theirs.instance().status()
+                && stored.overriddenStatus() == theirs.registration().overriddenStatus();
         return same ? Result.AGREED : Result.OTHER_HERE;
     }
 

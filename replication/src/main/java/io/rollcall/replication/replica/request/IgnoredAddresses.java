@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports registrations whose new address is ignored because their lastDirtyTimestamp is older than the one held.
+ * Reports registrations whose new address is ignored because their lastDirtyTimestamp is older than the one stored.
  * The usual cause is a machine whose clock is behind: callers go on using the old address, and only this log line says
  * why.
  */
@@ -29,11 +29,11 @@ public final class IgnoredAddresses {
         this.state = state;
     }
 
-    /** Counts and logs an ignored registration if it has another address than the registration that is held. */
-    void ignored(InstanceKey key, Instance older, Instance held) {
+    /** Counts and logs an ignored registration if it has another address than the registration that is stored. */
+    void ignored(InstanceKey key, Instance older, Instance stored) {
         String olderAddress = address(older);
-        String heldAddress = address(held);
-        if (olderAddress.equals(heldAddress)) {
+        String storedAddress = address(stored);
+        if (olderAddress.equals(storedAddress)) {
             return;
         }
         state.count(ReplicationCounter.ADDRESS_IGNORED, key);
@@ -44,12 +44,12 @@ public final class IgnoredAddresses {
         if (before == null || before != older.lastDirtyTimestamp()) {
             log.warn(
                     "{} registered at {} but stays listed at {}, because its lastDirtyTimestamp is {} s older than the one"
-                            + " held: the clock of its machine is probably that far behind. Set that clock. To take the"
+                            + " stored: the clock of its machine is probably that far behind. Set that clock. To take the"
                             + " new address now, cancel the instance (DELETE); it then registers again by itself",
                     key,
                     olderAddress,
-                    heldAddress,
-                    (held.lastDirtyTimestamp() - older.lastDirtyTimestamp()) / 1_000.0);
+                    storedAddress,
+                    (stored.lastDirtyTimestamp() - older.lastDirtyTimestamp()) / 1_000.0);
         }
     }
 

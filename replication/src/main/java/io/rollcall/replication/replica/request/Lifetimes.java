@@ -93,9 +93,9 @@ public final class Lifetimes {
         if (goneNanos < 0 || state.persistent().isPersistent(key)) {
             return false;
         }
-        InstanceRecord held = state.table().instance(key);
+        InstanceRecord stored = state.table().instance(key);
         // A cancel has ended what it had to. An override beside its tombstone was set later, beyond a partition.
-        boolean wasCancelled = held != null && !held.isLive() && !held.isRefutable();
+        boolean wasCancelled = stored != null && !stored.isLive() && !stored.isRefutable();
         if (state.hasOverrideOrValues(key)) {
             boolean isLate = goneNanos >= LINGER_NANOS;
             // A Nacos instance goes with its connection, or after a lease of seconds, also while its process runs.

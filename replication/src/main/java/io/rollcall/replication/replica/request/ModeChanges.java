@@ -36,14 +36,14 @@ public record ModeChanges(
         if (clients.identity().fenced() != null) {
             return false;
         }
-        InstanceRecord held = state.table().live(key);
+        InstanceRecord stored = state.table().live(key);
         LiveInstance remembered = state.live().remembered(key);
         // The tombstone comes first. Otherwise a member that lacks the entry would list the instance without its drain.
         if (remembered != null) {
             writer.removeRemembered(key, remembered.encoded(), TombstoneReason.MOVED);
-        } else if (held != null) {
+        } else if (stored != null) {
             state.count(ReplicationCounter.SUPERSEDED);
-            writer.remove(held, TombstoneReason.MOVED);
+            writer.remove(stored, TombstoneReason.MOVED);
         } else if (hasLeftovers(key)) {
             writer.removeUnknown(key, TombstoneReason.MOVED);
         } else {

@@ -27,7 +27,7 @@ public record Overrides(
                 ClientChange.Kind.STATUS_SET,
                 key,
                 origin,
-                held -> storeNew(held, statusOf(held).overridden(value), OptionalLong.empty(), origin));
+                stored -> storeNew(stored, statusOf(stored).overridden(value), OptionalLong.empty(), origin));
     }
 
     public RequestOutcome clear(InstanceKey key, RequestOrigin origin) {
@@ -35,14 +35,14 @@ public record Overrides(
                 ClientChange.Kind.STATUS_CLEARED,
                 key,
                 origin,
-                held -> store(held, statusOf(held).cleared(), OptionalLong.empty(), origin));
+                stored -> store(stored, statusOf(stored).cleared(), OptionalLong.empty(), origin));
     }
 
     public RequestOutcome setAsAtEureka(
             InstanceKey key, InstanceStatus value, OptionalLong dirty, RequestOrigin origin) {
-        return clients.change(ClientChange.Kind.STATUS_SET, key, origin, held -> statusOf(held)
-                .overriddenAsAtEureka(value, held.status())
-                .ifPresent(after -> storeNew(held, after, dirty, origin)));
+        return clients.change(ClientChange.Kind.STATUS_SET, key, origin, stored -> statusOf(stored)
+                .overriddenAsAtEureka(value, stored.status())
+                .ifPresent(after -> storeNew(stored, after, dirty, origin)));
     }
 
     public RequestOutcome clearAsAtEureka(
@@ -51,25 +51,25 @@ public record Overrides(
                 ClientChange.Kind.STATUS_CLEARED,
                 key,
                 origin,
-                held -> store(held, statusOf(held).clearedAsAtEureka(value, true), dirty, origin));
+                stored -> store(stored, statusOf(stored).clearedAsAtEureka(value, true), dirty, origin));
     }
 
-    private StatusState statusOf(LiveInstance held) {
-        return Reports.of(held, state.table());
+    private StatusState statusOf(LiveInstance stored) {
+        return Reports.of(stored, state.table());
     }
 
     /** A new override does not linger, even if it has the status of the one before. */
-    private void storeNew(LiveInstance held, StatusState after, OptionalLong dirty, RequestOrigin origin) {
-        if (clients.lifetimes().overrideStopsLingering(held.key())) {
+    private void storeNew(LiveInstance stored, StatusState after, OptionalLong dirty, RequestOrigin origin) {
+        if (clients.lifetimes().overrideStopsLingering(stored.key())) {
             // The status may stay the same, but the last list must learn the new lifetime.
-            publisher.valuesChanged(held.key());
+            publisher.valuesChanged(stored.key());
         }
-        store(held, after, dirty, origin);
+        store(stored, after, dirty, origin);
     }
 
-    private void store(LiveInstance held, StatusState after, OptionalLong dirty, RequestOrigin origin) {
-        InstanceKey key = held.key();
-        StatusState before = statusOf(held);
+    private void store(LiveInstance stored, StatusState after, OptionalLong dirty, RequestOrigin origin) {
+        InstanceKey key = stored.key();
+        StatusState before = statusOf(stored);
         if (after.equals(before)) {
             return;
         }
@@ -81,14 +81,14 @@ public record Overrides(
             writer.writeOverride(key, after.override());
         }
         EncodedInstance encoded =
-                isOutdated(held, dirty, origin) ? held.encoded() : Reports.restated(held.encoded(), after);
+                isOutdated(stored, dirty, origin) ? stored.encoded() : Reports.restated(stored.encoded(), after);
         if (!remembered.has(key)) {
-            writer.changeStatus(held, encoded, dirty);
+            writer.changeStatus(stored, encoded, dirty);
         } else if (encoded.status() == before.stated()) {
-            publisher.remember(key, encoded, held.lease(), ActionType.MODIFIED);
+            publisher.remember(key, encoded, stored.lease(), ActionType.MODIFIED);
         } else {
             // Only a record brings the new statement to the other nodes.
-            remembered.register(held, encoded);
+            remembered.register(stored, encoded);
         }
         if (removesLast) {
             state.count(ReplicationCounter.OVERRIDE);
@@ -98,12 +98,12 @@ public record Overrides(
     }
 
     /**
-     * Whether a Eureka peer's request is based on an older statement than the held one, in which the instance reports that
+     * Whether a Eureka peer's request is based on an older statement than the stored one, in which the instance reports that
      * it is down or not yet up. That report takes precedence.
      */
-    private static boolean isOutdated(LiveInstance held, OptionalLong dirty, RequestOrigin origin) {
+    private static boolean isOutdated(LiveInstance stored, OptionalLong dirty, RequestOrigin origin) {
         return origin == RequestOrigin.EUREKA_PEER
-                && DirtyCheck.of(dirty, held.encoded().lastDirtyTimestamp()) == DirtyCheck.OLDER_409
-                && !held.encoded().status().yieldsToOverride();
+                && DirtyCheck.of(dirty, stored.encoded().lastDirtyTimestamp()) == DirtyCheck.OLDER_409
+                && !stored.encoded().status().yieldsToOverride();
     }
 }

@@ -148,21 +148,21 @@ public final class RememberedInstances {
     public void restore(SavedInstance saved, Duration least, Duration nodeWasDown) {
         downtime = nodeWasDown;
         InstanceKey key = saved.key();
-        InstanceRecord held = state.table().instance(key);
-        if ((held != null && !held.isLive()) || state.persistent().isPersistent(key)) {
+        InstanceRecord stored = state.table().instance(key);
+        if ((stored != null && !stored.isLive()) || state.persistent().isPersistent(key)) {
             return;
         }
-        if (held == null && earlyCancels != null && earlyCancels.contains(key)) {
+        if (stored == null && earlyCancels != null && earlyCancels.contains(key)) {
             writer.removeRemembered(key, saved.encoded(), TombstoneReason.CANCEL);
             writer.withdrawOverride(key);
             return;
         }
-        boolean isOfNewProcess = held != null
-                && state.table().isHome(held)
+        boolean isOfNewProcess = stored != null
+                && state.table().isHome(stored)
                 && sinceLeaseEndNanos(key, saved.encoded(), 0) >= 0
-                && !Marks.isOfNacos(held.requireEncoded());
+                && !Marks.isOfNacos(stored.requireEncoded());
         restoreOverrideAndValues(isOfNewProcess ? saved.ended() : saved, true);
-        if (held == null) {
+        if (stored == null) {
             Duration lease = Objects.requireNonNullElse(
                     saved.longLeaseLeft(),
                     state.leases().lifetime(saved.encoded().lease()));
@@ -210,9 +210,10 @@ public final class RememberedInstances {
         }
     }
 
-    /** The last list has no dots, so the held record wins where only the dot could decide. */
-    private static boolean hasLaterOverride(SavedInstance saved, OverrideRecord held) {
-        return new OverrideRecord(held.key(), saved.override(), saved.overrideStamp(), held.dot()).isNewerThan(held);
+    /** The last list has no dots, so the stored record wins where only the dot could decide. */
+    private static boolean hasLaterOverride(SavedInstance saved, OverrideRecord stored) {
+        return new OverrideRecord(stored.key(), saved.override(), saved.overrideStamp(), stored.dot())
+                .isNewerThan(stored);
     }
 
     /** Cancels an instance that has no live record. Its tombstone also removes it at the other nodes that remember it. */

@@ -27,19 +27,19 @@ public record Renewals(
 
     /** Renews a lease without the lock. Returns null if that is not possible. */
     public @Nullable RequestOutcome tryRenewAtHome(InstanceKey key, OptionalLong dirty, RequestOrigin origin) {
-        LiveInstance held = state.live().listed(key);
-        if (held == null
-                || !held.lease().isHome()
-                || held.status() == InstanceStatus.UNKNOWN
-                || check(dirty, held) == DirtyCheck.NEWER_404
+        LiveInstance stored = state.live().listed(key);
+        if (stored == null
+                || !stored.lease().isHome()
+                || stored.status() == InstanceStatus.UNKNOWN
+                || check(dirty, stored) == DirtyCheck.NEWER_404
                 || identity.fenced() != null
-                || !renewLease(held.lease(), origin)
+                || !renewLease(stored.lease(), origin)
                 // The home may have changed since the first check. The new one must then receive this renewal.
-                || !held.lease().isHome()) {
+                || !stored.lease().isHome()) {
             return null;
         }
         state.count(ReplicationCounter.RENEWED_HOME);
-        return renewed(held, dirty, origin);
+        return renewed(stored, dirty, origin);
     }
 
     public RequestOutcome renew(
@@ -58,51 +58,51 @@ public record Renewals(
         }
         state.count(isHome ? ReplicationCounter.RENEWED_HOME : ReplicationCounter.RENEWED_FORWARDED);
         // The renewal may have made this node the home.
-        LiveInstance held = state.live().require(key);
+        LiveInstance stored = state.live().require(key);
         if (origin == RequestOrigin.EUREKA_PEER
-                && check(dirty, held) == DirtyCheck.NEWER_404
+                && check(dirty, stored) == DirtyCheck.NEWER_404
                 && claimed != null
                 && claimed != InstanceStatus.UNKNOWN) {
-            adoptOverride(held, claimed);
+            adoptOverride(stored, claimed);
         }
-        return renewed(held, dirty, origin);
+        return renewed(stored, dirty, origin);
     }
 
-    private static DirtyCheck check(OptionalLong dirty, LiveInstance held) {
-        return DirtyCheck.of(dirty, held.encoded().lastDirtyTimestamp());
+    private static DirtyCheck check(OptionalLong dirty, LiveInstance stored) {
+        return DirtyCheck.of(dirty, stored.encoded().lastDirtyTimestamp());
     }
 
     /** The lease is renewed whatever the timestamps are, because any renewal proves that the instance is alive. */
-    private RequestOutcome renewed(LiveInstance held, OptionalLong dirty, RequestOrigin origin) {
-        notifier.changed(ClientChange.Kind.RENEWED, held, origin);
-        return switch (check(dirty, held)) {
+    private RequestOutcome renewed(LiveInstance stored, OptionalLong dirty, RequestOrigin origin) {
+        notifier.changed(ClientChange.Kind.RENEWED, stored, origin);
+        return switch (check(dirty, stored)) {
             case SAME -> RequestOutcome.DONE;
             case NEWER_404 -> RequestOutcome.NOT_FOUND;
             // A client never receives a conflict, because it could only switch to another server.
             case OLDER_409 ->
-                origin == RequestOrigin.EUREKA_PEER ? new RequestOutcome.Conflict(held) : RequestOutcome.OUTDATED;
+                origin == RequestOrigin.EUREKA_PEER ? new RequestOutcome.Conflict(stored) : RequestOutcome.OUTDATED;
         };
     }
 
-    private void adoptOverride(LiveInstance held, InstanceStatus claimed) {
-        if (state.table().overrideStatus(held.key()) != claimed) {
-            writer.writeOverride(held.key(), claimed);
-            InstanceStatus now = held.status();
+    private void adoptOverride(LiveInstance stored, InstanceStatus claimed) {
+        if (state.table().overrideStatus(stored.key()) != claimed) {
+            writer.writeOverride(stored.key(), claimed);
+            InstanceStatus now = stored.status();
             writer.changeStatus(
-                    held,
-                    now.yieldsToOverride() ? held.encoded() : held.encoded().withStatus(now),
+                    stored,
+                    now.yieldsToOverride() ? stored.encoded() : stored.encoded().withStatus(now),
                     OptionalLong.empty());
         }
     }
 
     /** Renews a live instance here and at its home, or takes it over. Returns false if the lease has ended. */
-    boolean renew(LiveInstance held, RequestOrigin origin) {
-        if (!renewLease(held.lease(), origin)) {
+    boolean renew(LiveInstance stored, RequestOrigin origin) {
+        if (!renewLease(stored.lease(), origin)) {
             return false;
         }
-        InstanceRecord record = state.table().requireInstance(held.key());
+        InstanceRecord record = state.table().requireInstance(stored.key());
         if (!state.table().isHome(record)) {
-            takeovers.renewed(record, held.lease(), origin);
+            takeovers.renewed(record, stored.lease(), origin);
         }
         return true;
     }

@@ -7,7 +7,7 @@ public sealed interface RequestOutcome {
     /**
      * 200: the change was applied, or was not necessary.
      *
-     * @param isOutdated whether a client has renewed with an older lastDirtyTimestamp than the held one
+     * @param isOutdated whether a client has renewed with an older lastDirtyTimestamp than the stored one
      */
     record Done(boolean isOutdated) implements RequestOutcome {}
 
@@ -15,7 +15,7 @@ public sealed interface RequestOutcome {
     record NotFound() implements RequestOutcome {}
 
     /** 409: this node has a newer statement than the peer that sent the request. */
-    record Conflict(LiveInstance held) implements RequestOutcome {}
+    record Conflict(LiveInstance stored) implements RequestOutcome {}
 
     /** 503: this node cannot answer yet, or takes no writes. Another node may. */
     record NotReady(String why) implements RequestOutcome {}

@@ -103,12 +103,12 @@ public final class TakeoverRules {
     }
 
     private PeerAnswer.Forwarded.Result renew(NodeId sender, NodeId home, PeerRequest.Forward.Renewal renewal) {
-        InstanceRecord held = state.table().instance(renewal.key());
+        InstanceRecord stored = state.table().instance(renewal.key());
         LiveInstance instance = state.live().get(renewal.key());
-        boolean ours = held != null
+        boolean ours = stored != null
                 && home.equals(state.table().self())
-                && state.table().isHome(held)
-                && DirtyCheck.of(renewal.version().dirty(), held.version().dirty()) != DirtyCheck.NEWER_404;
+                && state.table().isHome(stored)
+                && DirtyCheck.of(renewal.version().dirty(), stored.version().dirty()) != DirtyCheck.NEWER_404;
         if (ours
                 && instance != null
                 && identity.fenced() == null
@@ -117,8 +117,8 @@ public final class TakeoverRules {
             state.count(ReplicationCounter.RENEWED_BATCH);
             return new PeerAnswer.Forwarded.Result.Renewed();
         }
-        return held != null && held.version().compareTo(renewal.version()) > 0
-                ? new PeerAnswer.Forwarded.Result.Conflict(held)
+        return stored != null && stored.version().compareTo(renewal.version()) > 0
+                ? new PeerAnswer.Forwarded.Result.Conflict(stored)
                 : new PeerAnswer.Forwarded.Result.NotFound();
     }
 

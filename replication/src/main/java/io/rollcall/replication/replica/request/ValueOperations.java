@@ -101,8 +101,8 @@ public final class ValueOperations {
 
     /** Writes a tombstone from before a restart. */
     void restoreRemoval(InstanceKey piece) {
-        OverrideRecord held = state.table().override(piece);
-        if (held == null || held.isLive()) {
+        OverrideRecord stored = state.table().override(piece);
+        if (stored == null || stored.isLive()) {
             writer.writeOverride(piece, null);
         }
     }

@@ -128,14 +128,14 @@ public record InstancePublisher(
         long serviceUp = before == null ? 0 : before.lease().serviceUpAtMillis();
         long now = state.now();
         Lease lease = newLease(key, encoded, now, state.wallMillis(), serviceUp);
-        InstanceRecord held = state.table().instance(key);
-        if (held == null) {
+        InstanceRecord stored = state.table().instance(key);
+        if (stored == null) {
             lease.setArrival(new Arrival(now));
             setOwned(lease, true);
         } else if (before != null) {
             lease.setArrival(before.lease().arrival());
             if (!before.lease().isHome()) {
-                setOwned(lease, cannotHaveCounted(before.lease(), held));
+                setOwned(lease, cannotHaveCounted(before.lease(), stored));
             }
         }
         return lease;
@@ -145,11 +145,11 @@ public record InstancePublisher(
      * Whether the former home cannot have counted an instance as a replacement yet. A client behind a load balancer
      * registers at one node while it starts, and at another when it is UP.
      */
-    private boolean cannotHaveCounted(Lease lease, InstanceRecord held) {
+    private boolean cannotHaveCounted(Lease lease, InstanceRecord stored) {
         // This node may have learned of the registration late, so the time of the record must be recent as well.
         long ageMillis = Math.max(
                 TimeUnit.NANOSECONDS.toMillis(state.now() - lease.arrivedAt()),
-                state.wallMillis() - held.version().life());
+                state.wallMillis() - stored.version().life());
         return lease.serviceUpAtMillis() == 0 || ageMillis < lease.duration().toMillis() / 2;
     }
 

@@ -43,19 +43,19 @@ public final class RecordWriter {
         publisher.publish(key, lease, action);
     }
 
-    /** Writes a changed statement, with a version above that of the held record. */
+    /** Writes a changed statement, with a version above that of the stored record. */
     public void writeEncoded(
             InstanceKey key,
             EncodedInstance encoded,
             long dirty,
-            @Nullable InstanceRecord held,
+            @Nullable InstanceRecord stored,
             NodeId home,
             Lease lease,
             ActionType action) {
         long life = state.wallMillis();
         long epoch = 0;
-        if (held != null) {
-            Version old = held.version();
+        if (stored != null) {
+            Version old = stored.version();
             dirty = Math.max(dirty, old.dirty());
             life = Math.max(life, old.life() + 1);
             epoch = old.epoch() + (!old.home().equals(home) || old.dirty() == dirty ? 1 : 0);
@@ -65,8 +65,8 @@ public final class RecordWriter {
     }
 
     /** Writes a statement again with another status, and with a later timestamp if one is given. */
-    public void changeStatus(LiveInstance held, EncodedInstance changed, OptionalLong dirty) {
-        InstanceKey key = held.key();
+    public void changeStatus(LiveInstance stored, EncodedInstance changed, OptionalLong dirty) {
+        InstanceKey key = stored.key();
         InstanceRecord record = table.requireInstance(key);
         EncodedInstance encoded = changed;
         long versionDirty = record.version().dirty();
@@ -74,8 +74,8 @@ public final class RecordWriter {
             encoded = EncodedInstance.of(encoded.instance().withLastDirtyTimestamp(dirty.getAsLong()));
             versionDirty = Math.max(versionDirty, limitTimestamp(dirty.getAsLong(), record, true));
         }
-        Lease lease = publisher.continueLease(record, encoded, held);
-        if (encoded.equals(held.encoded())) {
+        Lease lease = publisher.continueLease(record, encoded, stored);
+        if (encoded.equals(stored.encoded())) {
             publisher.publish(key, lease, ActionType.MODIFIED);
         } else {
             NodeId home = record.version().home();
@@ -85,31 +85,35 @@ public final class RecordWriter {
 
     /**
      * Returns the timestamp that orders a statement. One further ahead than {@link ReplicaSettings#maxClockSkew} would
-     * win for ever. It is replaced by the present time, or by the successor of the held one if that is later.
+     * win for ever. It is replaced by the present time, or by the successor of the stored one if that is later.
      */
-    public long limitTimestamp(long dirty, @Nullable InstanceRecord held, boolean changed) {
+    public long limitTimestamp(long dirty, @Nullable InstanceRecord stored, boolean changed) {
         long now = state.wallMillis();
         if (dirty <= now + state.settings().maxClockSkew().toMillis()) {
             return dirty;
         }
         state.count(ReplicationCounter.CLAMPED);
-        long after = held == null ? 0 : held.version().dirty() + (changed ? 1 : 0);
+        long after = stored == null ? 0 : stored.version().dirty() + (changed ? 1 : 0);
         return Math.max(now, after);
     }
 
-    public void takeOver(InstanceRecord held, Lease lease, ReplicationCounter why) {
-        state.count(why, held.key());
-        writeNextEpoch(held, lease);
+    public void takeOver(InstanceRecord stored, Lease lease, ReplicationCounter why) {
+        state.count(why, stored.key());
+        writeNextEpoch(stored, lease);
     }
 
-    public void writeNextEpoch(InstanceRecord held, Lease lease) {
-        Version version = held.version().movedTo(table.self());
+    public void writeNextEpoch(InstanceRecord stored, Lease lease) {
+        Version version = stored.version().movedTo(table.self());
         writeLive(
-                held.key(), version, held.requireEncoded(), lease, state.live().nextAction(held.key()));
+                stored.key(),
+                version,
+                stored.requireEncoded(),
+                lease,
+                state.live().nextAction(stored.key()));
     }
 
-    public void remove(InstanceRecord held, TombstoneReason reason) {
-        Version old = held.version();
+    public void remove(InstanceRecord stored, TombstoneReason reason) {
+        Version old = stored.version();
         boolean cancelled = reason == TombstoneReason.CANCEL;
         long life =
                 switch (reason) {
@@ -118,11 +122,11 @@ public final class RecordWriter {
                     case MOVED -> Math.max(state.wallMillis(), old.life() + 1);
                     case EVICT, ORPHAN -> old.life();
                 };
-        Duration longLease = state.longLease(held.key());
+        Duration longLease = state.longLease(stored.key());
         long leaseEnd = longLease.isZero() ? 0 : state.wallMillis() + longLease.toMillis();
         Version version = new Version(old.dirty(), life, cancelled, old.epoch(), true, leaseEnd, old.home());
-        write(new InstanceRecord(held.key(), version, null, reason, table.nextDot()));
-        publisher.remove(held.key());
+        write(new InstanceRecord(stored.key(), version, null, reason, table.nextDot()));
+        publisher.remove(stored.key());
     }
 
     /**
@@ -165,16 +169,16 @@ public final class RecordWriter {
 
     /** Sets an operator's override or a note, or removes it if {@code status} is null. */
     public void writeOverride(InstanceKey key, @Nullable InstanceStatus status) {
-        OverrideRecord held = table.override(key);
-        long stamp = Math.max(state.wallMillis(), held == null ? 0 : held.stamp() + 1);
+        OverrideRecord stored = table.override(key);
+        long stamp = Math.max(state.wallMillis(), stored == null ? 0 : stored.stamp() + 1);
         write(new OverrideRecord(key, status, stamp, table.nextDot()));
     }
 
     /** Removes an override or note with its own stamp: all nodes that do this agree, and a newer override stays. */
     public void withdrawOverride(InstanceKey key) {
-        OverrideRecord held = table.override(key);
-        if (held != null && held.isLive()) {
-            write(new OverrideRecord(key, null, held.stamp(), table.nextDot()));
+        OverrideRecord stored = table.override(key);
+        if (stored != null && stored.isLive()) {
+            write(new OverrideRecord(key, null, stored.stamp(), table.nextDot()));
         }
     }
 
@@ -183,10 +187,11 @@ public final class RecordWriter {
     /** Writes the current records of this node's former incarnation again, with dots of the present one. */
     public void adoptRecordsOf(NodeId former) {
         for (RegistryRecord record : table.writtenBy(former)) {
-            if (record instanceof InstanceRecord held) {
-                write(new InstanceRecord(held.key(), held.version(), held.encoded(), held.reason(), table.nextDot()));
-            } else if (record instanceof OverrideRecord held) {
-                write(new OverrideRecord(held.key(), held.status(), held.stamp(), table.nextDot()));
+            if (record instanceof InstanceRecord stored) {
+                write(new InstanceRecord(
+                        stored.key(), stored.version(), stored.encoded(), stored.reason(), table.nextDot()));
+            } else if (record instanceof OverrideRecord stored) {
+                write(new OverrideRecord(stored.key(), stored.status(), stored.stamp(), table.nextDot()));
             }
         }
     }
@@ -197,16 +202,16 @@ public final class RecordWriter {
      */
     public void replaceRecordsOf(NodeId silent) {
         for (RegistryRecord record : table.writtenBy(silent)) {
-            if (record instanceof OverrideRecord held) {
+            if (record instanceof OverrideRecord stored) {
                 // An override that an operator has set since, on either side of a partition, is newer than this one.
-                write(new OverrideRecord(held.key(), held.status(), held.stamp() + 1, table.nextDot()));
-            } else if (record instanceof InstanceRecord held && !held.isLive()) {
-                Version version = held.version().movedTo(held.version().home());
-                write(new InstanceRecord(held.key(), version, null, held.reason(), table.nextDot()));
-            } else if (record instanceof InstanceRecord held && table.isHome(held)) {
-                LiveInstance instance = state.live().get(held.key());
+                write(new OverrideRecord(stored.key(), stored.status(), stored.stamp() + 1, table.nextDot()));
+            } else if (record instanceof InstanceRecord stored && !stored.isLive()) {
+                Version version = stored.version().movedTo(stored.version().home());
+                write(new InstanceRecord(stored.key(), version, null, stored.reason(), table.nextDot()));
+            } else if (record instanceof InstanceRecord stored && table.isHome(stored)) {
+                LiveInstance instance = state.live().get(stored.key());
                 if (instance != null) {
-                    writeNextEpoch(held, instance.lease());
+                    writeNextEpoch(stored, instance.lease());
                 }
             }
         }

@@ -69,7 +69,7 @@ public enum ReplicationCounter {
     OVERRIDE,
     /** A client's timestamp was too far ahead and was replaced. */
     CLAMPED,
-    /** A registration was older than the held one, and only renewed the lease. */
+    /** A registration was older than the stored one, and only renewed the lease. */
     OLDER_REGISTRATION,
     /** Such a registration had another address: clients still use the old one. */
     ADDRESS_IGNORED,

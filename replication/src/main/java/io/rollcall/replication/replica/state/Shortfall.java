@@ -36,9 +36,9 @@ public final class Shortfall {
     }
 
     private long lacking(RegistryRecord arriving) {
-        RegistryRecord held = table.counterpart(arriving);
-        long added = Footprint.of(arriving) - Footprint.of(held);
-        boolean grows = added > 0 && (held == null || arriving.isNewerThan(held));
+        RegistryRecord stored = table.counterpart(arriving);
+        long added = Footprint.of(arriving) - Footprint.of(stored);
+        boolean grows = added > 0 && (stored == null || arriving.isNewerThan(stored));
         return grows && !admission.get().admitsFromPeer(added) ? added : 0;
     }
 
@@ -61,7 +61,7 @@ public final class Shortfall {
         return bytes;
     }
 
-    /** Whether this node has never held the whole registry of its peers. */
+    /** Whether this node has never had the whole registry of its peers. */
     public boolean isSinceFirstSync() {
         return sinceFirstSync;
     }

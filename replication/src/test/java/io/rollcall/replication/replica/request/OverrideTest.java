@@ -155,7 +155,7 @@ class OverrideTest {
 
     @ParameterizedTest
     @CsvSource({
-        // held before, registered by a client, shown then
+        // stored before, registered by a client, shown then
         "OUT_OF_SERVICE, UP, OUT_OF_SERVICE",
         "UP, OUT_OF_SERVICE, UP",
         "UP, DOWN, DOWN",
@@ -166,16 +166,16 @@ class OverrideTest {
         "UNKNOWN, UP, UP",
     })
     void a_client_cannot_move_itself_between_up_and_out_of_service(
-            InstanceStatus held, InstanceStatus registered, InstanceStatus shown) {
-        node.register(up("a").withStatus(held));
+            InstanceStatus stored, InstanceStatus registered, InstanceStatus shown) {
+        node.register(up("a").withStatus(stored));
         node.register(later(registered));
         assertThat(node.status("a")).isEqualTo(shown);
     }
 
     @ParameterizedTest
     @CsvSource({"OUT_OF_SERVICE, UP", "UP, OUT_OF_SERVICE", "UP, DOWN"})
-    void a_peers_registration_takes_the_senders_status(InstanceStatus held, InstanceStatus sent) {
-        node.register(up("a").withStatus(held));
+    void a_peers_registration_takes_the_senders_status(InstanceStatus stored, InstanceStatus sent) {
+        node.register(up("a").withStatus(stored));
         node.replica.register(registered(later(sent)), RequestOrigin.EUREKA_PEER);
         assertThat(node.status("a")).isEqualTo(sent);
     }

@@ -35,7 +35,7 @@ class RegisterTest {
 
     @ParameterizedTest
     @ValueSource(longs = {START, START + 1})
-    void other_content_with_an_equal_or_newer_dirty_timestamp_replaces_what_is_held(long dirty) {
+    void other_content_with_an_equal_or_newer_dirty_timestamp_replaces_what_is_stored(long dirty) {
         node.register(up("a"));
         Instance other = saying(up("a"), "other").withLastDirtyTimestamp(dirty);
         node.register(other);

@@ -98,9 +98,9 @@ class HidingTest {
         live(2, ONE);
         live(25, OTHER);
         assertThat(state(ONE).hidden()).isEqualTo(2);
-        InstanceRecord held = at(ONE, "a", 20, 1);
-        node.merge(
-                new InstanceRecord(key("a"), held.version().movedTo(OTHER), held.encoded(), null, new Dot(OTHER, 1)));
+        InstanceRecord stored = at(ONE, "a", 20, 1);
+        node.merge(new InstanceRecord(
+                key("a"), stored.version().movedTo(OTHER), stored.encoded(), null, new Dot(OTHER, 1)));
 
         assertThat(node.has("a")).isTrue();
         assertThat(state(ONE).hidden()).isOne();

@@ -139,8 +139,8 @@ final class Story {
     /** Returns the name of the instance's home, as {@code machine} knows it. */
     @Nullable
     String home(Machine machine, String id) {
-        InstanceRecord held = machine.running().record(key(id));
-        return held == null ? null : held.version().home().name();
+        InstanceRecord stored = machine.running().record(key(id));
+        return stored == null ? null : stored.version().home().name();
     }
 
     long count(Machine machine, ReplicationCounter mechanism) {

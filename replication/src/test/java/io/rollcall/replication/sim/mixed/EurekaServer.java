@@ -233,18 +233,18 @@ final class EurekaServer implements Kernel.Host, Site {
 
     private void registered(Instance incoming, InstanceStatus claimed, boolean replicated) {
         InstanceKey key = incoming.key();
-        Entry held = entries.get(key);
-        Instance kept = held != null && held.instance.lastDirtyTimestamp() > incoming.lastDirtyTimestamp()
-                ? held.instance
+        Entry stored = entries.get(key);
+        Instance kept = stored != null && stored.instance.lastDirtyTimestamp() > incoming.lastDirtyTimestamp()
+                ? stored.instance
                 : incoming;
         if (claimed != InstanceStatus.UNKNOWN) {
             overrides.putIfAbsent(key, claimed);
         }
-        entries.put(key, new Entry(kept.withStatus(status(kept, held, replicated)), kernel.now()));
+        entries.put(key, new Entry(kept.withStatus(status(kept, stored, replicated)), kernel.now()));
         trace.line(() -> this + " has " + key.id() + " " + kept.metadata());
     }
 
-    private InstanceStatus status(Instance stated, @Nullable Entry held, boolean replicated) {
+    private InstanceStatus status(Instance stated, @Nullable Entry stored, boolean replicated) {
         InstanceStatus own = stated.status();
         if (own != InstanceStatus.UP && own != InstanceStatus.OUT_OF_SERVICE) {
             return own;
@@ -253,10 +253,10 @@ final class EurekaServer implements Kernel.Host, Site {
         if (override != null) {
             return override;
         }
-        if (replicated || held == null) {
+        if (replicated || stored == null) {
             return own;
         }
-        InstanceStatus leased = held.instance.status();
+        InstanceStatus leased = stored.instance.status();
         return leased == InstanceStatus.UP || leased == InstanceStatus.OUT_OF_SERVICE ? leased : own;
     }
 

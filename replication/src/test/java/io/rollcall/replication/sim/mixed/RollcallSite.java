@@ -149,7 +149,7 @@ final class RollcallSite implements Site {
 
     private static Result result(RequestOutcome outcome) {
         return outcome instanceof RequestOutcome.Conflict newer
-                ? new Result(409, Optional.of(Told.shown(newer.held())))
+                ? new Result(409, Optional.of(Told.shown(newer.stored())))
                 : new Result(status(outcome), Optional.empty());
     }
 

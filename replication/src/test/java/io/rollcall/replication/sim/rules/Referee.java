@@ -61,12 +61,12 @@ public final class Referee {
                 throw broken(
                         Rule.SHOWN_WHERE_IT_RENEWS,
                         client,
-                        life + " does not show it, and holds " + held(life, client));
+                        life + " does not show it, and holds " + stored(life, client));
             }
         }
         for (FleetClient client : goneForGood) {
             if (client.isCancelled() && life.replica().get(client.key()) != null) {
-                throw broken(Rule.CANCELLED_STAYS_GONE, client, life + " shows it again: " + held(life, client));
+                throw broken(Rule.CANCELLED_STAYS_GONE, client, life + " shows it again: " + stored(life, client));
             }
         }
     }
@@ -83,10 +83,10 @@ public final class Referee {
     /** Whether the node on this machine is the home of the client's instance. */
     public boolean isHome(Machine machine, FleetClient client) {
         NodeLife life = machine.life();
-        InstanceRecord held = life == null ? null : life.record(client.key());
+        InstanceRecord stored = life == null ? null : life.record(client.key());
         return life != null
-                && held != null
-                && held.version().home().equals(life.replica().self());
+                && stored != null
+                && stored.version().home().equals(life.replica().self());
     }
 
     /** Requires that a node shows these instances once it reports that it is ready. */
@@ -114,7 +114,7 @@ public final class Referee {
         for (FleetClient client : clients) {
             if ((life.replica().get(client.key()) != null) != expected) {
                 throw broken(
-                        rule, client, life + (expected ? " does not show it: " : " shows it: ") + held(life, client));
+                        rule, client, life + (expected ? " does not show it: " : " shows it: ") + stored(life, client));
             }
         }
     }
@@ -163,7 +163,7 @@ public final class Referee {
                                 Rule.GONE_AFTER_ITS_LEASE,
                                 client,
                                 life + " shows it " + (kernel.now() - client.heardAt()) / 1_000_000_000
-                                        + " s after it was last heard: " + held(life, client));
+                                        + " s after it was last heard: " + stored(life, client));
                     }
                 }
             }
@@ -183,17 +183,19 @@ public final class Referee {
                     .noneMatch(life -> life.replica().peering().vector().covers(cancel.dot()));
             boolean beaten = lives().stream()
                     .map(life -> life.record(client.key()))
-                    .anyMatch(held -> held != null && held.isNewerThan(cancel) && held.isLive());
+                    .anyMatch(stored -> stored != null && stored.isNewerThan(cancel) && stored.isLive());
             boolean apart = lives().stream()
                     .map(life -> life.record(client.key()))
-                    .anyMatch(held -> held != null && log.hadNotMet(cancel, held, kernel.now() - tombstoneTtl));
+                    .anyMatch(stored -> stored != null && log.hadNotMet(cancel, stored, kernel.now() - tombstoneTtl));
             if (lost || beaten || apart) {
                 continue;
             }
             for (NodeLife life : lives()) {
                 if (life.replica().get(client.key()) != null) {
                     throw broken(
-                            Rule.CANCELLED_STAYS_GONE, client, life + " shows it after all met: " + held(life, client));
+                            Rule.CANCELLED_STAYS_GONE,
+                            client,
+                            life + " shows it after all met: " + stored(life, client));
                 }
             }
             goneForGood.add(client);
@@ -252,7 +254,7 @@ public final class Referee {
                     throw broken(
                             Rule.SHOWN_AS_SAID,
                             client,
-                            life + (shown == null ? " does not show it" : " shows it") + ": " + held(life, client));
+                            life + (shown == null ? " does not show it" : " shows it") + ": " + stored(life, client));
                 }
                 // Without a timestamp, no node can know that the newest statement was lost with the node that accepted
                 // it.
@@ -260,7 +262,7 @@ public final class Referee {
                     throw broken(
                             Rule.SHOWN_AS_SAID,
                             client,
-                            life + " shows " + said(shown) + " and not " + client.says() + ": " + held(life, client));
+                            life + " shows " + said(shown) + " and not " + client.says() + ": " + stored(life, client));
                 }
             }
             if (life.replica().size() != alive) {
@@ -308,14 +310,14 @@ public final class Referee {
     public void keptElsewhere(List<InstanceKey> keys, @Nullable InstanceStatus note) {
         for (InstanceKey key : keys) {
             for (NodeLife life : lives()) {
-                InstanceRecord held = life.record(key);
+                InstanceRecord stored = life.record(key);
                 InstanceStatus noted = life.replica().entryKeys().noted(key);
-                if ((held != null && held.isLive())
+                if ((stored != null && stored.isLive())
                         || noted != note
                         || life.notes().get(key) != note) {
                     throw new RuleBroken(
                             Rule.KEPT_ELSEWHERE,
-                            life + " holds " + WriteLog.describe(held) + ", and " + noted + " is noted and "
+                            life + " holds " + WriteLog.describe(stored) + ", and " + noted + " is noted and "
                                     + life.notes().get(key) + " was reported, not " + note + log.history(key));
                 }
             }
@@ -355,7 +357,7 @@ public final class Referee {
                 .toList();
     }
 
-    private static String held(NodeLife life, FleetClient client) {
+    private static String stored(NodeLife life, FleetClient client) {
         return WriteLog.describe(life.record(client.key()));
     }
 

@@ -80,12 +80,12 @@ public final class WriteLog {
     Dot unsound(Replica replica, long collected) {
         Vector vector = replica.peering().vector();
         Map<String, Long> retired = replica.peering().summary().retired();
-        Map<RecordName, RegistryRecord> held = new HashMap<>();
+        Map<RecordName, RegistryRecord> stored = new HashMap<>();
         for (RegistryRecord record : replica.records()) {
-            held.put(RecordName.of(record), record);
+            stored.put(RecordName.of(record), record);
         }
         for (Map.Entry<RecordName, List<RegistryRecord>> writes : byName.entrySet()) {
-            RegistryRecord mine = held.get(writes.getKey());
+            RegistryRecord mine = stored.get(writes.getKey());
             for (RegistryRecord written : writes.getValue()) {
                 Dot dot = written.dot();
                 if (vector.covers(dot)

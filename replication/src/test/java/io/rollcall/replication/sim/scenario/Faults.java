@@ -267,12 +267,12 @@ final class Faults {
     private void loseRecord() {
         NodeLife life = chance.oneOf(cluster.machines()).life();
         FleetClient client = chance.oneOf(fleet);
-        InstanceRecord held = life == null || client.isOwedBy(life) ? null : life.record(client.key());
+        InstanceRecord stored = life == null || client.isOwedBy(life) ? null : life.record(client.key());
         if (life != null
-                && held != null
-                && held.isLive()
-                && !held.version().home().equals(life.replica().self())) {
-            life.replica().peering().runLocked(parts -> parts.merger.drop(held));
+                && stored != null
+                && stored.isLive()
+                && !stored.version().home().equals(life.replica().self())) {
+            life.replica().peering().runLocked(parts -> parts.merger.drop(stored));
             trace.line(() -> life + " loses " + client.key());
         }
     }

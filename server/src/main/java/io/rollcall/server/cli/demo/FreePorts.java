@@ -16,14 +16,14 @@ public final class FreePorts {
 
     /** Finds a port for each wish: that port, or any if it is taken or 0. Another process may take one afterwards. */
     public static List<Integer> find(List<Integer> wishes) throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
+        List<ServerSocket> reserved = new ArrayList<>();
         try {
             for (int wish : wishes) {
-                held.add(listen(wish));
+                reserved.add(listen(wish));
             }
-            return held.stream().map(ServerSocket::getLocalPort).toList();
+            return reserved.stream().map(ServerSocket::getLocalPort).toList();
         } finally {
-            for (ServerSocket socket : held) {
+            for (ServerSocket socket : reserved) {
                 socket.close();
             }
         }

@@ -77,18 +77,18 @@ record ImportPlan(
     private void decide(
             RegisteredInstance instance,
             RegisteredInstance compared,
-            @Nullable RegisteredInstance held,
+            @Nullable RegisteredInstance stored,
             long nowMillis) {
         String refusal = refusal(instance, nowMillis);
         if (refusal != null) {
             refused.put(instance.key(), refusal);
-        } else if (held == null || ListingComparison.compare(instance, held) == DirtyCheck.NEWER_404) {
+        } else if (stored == null || ListingComparison.compare(instance, stored) == DirtyCheck.NEWER_404) {
             bring.add(instance);
-        } else if (ListingComparison.compare(instance, held) == DirtyCheck.OLDER_409) {
-            left.put(instance.key(), "a newer one is there (by " + (dirty(held) - dirty(instance)) + " ms)");
+        } else if (ListingComparison.compare(instance, stored) == DirtyCheck.OLDER_409) {
+            left.put(instance.key(), "a newer one is there (by " + (dirty(stored) - dirty(instance)) + " ms)");
         } else {
             Set<String> names =
-                    ListingComparison.differing(ListingComparison.fields(held), ListingComparison.fields(compared));
+                    ListingComparison.differing(ListingComparison.fields(stored), ListingComparison.fields(compared));
             if (names.isEmpty()) {
                 same.add(instance);
             } else {

@@ -70,9 +70,9 @@ final class ListingComparison {
     }
 
     /** Compares client timestamps as a registry does when it receives {@code incoming}. */
-    static DirtyCheck compare(RegisteredInstance incoming, RegisteredInstance held) {
+    static DirtyCheck compare(RegisteredInstance incoming, RegisteredInstance stored) {
         return DirtyCheck.of(
-                incoming.instance().lastDirtyTimestamp(), held.instance().lastDirtyTimestamp());
+                incoming.instance().lastDirtyTimestamp(), stored.instance().lastDirtyTimestamp());
     }
 
     private static @Nullable String presence(@Nullable RegisteredInstance instance) {

@@ -242,8 +242,8 @@ final class RequestDispatcher extends HttpHandler {
     private void answer(Route route, Request request, Response response, byte[] body) {
         try {
             Reply reply = route.handler().answer(request, response, body);
-            if (reply instanceof Reply.Held held) {
-                sender.hold(request, response, held);
+            if (reply instanceof Reply.Deferred deferred) {
+                sender.defer(request, response, deferred);
             } else if (reply != null) {
                 sender.send(request, response, reply);
             }

@@ -13,12 +13,12 @@ import java.util.List;
 public final class OutsideHeap {
     static final int MOST = 2;
 
-    private final List<WeakReference<ByteBuffer>> held = new ArrayList<>();
+    private final List<WeakReference<ByteBuffer>> buffers = new ArrayList<>();
 
     /** Returns the bytes in a direct buffer if one is free, otherwise in a heap buffer. */
     public ByteBuffer hold(byte[] bytes) {
-        held.removeIf(buffer -> buffer.refersTo(null));
-        if (held.size() == MOST) {
+        buffers.removeIf(buffer -> buffer.refersTo(null));
+        if (buffers.size() == MOST) {
             return ByteBuffer.wrap(bytes);
         }
         ByteBuffer outside;
@@ -28,7 +28,7 @@ public final class OutsideHeap {
             // The operator limits direct memory (-XX:MaxDirectMemorySize). The heap already has these bytes.
             return ByteBuffer.wrap(bytes);
         }
-        held.add(new WeakReference<>(outside));
+        buffers.add(new WeakReference<>(outside));
         return outside;
     }
 }

@@ -211,7 +211,7 @@ public record CatalogResource(NodeContext node, Catalog catalog, BlockingQueries
         BooleanSupplier hasAccess = Admission.whileCurrent(request, query.namespace());
         CompletableFuture<Void> over = blocking.await(query, document.hash(), time);
         CompletableFuture<Void> unused = over.thenRun(() -> watches.release(address));
-        return new Reply.Held(over, () -> hasAccess.getAsBoolean() ? current(query, index, gzip) : accessEnded());
+        return new Reply.Deferred(over, () -> hasAccess.getAsBoolean() ? current(query, index, gzip) : accessEnded());
     }
 
     private void polled(HttpRequestPacket request, CatalogQuery query, Duration wait) {

@@ -58,7 +58,7 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
                 overridden == null ? null : InstanceStatus.exact(overridden).orElse(null);
         Outcome outcome = registry.renew(asked.key(), Parameters.dirty(dirty), claimed, caller);
         if (outcome instanceof Outcome.Conflict newer) {
-            return Negotiation.instance(409, reader, newer.held(), accept);
+            return Negotiation.instance(409, reader, newer.stored(), accept);
         }
         return EurekaAnswers.response(outcome, 200);
     }

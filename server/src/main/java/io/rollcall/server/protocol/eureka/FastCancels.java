@@ -24,18 +24,18 @@ record FastCancels(Registry registry) implements FastPath {
             return null;
         }
         InstanceKey key = PlainHead.instance(request);
-        LiveInstance held = key == null ? null : registry.own(key);
-        if (held == null) {
+        LiveInstance stored = key == null ? null : registry.own(key);
+        if (stored == null) {
             return null;
         }
         Caller caller = HttpCallers.client(request);
-        if (held.kind().isPersistent()) {
-            return new Reply.Later(() -> registry.apply(new Change.Cancel(held.key()), caller)
+        if (stored.kind().isPersistent()) {
+            return new Reply.Later(() -> registry.apply(new Change.Cancel(stored.key()), caller)
                     .settled()
                     .thenApply(outcome -> EurekaAnswers.reply(outcome, EurekaAnswers.OK)));
         }
         // The instance may have changed its mode meanwhile. The resource then cancels the entry.
-        Change cancel = new Change.Cancel(held.key(), Mode.EPHEMERAL, Precondition.NONE);
+        Change cancel = new Change.Cancel(stored.key(), Mode.EPHEMERAL, Precondition.NONE);
         return registry.apply(cancel, caller).isSuccess() ? EurekaAnswers.OK : null;
     }
 }

@@ -114,12 +114,13 @@ final class Negotiation {
     }
 
     /** Answers with one instance; 404 if there is none. */
-    static Response instance(int status, RegistryReader reader, @Nullable LiveInstance held, @Nullable String accept) {
-        if (held == null) {
+    static Response instance(
+            int status, RegistryReader reader, @Nullable LiveInstance stored, @Nullable String accept) {
+        if (stored == null) {
             return Response.status(404).build();
         }
         Rendering.Format format = instanceFormat(accept);
-        return response(status, reader.eureka().instance(held, format), format);
+        return response(status, reader.eureka().instance(stored, format), format);
     }
 
     static Response response(int status, byte[] body, Rendering.Format format) {

@@ -151,7 +151,7 @@ public record PeerReplicationResource(Registry registry, RegistryReader reader, 
             return refused.reason() == Outcome.Reason.NOT_READY ? Result.NOT_READY : Result.FAILED;
         }
         if (outcome instanceof Outcome.Conflict newer) {
-            return new Result(409, newer.held().key());
+            return new Result(409, newer.stored().key());
         }
         return outcome.isSuccess() ? Result.OK : Result.NOT_FOUND;
     }

@@ -28,20 +28,20 @@ public record InstanceResponses(Registry registry, RegistryReader reader) {
     /** Shows an instance with its version as ETag, or answers 304, or 404 also for an instance in another mode. */
     Response response(InstanceKey key, @Nullable Mode wanted, @Nullable String ifNoneMatch) {
         PersistentEntry entry = registry.entry(key);
-        LiveInstance held = wanted == null ? find(key) : registry.own(key);
+        LiveInstance stored = wanted == null ? find(key) : registry.own(key);
         Mode mode = entry != null ? Mode.PERSISTENT : Mode.EPHEMERAL;
-        if (held == null || (wanted != null && wanted != mode)) {
+        if (stored == null || (wanted != null && wanted != mode)) {
             String what = wanted == null
                     ? "instance "
                     : wanted == Mode.PERSISTENT ? "persistent entry " : "ephemeral instance ";
             return new Problem(ProblemCode.NO_SUCH_INSTANCE, "there is no " + what + Namespace.shown(key)).response();
         }
         if (entry == null) {
-            return Documents.response(document(held, null));
+            return Documents.response(document(stored, null));
         }
         Response answer = EntityTags.names(ifNoneMatch, entry.version())
                 ? Response.notModified().build()
-                : Documents.response(document(held, entry));
+                : Documents.response(document(stored, entry));
         return Response.fromResponse(answer)
                 .header("ETag", EntityTags.tag(entry.version()))
                 .build();
@@ -53,31 +53,31 @@ public record InstanceResponses(Registry registry, RegistryReader reader) {
         return own != null ? own : reader.list(Namespace.of(key)).find(key);
     }
 
-    public InstanceDocument document(LiveInstance held, @Nullable PersistentEntry entry) {
-        InstanceStatus health = registry.health(held.key());
+    public InstanceDocument document(LiveInstance stored, @Nullable PersistentEntry entry) {
+        InstanceStatus health = registry.health(stored.key());
         return new InstanceDocument(
-                entry == null && !held.kind().isPersistent() ? "ephemeral" : "persistent",
+                entry == null && !stored.kind().isPersistent() ? "ephemeral" : "persistent",
                 entry == null ? null : entry.version(),
-                held.status().name(),
-                InstanceReport.override(held),
-                Objects.requireNonNullElse(registry.registered(held.key()), held)
+                stored.status().name(),
+                InstanceReport.override(stored),
+                Objects.requireNonNullElse(registry.registered(stored.key()), stored)
                         .encoded()
                         .status()
                         .name(),
                 health == null ? null : health.name(),
-                registry.check(held.key()).map(InstanceResponses::check).orElse(null),
-                hiddenBy(held),
-                registry.addresses().violation(held).orElse(null),
-                new POJONode(new RawValue(new String(reader.eureka().entity(held), StandardCharsets.UTF_8))));
+                registry.check(stored.key()).map(InstanceResponses::check).orElse(null),
+                hiddenBy(stored),
+                registry.addresses().violation(stored).orElse(null),
+                new POJONode(new RawValue(new String(reader.eureka().entity(stored), StandardCharsets.UTF_8))));
     }
 
     /** The fallback that serves the application in place of an own instance. */
-    private @Nullable String hiddenBy(LiveInstance held) {
-        Namespace namespace = Namespace.of(held.key());
+    private @Nullable String hiddenBy(LiveInstance stored) {
+        Namespace namespace = Namespace.of(stored.key());
         CallerList list = reader.list(namespace);
         Namespace origin =
-                list.isDerived() ? list.origin(Namespace.shown(held.key().app())) : null;
-        return origin == null || origin.equals(namespace) || registry.registered(held.key()) == null
+                list.isDerived() ? list.origin(Namespace.shown(stored.key().app())) : null;
+        return origin == null || origin.equals(namespace) || registry.registered(stored.key()) == null
                 ? null
                 : origin.name();
     }

@@ -37,7 +37,7 @@ public record CheckState(
     /**
      * The results of this node.
      *
-     * @param verdictFor how long this node has held the verdict, counted from the time when it became responsible
+     * @param verdictFor how long this node has had the verdict, counted from the time when it became responsible
      * @param delay current time between two dials, without jitter
      */
     public record Findings(

@@ -120,12 +120,12 @@ final class EntryCheck {
         }
     }
 
-    /** Assigns the check to this node, which starts with the stored verdict {@code held}. */
-    synchronized void take(String self, @Nullable InstanceStatus held, long now) {
+    /** Assigns the check to this node, which starts with the stored verdict. */
+    synchronized void take(String self, @Nullable InstanceStatus stored, long now) {
         end();
         mine = true;
         node = self;
-        verdict = HealthVerdict.startingFrom(held);
+        verdict = HealthVerdict.startingFrom(stored);
         verdictSince = now;
         last = null;
         if (plan instanceof CheckPlan.Checked checked) {

@@ -206,13 +206,13 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
     }
 
     private void showVerdict(InstanceKey key, boolean failsCheck) {
-        ShownEntry held = entries.get(key);
-        if (held == null || held.failsCheck() == failsCheck) {
+        ShownEntry stored = entries.get(key);
+        if (stored == null || stored.failsCheck() == failsCheck) {
             return;
         }
-        ShownEntry now = ShownEntry.of(held.entry(), failsCheck, ActionType.MODIFIED);
-        if (now.instance().status() == held.instance().status()) {
-            entries.put(key, new ShownEntry(held.entry(), failsCheck, held.instance()));
+        ShownEntry now = ShownEntry.of(stored.entry(), failsCheck, ActionType.MODIFIED);
+        if (now.instance().status() == stored.instance().status()) {
+            entries.put(key, new ShownEntry(stored.entry(), failsCheck, stored.instance()));
         } else {
             entries.put(key, now);
             view.show(now.instance());
@@ -240,13 +240,13 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         view.locked(() -> {
             Map<InstanceKey, ShownEntry> left = new HashMap<>(entries);
             for (PersistentEntry entry : copy.entries()) {
-                ShownEntry held = left.remove(entry.key());
-                if (held == null || held.entry().version() != entry.version()) {
+                ShownEntry stored = left.remove(entry.key());
+                if (stored == null || stored.entry().version() != entry.version()) {
                     show(entry);
                 }
             }
             // The copy replaces skipped changes, so each removal may have been a release.
-            left.forEach((key, held) -> remove(key, held.entry()));
+            left.forEach((key, stored) -> remove(key, stored.entry()));
             seq = copy.seq();
         });
     }

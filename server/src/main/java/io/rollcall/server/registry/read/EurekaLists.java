@@ -225,19 +225,19 @@ public final class EurekaLists {
     }
 
     /** Renders the answer for one instance, with its latest renewal. */
-    public byte[] instance(LiveInstance held, Rendering.Format format) {
+    public byte[] instance(LiveInstance known, Rendering.Format format) {
         return format == Rendering.Format.XML
-                ? EurekaXml.instance(instances.decode(outgoing(held)))
+                ? EurekaXml.instance(instances.decode(outgoing(known)))
                 : new JsonBytes(1_500)
                         .add("{\"instance\":")
-                        .add(entity(held))
+                        .add(entity(known))
                         .add('}')
                         .toArray();
     }
 
     /** Renders one instance as a JSON object without a wrapper, for the items of a batch. */
-    public byte[] entity(LiveInstance held) {
-        return shownEntity(outgoing(held));
+    public byte[] entity(LiveInstance known) {
+        return shownEntity(outgoing(known));
     }
 
     /** The same for an instance of a view, which needs no correction. */
@@ -248,11 +248,11 @@ public final class EurekaLists {
     }
 
     /** Eureka servers get registered instances, which no view has corrected or freed from the mark of their report. */
-    private static LiveInstance outgoing(LiveInstance held) {
-        return StatusState.markOf(held.encoded()).isPresent()
-                ? held.withEncoded(
-                        EncodedInstance.of(StatusState.unmarked(held.encoded().instance())))
-                : DataCenterCorrection.of(held);
+    private static LiveInstance outgoing(LiveInstance known) {
+        return StatusState.markOf(known.encoded()).isPresent()
+                ? known.withEncoded(
+                        EncodedInstance.of(StatusState.unmarked(known.encoded().instance())))
+                : DataCenterCorrection.of(known);
     }
 
     /** All status overrides as a JSON object from instance id to status. */

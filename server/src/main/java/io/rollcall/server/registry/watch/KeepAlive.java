@@ -54,8 +54,8 @@ final class KeepAlive {
         }
     }
 
-    private static boolean hasAged(@Nullable WatchToken held, WatchToken now) {
-        return held != null
-                && (!now.hasSamePosition(held) || now.minute() - held.minute() >= CatchUp.MAX_TOKEN_AGE_MINUTES / 2);
+    private static boolean hasAged(@Nullable WatchToken last, WatchToken now) {
+        return last != null
+                && (!now.hasSamePosition(last) || now.minute() - last.minute() >= CatchUp.MAX_TOKEN_AGE_MINUTES / 2);
     }
 }

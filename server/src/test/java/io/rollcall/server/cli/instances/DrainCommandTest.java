@@ -38,7 +38,7 @@ class DrainCommandTest {
                             "Others ask from time to time. Wait another 30 s before you stop it.",
                             "To put it back: rollcall undrain SHOP s-1");
             assertThat(run.err()).isEmpty();
-            assertThat(node.held(key).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+            assertThat(node.stored(key).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
             CommandRun.at(node, "drain", "SHOP", "s-2").expect(1);
         }
     }
@@ -96,14 +96,14 @@ class DrainCommandTest {
             CommandRun.at(node, "drain", "shop", "s-1").expect(0);
 
             CommandRun.at(node, "undrain", "shop", "s-1").expect(0);
-            assertThat(node.held(key).status()).isEqualTo(InstanceStatus.UP);
+            assertThat(node.stored(key).status()).isEqualTo(InstanceStatus.UP);
             assertThat(CommandRun.at(node, "undrain", "shop", "s-1").expect(0).err())
                     .contains("SHOP s-1 is not drained");
 
             node.override(key, InstanceStatus.DOWN);
             CommandRun.at(node, "undrain", "shop", "s-1")
                     .expectFailure(1, "has the override down", "rollcall override SHOP s-1 none");
-            assertThat(node.held(key).status()).isEqualTo(InstanceStatus.DOWN);
+            assertThat(node.stored(key).status()).isEqualTo(InstanceStatus.DOWN);
         }
     }
 

@@ -19,7 +19,7 @@ class OverrideCommandTest {
     private final LocalNode node = new LocalNode();
 
     private InstanceStatus status() {
-        return node.held(new InstanceKey("SHOP", ID)).status();
+        return node.stored(new InstanceKey("SHOP", ID)).status();
     }
 
     @ParameterizedTest

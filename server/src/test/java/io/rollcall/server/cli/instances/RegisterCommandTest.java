@@ -56,7 +56,7 @@ class RegisterCommandTest {
                 Eventually.until(() -> isRegistered(node));
 
                 Instance shown =
-                        node.held(new InstanceKey("SHOP", "s 1")).encoded().instance();
+                        node.stored(new InstanceKey("SHOP", "s 1")).encoded().instance();
                 assertThat(shown.metadata()).containsEntry("zone", "a=b");
                 assertThat(shown.hostName()).isEqualTo("localhost");
                 assertThat(command.stop()).isZero();

@@ -58,8 +58,8 @@ class ImportCommandTest {
         return up(app, id).instance().withLastDirtyTimestamp(now - 60_000);
     }
 
-    private Instance held(String app, String id) {
-        return node.held(new InstanceKey(app, id)).encoded().instance();
+    private Instance stored(String app, String id) {
+        return node.stored(new InstanceKey(app, id)).encoded().instance();
     }
 
     @Test
@@ -87,11 +87,11 @@ class ImportCommandTest {
 
         bring().expect(0);
 
-        assertThat(held("ORDERS", "o")).isEqualTo(instance);
-        LiveInstance live = node.held(instance.key());
+        assertThat(stored("ORDERS", "o")).isEqualTo(instance);
+        LiveInstance live = node.stored(instance.key());
         assertThat(live.status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         assertThat(live.overriddenStatus()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
-        assertThat(held("ORDERS", "p").status()).isEqualTo(InstanceStatus.DOWN);
+        assertThat(stored("ORDERS", "p").status()).isEqualTo(InstanceStatus.DOWN);
     }
 
     @Test
@@ -107,8 +107,8 @@ class ImportCommandTest {
         assertThat(run.out())
                 .contains("left: ORDERS/newer-there: a newer one is there (by 1000 ms)")
                 .contains("1 instance came over, 0 were there alike, 1 were left, 0 did not come.");
-        assertThat(held("ORDERS", "newer-there").metadata()).containsEntry("from", "client");
-        assertThat(held("ORDERS", "older-there").metadata()).isEmpty();
+        assertThat(stored("ORDERS", "newer-there").metadata()).containsEntry("from", "client");
+        assertThat(stored("ORDERS", "older-there").metadata()).isEmpty();
     }
 
     @Test

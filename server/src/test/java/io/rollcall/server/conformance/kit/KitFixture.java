@@ -16,6 +16,6 @@ abstract class KitFixture {
 
     void registeredOnBothSides(Sample sample) {
         target.register(sample);
-        peer.awaitHeld(sample);
+        peer.awaitStored(sample);
     }
 }

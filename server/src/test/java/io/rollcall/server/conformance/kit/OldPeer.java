@@ -43,7 +43,7 @@ final class OldPeer implements AutoCloseable {
     private final int port;
     private final @Nullable VirtualTime time;
     private final List<ReceivedBatch> batches = new CopyOnWriteArrayList<>();
-    private final Set<String> held = ConcurrentHashMap.newKeySet();
+    private final Set<String> stored = ConcurrentHashMap.newKeySet();
     private final Map<String, ItemAnswer> nextAnswers = new ConcurrentHashMap<>();
 
     /** Batches that have left the target and that will get no answer. The virtual clock waits for their arrival. */
@@ -99,7 +99,7 @@ final class OldPeer implements AutoCloseable {
         underWay.set(0);
         recovers();
         nextAnswers.clear();
-        held.clear();
+        stored.clear();
         batches.clear();
     }
 
@@ -135,7 +135,7 @@ final class OldPeer implements AutoCloseable {
 
     /** Removes an instance, as an eviction would. */
     void forgets(Sample sample) {
-        held.remove(sample.id());
+        stored.remove(sample.id());
     }
 
     /** Refuses connections until {@link #listensAgain} is called. */
@@ -167,8 +167,8 @@ final class OldPeer implements AutoCloseable {
 
     boolean holds(Sample sample) {
         // The lock ensures that the batch with the registration is already in {@link #batches}.
-        synchronized (held) {
-            return held.contains(sample.id());
+        synchronized (stored) {
+            return stored.contains(sample.id());
         }
     }
 
@@ -186,11 +186,11 @@ final class OldPeer implements AutoCloseable {
         }
     }
 
-    void awaitHeld(Sample sample) {
+    void awaitStored(Sample sample) {
         await("the peer holds " + sample.id(), () -> holds(sample));
     }
 
-    void awaitHeld(List<Sample> fleet) {
+    void awaitStored(List<Sample> fleet) {
         await("the peer holds all of a fleet", () -> fleet.stream().allMatch(this::holds));
     }
 
@@ -229,7 +229,7 @@ final class OldPeer implements AutoCloseable {
     void awaitAllSentBy(RegistryUnderTest target) {
         Sample marker = Sample.up();
         target.register(marker);
-        awaitHeld(marker);
+        awaitStored(marker);
     }
 
     @Override
@@ -253,7 +253,7 @@ final class OldPeer implements AutoCloseable {
             ReceivedBatch batch = ReceivedBatch.of(event.getRequest());
             boolean staysSilent = isSilent;
             ResponseDefinition answer;
-            synchronized (held) {
+            synchronized (stored) {
                 ResponseDefinition instead = insteadOfResults;
                 answer = instead != null ? instead : results(batch);
                 batches.add(batch);
@@ -283,11 +283,11 @@ final class OldPeer implements AutoCloseable {
             boolean known =
                     switch (item.action()) {
                         case REGISTER -> {
-                            held.add(item.id());
+                            stored.add(item.id());
                             yield true;
                         }
-                        case CANCEL -> held.remove(item.id());
-                        case HEARTBEAT, STATUS_UPDATE, DELETE_STATUS_OVERRIDE -> held.contains(item.id());
+                        case CANCEL -> stored.remove(item.id());
+                        case HEARTBEAT, STATUS_UPDATE, DELETE_STATUS_OVERRIDE -> stored.contains(item.id());
                     };
             return known ? 200 : 404;
         }

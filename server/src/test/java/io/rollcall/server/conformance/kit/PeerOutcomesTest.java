@@ -37,7 +37,7 @@ class PeerOutcomesTest extends KitFixture {
         target.register(shop);
         peer.awaitAttempts(shop, 1);
         peer.recovers();
-        peer.awaitHeld(shop);
+        peer.awaitStored(shop);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -57,8 +57,8 @@ class PeerOutcomesTest extends KitFixture {
 
         peer.listensAgain();
 
-        peer.awaitHeld(shop);
-        peer.awaitHeld(other);
+        peer.awaitStored(shop);
+        peer.awaitStored(other);
     }
 
     @Test
@@ -72,7 +72,7 @@ class PeerOutcomesTest extends KitFixture {
 
         target.renew(brief);
 
-        peer.awaitHeld(brief);
+        peer.awaitStored(brief);
     }
 
     /** Returns an instance with a short renewal interval, whose item the peer refused for longer than that. */
@@ -85,7 +85,7 @@ class PeerOutcomesTest extends KitFixture {
         peer.await("a batch with the one and without the other", () -> peer.batches().stream()
                 .anyMatch(batch -> batch.has(shop) && !batch.has(brief)));
         peer.recovers();
-        peer.awaitHeld(shop);
+        peer.awaitStored(shop);
         return brief;
     }
 
@@ -133,7 +133,7 @@ class PeerOutcomesTest extends KitFixture {
 
         target.renew(shop);
 
-        peer.awaitHeld(shop);
+        peer.awaitStored(shop);
     }
 
     /** Lets the peer answer two attempts in this way, and then accept the batch. */
@@ -142,7 +142,7 @@ class PeerOutcomesTest extends KitFixture {
         target.register(shop);
         peer.awaitAttempts(shop, 2);
         peer.recovers();
-        peer.awaitHeld(shop);
+        peer.awaitStored(shop);
     }
 
     private void assertDroppedAndRepaired(ResponseDefinitionBuilder answer) {
@@ -156,7 +156,7 @@ class PeerOutcomesTest extends KitFixture {
 
         target.renew(shop);
 
-        peer.awaitHeld(shop);
+        peer.awaitStored(shop);
         assertThat(peer.actions(shop)).containsExactly(Action.REGISTER, Action.HEARTBEAT, Action.REGISTER);
     }
 }

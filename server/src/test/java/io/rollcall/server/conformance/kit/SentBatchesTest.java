@@ -165,7 +165,7 @@ class SentBatchesTest extends KitFixture {
 
         peer.recovers();
 
-        peer.awaitHeld(fleet);
+        peer.awaitStored(fleet);
         assertThat(peer.batches()).allSatisfy(batch -> assertThat(batch.items()).hasSizeLessThanOrEqualTo(250));
     }
 

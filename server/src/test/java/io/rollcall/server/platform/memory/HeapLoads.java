@@ -44,7 +44,7 @@ final class HeapLoads implements AutoCloseable {
     private final SSLContext tls;
     private final long heapBytes;
     private final Set<String> acknowledged;
-    private final List<HttpConnection> held = Collections.synchronizedList(new ArrayList<>());
+    private final List<HttpConnection> connections = Collections.synchronizedList(new ArrayList<>());
 
     /** @param acknowledged receives the path of each persistent entry that the node confirms; thread-safe */
     HeapLoads(int port, SSLContext tls, long heapBytes, Set<String> acknowledged) {
@@ -115,7 +115,7 @@ final class HeapLoads implements AutoCloseable {
         for (int i = 0; i < heapBytes / BYTES_PER_CONNECTION && refused < REFUSALS; i++) {
             try {
                 HttpConnection connection = new HttpConnection(port, tls);
-                held.add(connection);
+                connections.add(connection);
                 connection.socket().setReceiveBufferSize(4_096);
                 connection.send(request);
             } catch (IOException closed) {
@@ -148,7 +148,7 @@ final class HeapLoads implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        for (HttpConnection connection : held) {
+        for (HttpConnection connection : connections) {
             connection.close();
         }
     }

@@ -15,10 +15,10 @@ class OutsideHeapTest {
     void the_number_of_direct_buffers_is_limited_and_unreferenced_ones_are_replaced() {
         List<ByteBuffer> taken = new ArrayList<>();
         for (int i = 0; i < OutsideHeap.MOST; i++) {
-            ByteBuffer held = outsideHeap.hold(new byte[] {(byte) i});
-            assertThat(held.isDirect()).isTrue();
+            ByteBuffer buffer = outsideHeap.hold(new byte[] {(byte) i});
+            assertThat(buffer.isDirect()).isTrue();
             // Answers are sent from duplicates of the buffer.
-            taken.add(held.duplicate());
+            taken.add(buffer.duplicate());
         }
         System.gc();
         assertThat(outsideHeap.hold(new byte[] {7}).isDirect()).isFalse();

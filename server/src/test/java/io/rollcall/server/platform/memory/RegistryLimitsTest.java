@@ -61,7 +61,7 @@ class RegistryLimitsTest {
             register(node, sized("known", 9_000), query).expectProblem(503, NAMES_THE_HEAP);
             node.put("/eureka/apps/APP/known/metadata?b=" + "y".repeat(1_000)).expectProblem(503, NAMES_THE_HEAP);
             assertThat(node.registry.budget().refusals(Share.REGISTRY)).isEqualTo(3);
-            assertThat(node.held(sized("known", 0).key()).encoded().members()).hasSizeLessThan(3_000);
+            assertThat(node.stored(sized("known", 0).key()).encoded().members()).hasSizeLessThan(3_000);
 
             register(node, sized("known", 2_010), query).expect(204);
             node.put("/eureka/apps/APP/known").expect(200);

@@ -197,7 +197,7 @@ class ToleratedRequestsTest {
         String odd = "\"<a>\"|{b}^`c`\\[d]";
         send("PUT " + ONE + "?status=" + odd).expect(200);
         send("PUT " + ONE + "/metadata?odd=" + odd).expect(200);
-        assertThat(node.held(KEY).encoded().instance().metadata()).containsEntry("odd", odd);
+        assertThat(node.stored(KEY).encoded().instance().metadata()).containsEntry("odd", odd);
     }
 
     @Test

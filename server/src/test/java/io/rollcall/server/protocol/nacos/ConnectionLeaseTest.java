@@ -107,16 +107,16 @@ class ConnectionLeaseTest {
         assertThat(node.ids("ORDERS")).isEmpty();
 
         node.connect().register("orders", 1, "");
-        assertThat(node.local.held(key("orders", 1)).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        assertThat(node.local.stored(key("orders", 1)).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         node.pass(45);
         assertThat(node.ids("ORDERS")).isEmpty();
 
         GrpcClient last = node.connect();
         last.register("orders", 1, "");
-        assertThat(node.local.held(key("orders", 1)).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        assertThat(node.local.stored(key("orders", 1)).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         last.deregister("orders", 1, "");
         last.register("orders", 1, "");
-        assertThat(node.local.held(key("orders", 1)).status()).isEqualTo(InstanceStatus.UP);
+        assertThat(node.local.stored(key("orders", 1)).status()).isEqualTo(InstanceStatus.UP);
     }
 
     @Test
@@ -161,7 +161,7 @@ class ConnectionLeaseTest {
 
         node.pass(10, client);
 
-        assertThat(node.local.held(key("orders", 1)).status()).isEqualTo(InstanceStatus.UP);
+        assertThat(node.local.stored(key("orders", 1)).status()).isEqualTo(InstanceStatus.UP);
     }
 
     @Test

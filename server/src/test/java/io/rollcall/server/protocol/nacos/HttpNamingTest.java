@@ -70,7 +70,7 @@ class HttpNamingTest {
                 .contains("\"orders\"");
 
         NODE.put("/ns/instance" + at("orders", 1) + "&enabled=false").expect(200);
-        assertThat(NODE.local.held(key("orders", 1)).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        assertThat(NODE.local.stored(key("orders", 1)).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         assertThat(NODE.json("/ns/instance" + at("orders", 1)).path("enabled").asBoolean(true))
                 .isFalse();
 
@@ -116,12 +116,12 @@ class HttpNamingTest {
     @Test
     void a_repeated_registration_keeps_its_version() {
         register("again", 1, "");
-        long version = NODE.local.held(key("again", 1)).encoded().lastDirtyTimestamp();
+        long version = NODE.local.stored(key("again", 1)).encoded().lastDirtyTimestamp();
         NODE.pass(1);
 
         register("again", 1, "");
 
-        assertThat(NODE.local.held(key("again", 1)).encoded().lastDirtyTimestamp())
+        assertThat(NODE.local.stored(key("again", 1)).encoded().lastDirtyTimestamp())
                 .isEqualTo(version);
     }
 

@@ -103,7 +103,8 @@ class NacosClusterTest {
         processOldRequest(a);
         a.pass(6);
 
-        assertThat(Stream.of(a, b).map(node -> node.local.held(key("orders", 1)).status()))
+        assertThat(Stream.of(a, b)
+                        .map(node -> node.local.stored(key("orders", 1)).status()))
                 .containsOnly(InstanceStatus.OUT_OF_SERVICE);
     }
 

@@ -188,13 +188,13 @@ public final class OddCluster implements AutoCloseable {
         time.passUntil(id + " says " + said, () -> said.equals(said(at.find("SHOP", id))));
     }
 
-    public static @Nullable String said(@Nullable LiveInstance held) {
-        return held == null ? null : held.encoded().instance().metadata().get("said");
+    public static @Nullable String said(@Nullable LiveInstance stored) {
+        return stored == null ? null : stored.encoded().instance().metadata().get("said");
     }
 
     public boolean isHome(LocalNode of, String id) {
-        LiveInstance held = of.find("SHOP", id);
-        return held != null && held.lease().isHome();
+        LiveInstance stored = of.find("SHOP", id);
+        return stored != null && stored.lease().isHome();
     }
 
     /** Returns a record of the odd node. */

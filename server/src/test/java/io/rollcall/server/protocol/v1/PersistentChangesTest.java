@@ -121,7 +121,7 @@ class PersistentChangesTest extends PersistentInstanceRequests {
 
         node.putJson(NATIVE + "?ephemeral=false", body).expect(200);
 
-        Instance stated = node.held(DB).encoded().instance();
+        Instance stated = node.stored(DB).encoded().instance();
         assertThat(stated.key()).isEqualTo(DB);
         assertThat(stated.ipAddr()).isEqualTo("10.0.0.7");
     }

@@ -34,6 +34,6 @@ abstract class PersistentInstanceRequests {
     }
 
     InstanceStatus status() {
-        return node.held(DB).status();
+        return node.stored(DB).status();
     }
 }

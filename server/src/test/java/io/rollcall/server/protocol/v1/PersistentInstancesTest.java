@@ -52,7 +52,7 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
             String ports, @Nullable Integer plain, @Nullable Integer secure) {
         node.putJson(NATIVE + "?ephemeral=false", withPorts(ports)).expect(200);
 
-        Instance stored = node.held(DB).encoded().instance();
+        Instance stored = node.stored(DB).encoded().instance();
         assertThat(Stream.of(stored.port(), stored.securePort()).map(port -> port.enabled() ? port.number() : null))
                 .containsExactly(plain, secure);
     }
@@ -143,7 +143,7 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
     void the_registering_address_is_that_of_the_connection_and_not_that_of_the_metadata() {
         register(db().withMetadata(Map.of("rollcall.registered-from", "10.9.9.9")), "?ephemeral=false");
 
-        assertThat(node.held(DB).encoded().instance().metadata())
+        assertThat(node.stored(DB).encoded().instance().metadata())
                 .containsEntry("rollcall.registered-from", "127.0.0.1");
     }
 
@@ -173,7 +173,7 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
 
         node.send("POST", NATIVE + "/mode?ephemeral=false", "").expect(200);
         assertThat(isPersistent("DB", "db-1")).isTrue();
-        assertThat(node.held(DB).encoded().instance().metadata())
+        assertThat(node.stored(DB).encoded().instance().metadata())
                 .as("a change of the mode does not allow health checks")
                 .doesNotContainKey("rollcall.registered-from");
         Eventually.until(() -> node.replica.get(DB) == null);
@@ -183,7 +183,7 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
 
         node.send("POST", NATIVE + "/mode?ephemeral=true", "").expect(200);
         assertThat(isPersistent("DB", "db-1")).isFalse();
-        Instance left = node.held(DB).encoded().instance();
+        Instance left = node.stored(DB).encoded().instance();
         assertThat(left.metadata()).containsExactly(Map.entry("zone", "a"));
         assertThat(left.withLastDirtyTimestamp(0))
                 .isEqualTo(db().withMetadata(Map.of("zone", "a")).withLastDirtyTimestamp(0));

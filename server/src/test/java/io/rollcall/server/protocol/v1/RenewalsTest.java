@@ -22,7 +22,7 @@ class RenewalsTest {
     private static final LocalNode node = new LocalNode();
 
     private long secondsSinceRenewal(InstanceKey key) {
-        return node.replica.leases().sinceRenewal(node.held(key).lease()).toSeconds();
+        return node.replica.leases().sinceRenewal(node.stored(key).lease()).toSeconds();
     }
 
     @Test

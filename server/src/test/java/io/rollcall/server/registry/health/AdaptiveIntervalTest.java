@@ -40,8 +40,8 @@ class AdaptiveIntervalTest {
         "OUT_OF_SERVICE, +, UP",
     })
     void a_verdict_changes_at_its_threshold(
-            @Nullable InstanceStatus held, String results, @Nullable InstanceStatus verdict) {
-        HealthVerdict after = HealthVerdict.startingFrom(held);
+            @Nullable InstanceStatus stored, String results, @Nullable InstanceStatus verdict) {
+        HealthVerdict after = HealthVerdict.startingFrom(stored);
         for (int i = 0; i < results.length(); i++) {
             after = after.after(results.charAt(i) == '+', new Thresholds(2, 3));
         }

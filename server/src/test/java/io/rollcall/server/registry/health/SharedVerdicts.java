@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Stored verdicts, shared by all nodes of a test. */
 final class SharedVerdicts implements VerdictStore {
-    private final Map<InstanceKey, InstanceStatus> held = new HashMap<>();
+    private final Map<InstanceKey, InstanceStatus> stored = new HashMap<>();
     /** All published verdicts, in order. */
     final List<String> published = new ArrayList<>();
 
@@ -19,7 +19,7 @@ final class SharedVerdicts implements VerdictStore {
 
     @Override
     public @Nullable InstanceStatus get(InstanceKey key) {
-        return held.get(key);
+        return stored.get(key);
     }
 
     @Override
@@ -33,9 +33,9 @@ final class SharedVerdicts implements VerdictStore {
 
     void set(InstanceKey key, @Nullable InstanceStatus verdict) {
         if (verdict == null) {
-            held.remove(key);
+            stored.remove(key);
         } else {
-            held.put(key, verdict);
+            stored.put(key, verdict);
         }
     }
 }

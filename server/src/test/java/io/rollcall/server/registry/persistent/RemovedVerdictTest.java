@@ -44,7 +44,7 @@ class RemovedVerdictTest {
     @Test
     void a_cancelled_entry_stays_down_until_the_member_applies_the_cancel() {
         node.store.commitElsewhere(new Command.Cancel(key, Expected.ANYTHING));
-        assertThat(node.held(key).status()).isEqualTo(DOWN);
+        assertThat(node.stored(key).status()).isEqualTo(DOWN);
 
         reconnect();
 
@@ -58,21 +58,21 @@ class RemovedVerdictTest {
                 .propose(Command.update(DB.withMetadata(Map.of("version", "2")), Expected.ANYTHING))
                 .join();
 
-        assertThat(node.held(key).encoded().instance().metadata()).containsEntry("version", "2");
-        assertThat(node.held(key).status()).isEqualTo(DOWN);
+        assertThat(node.stored(key).encoded().instance().metadata()).containsEntry("version", "2");
+        assertThat(node.stored(key).status()).isEqualTo(DOWN);
     }
 
     @Test
     void an_entry_that_has_only_lost_its_check_is_up_once_the_member_is_current() {
         reconnect();
 
-        assertThat(node.held(key).status()).isEqualTo(UP);
+        assertThat(node.stored(key).status()).isEqualTo(UP);
     }
 
     @Test
     void a_successful_check_needs_no_quorum() {
         node.verdict(key, UP);
 
-        assertThat(node.held(key).status()).isEqualTo(UP);
+        assertThat(node.stored(key).status()).isEqualTo(UP);
     }
 }

@@ -54,10 +54,10 @@ class DeltaTest {
                 STATUSES[random.nextInt(STATUSES.length)],
                 random.nextBoolean() ? ActionType.ADDED : ActionType.MODIFIED,
                 updated);
-        LiveInstance held = model.get(shown.key());
-        if (held != null && random.nextInt(3) == 0) {
-            model.remove(held.key());
-            publisher.changed(held.deleted(updated));
+        LiveInstance stored = model.get(shown.key());
+        if (stored != null && random.nextInt(3) == 0) {
+            model.remove(stored.key());
+            publisher.changed(stored.deleted(updated));
         } else {
             model.put(shown.key(), shown);
             publisher.changed(shown);

@@ -167,7 +167,7 @@ class ClusterRestartTest {
         time.passUntil(() -> listed(a).equals(List.of("one UP")));
 
         assertThat(listed(b)).containsExactly("one UP");
-        assertThat(a.held(ONE).encoded().instance().metadata()).containsEntry("version", "2");
+        assertThat(a.stored(ONE).encoded().instance().metadata()).containsEntry("version", "2");
     }
 
     @Test
@@ -205,7 +205,7 @@ class ClusterRestartTest {
         time.pass(ofSeconds(3));
 
         assertThat(listed(a)).isEqualTo(listed(b)).contains("one OUT_OF_SERVICE");
-        assertThat(a.held(ONE).encoded().instance().metadata()).doesNotContainKey("canary");
+        assertThat(a.stored(ONE).encoded().instance().metadata()).doesNotContainKey("canary");
     }
 
     @Test

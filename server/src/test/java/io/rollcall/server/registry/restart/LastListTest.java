@@ -108,14 +108,14 @@ class LastListTest {
         first.override(first.register("SHOP", "b"), OUT_OF_SERVICE);
         first.cancel(first.register("SHOP", "cancelled"));
         InstanceKey dev = first.register(Backends.in("dev", LocalNode.instance("SHOP", "c")));
-        EncodedInstance statement = first.held(a).encoded();
+        EncodedInstance statement = first.stored(a).encoded();
 
         LocalNode node = restart(first);
 
         assertThat(listed(node)).containsExactly("a UP", "b OUT_OF_SERVICE");
-        assertThat(node.held(a).encoded()).isEqualTo(statement);
-        assertThat(node.held(a).lease().registeredAtMillis()).isEqualTo(LocalNode.START.toEpochMilli());
-        assertThat(node.held(dev).status()).isEqualTo(UP);
+        assertThat(node.stored(a).encoded()).isEqualTo(statement);
+        assertThat(node.stored(a).lease().registeredAtMillis()).isEqualTo(LocalNode.START.toEpochMilli());
+        assertThat(node.stored(dev).status()).isEqualTo(UP);
         assertThat(node.json("/eureka/vips/" + sent.vips().plain()).findValuesAsText("instanceId"))
                 .contains("a");
         assertThat(node.json(CATALOG + "?passing")).hasSize(1);

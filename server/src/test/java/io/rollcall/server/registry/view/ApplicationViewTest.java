@@ -45,11 +45,11 @@ class ApplicationViewTest {
             assertThat(view).as(when).isNull();
             return;
         }
-        ApplicationView held = Objects.requireNonNull(view, when);
-        assertThat(held.instances()).as(when).isEqualTo(List.copyOf(model.values()));
-        assertThat(held.counts()).as(when).isEqualTo(recount(model.values()));
+        ApplicationView stored = Objects.requireNonNull(view, when);
+        assertThat(stored.instances()).as(when).isEqualTo(List.copyOf(model.values()));
+        assertThat(stored.counts()).as(when).isEqualTo(recount(model.values()));
         List<LiveInstance> inBlocks = new ArrayList<>();
-        for (Block block : held.blocks()) {
+        for (Block block : stored.blocks()) {
             assertThat(block.size()).as(when).isBetween(1, Block.CAPACITY);
             assertThat(block.counts()).as(when).isEqualTo(recount(block.instances()));
             inBlocks.addAll(block.instances());

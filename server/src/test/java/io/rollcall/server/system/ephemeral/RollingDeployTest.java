@@ -79,7 +79,7 @@ class RollingDeployTest {
 
     private void assertOverrideEverywhere(DeployedShop shop, InstanceStatus override) {
         assertThat(nodes)
-                .extracting(node -> node.held(shop.key()).overriddenStatus())
+                .extracting(node -> node.stored(shop.key()).overriddenStatus())
                 .containsOnly(override);
     }
 

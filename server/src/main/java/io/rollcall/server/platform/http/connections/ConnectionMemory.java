@@ -29,7 +29,7 @@ public final class ConnectionMemory {
 
     final NIOConnection connection;
     private final ConnectionBudget budget;
-    private final int[] held = new int[Use.values().length];
+    private final int[] usedBytes = new int[Use.values().length];
 
     /** Changed under the lock of the budget. */
     volatile ConnectionBudget.Rank rank = ConnectionBudget.Rank.ANONYMOUS;
@@ -53,16 +53,16 @@ public final class ConnectionMemory {
     /** Sets the bytes of one use. If the budget is exceeded, this or another connection is closed. */
     @SuppressWarnings("EnumOrdinal")
     public void hold(Use use, int total) {
-        int more = total - held[use.ordinal()];
+        int more = total - usedBytes[use.ordinal()];
         if (more != 0) {
-            held[use.ordinal()] = total;
+            usedBytes[use.ordinal()] = total;
             budget.grow(this, more);
         }
     }
 
     @SuppressWarnings("EnumOrdinal")
     public void holdMore(Use use, int more) {
-        hold(use, held[use.ordinal()] + more);
+        hold(use, usedBytes[use.ordinal()] + more);
     }
 
     public boolean isAnonymous() {

@@ -193,7 +193,7 @@ final class TlsFilter extends SSLBaseFilter {
         Buffer input = context.getMessage();
         SSLEngine engine = tls.getSslEngine();
         MemoryManager<?> memory = context.getMemoryManager();
-        ConnectionMemory held = ConnectionMemory.of(context.getConnection());
+        ConnectionMemory ofConnection = ConnectionMemory.of(context.getConnection());
         Buffer output = null;
         for (int length = SSLUtils.getSSLPacketSize(input);
                 length > 0 && input.remaining() >= length;
@@ -208,7 +208,7 @@ final class TlsFilter extends SSLBaseFilter {
                 output = Buffers.appendBuffers(memory, output, plain);
             } else {
                 // The engine may keep the record as a part of a message, such as a key update.
-                held.holdMore(Use.TLS, length);
+                ofConnection.holdMore(Use.TLS, length);
             }
             if (SSLUtils.isHandshaking(engine)) {
                 answerKeyUpdate(context, tls);
@@ -218,7 +218,7 @@ final class TlsFilter extends SSLBaseFilter {
                 break;
             }
         }
-        held.hold(Use.TLS_INPUT, input.hasRemaining() ? ReceivedBytes.heapBytes(input) : 0);
+        ofConnection.hold(Use.TLS_INPUT, input.hasRemaining() ? ReceivedBytes.heapBytes(input) : 0);
         Buffer rest = input.hasRemaining() ? input.split(input.position()) : null;
         input.tryDispose();
         if (output == null || !output.hasRemaining()) {

@@ -39,7 +39,7 @@ public sealed interface Reply {
      * @param until must complete within a minute: Grizzly notices a disconnected client only when it writes
      * @param then creates the response, on a worker
      */
-    record Held(CompletableFuture<?> until, Supplier<Reply> then) implements Reply {}
+    record Deferred(CompletableFuture<?> until, Supplier<Reply> then) implements Reply {}
 
     static Whole of(int status, Map<String, String> headers, byte[] body) {
         // Grizzly does not know this status, and would call it CUSTOM. Jersey sends no text.

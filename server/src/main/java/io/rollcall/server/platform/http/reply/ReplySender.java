@@ -107,18 +107,18 @@ public record ReplySender(
     }
 
     /** Lets a suspended request wait without a thread, and sends its reply from a worker. */
-    public void hold(Request request, Response response, Reply.Held held) {
+    public void defer(Request request, Response response, Reply.Deferred deferred) {
         Connection<?> connection = request.getRequest().getConnection();
         Runnable answer = () -> {
             try {
                 if (connection.isOpen()) {
-                    send(request, response, held.then().get());
+                    send(request, response, deferred.then().get());
                 }
             } catch (RuntimeException failure) {
                 fail(request, response, failure);
             }
         };
-        CompletableFuture<Void> unused = held.until().thenRun(() -> {
+        CompletableFuture<Void> unused = deferred.until().thenRun(() -> {
             try {
                 workers.executor(WorkerPool.LONG_POLLS).execute(answer);
             } catch (RejectedExecutionException full) {

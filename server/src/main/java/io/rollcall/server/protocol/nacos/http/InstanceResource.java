@@ -232,8 +232,8 @@ public record InstanceResource(NamingCalls calls, Naming naming, InstanceUpdates
     private CompletableFuture<Optional<LeaseTerms>> renew(NamingCalls.Call call, NacosInstance instance) {
         Service service = call.service();
         return naming.beat(service, instance, call.caller())
-                .map(held -> updates.heal(service, held, call.caller())
-                        .thenApply(done -> Optional.of(held.encoded().lease())))
+                .map(stored -> updates.heal(service, stored, call.caller())
+                        .thenApply(done -> Optional.of(stored.encoded().lease())))
                 .orElseGet(() -> completedFuture(Optional.empty()));
     }
 

@@ -37,7 +37,7 @@ public final class ConnectionInstances {
     private final ConnectionLeases leases;
 
     /** By the stored name of the application. No inner map is empty. */
-    private final Map<String, Map<InstanceKey, Held>> services = new HashMap<>(2);
+    private final Map<String, Map<InstanceKey, Owned>> services = new HashMap<>(2);
 
     /** Instances to register again at the next message of the client. */
     private final Set<InstanceKey> lost = new HashSet<>(2);
@@ -49,7 +49,7 @@ public final class ConnectionInstances {
     private boolean hasEnded;
 
     /** @param tolerated the version of another registration that may stay; its own if there is none */
-    private record Held(Instance versioned, Caller caller, long tolerated) {}
+    private record Owned(Instance versioned, Caller caller, long tolerated) {}
 
     ConnectionInstances(ConnectionLeases leases) {
         this.leases = leases;
@@ -78,19 +78,19 @@ public final class ConnectionInstances {
             leases.naming.requireRightToChange(caller, service);
             next.values().forEach(instance -> leases.naming.requireAllowedAddress(instance, caller));
         }
-        List<Held> before = List.copyOf(
+        List<Owned> before = List.copyOf(
                 services.getOrDefault(service.stored().text(), Map.of()).values());
         // New instances come first, so that subscribers never see an empty service in between.
         next.values().forEach(instance -> register(instance, caller));
-        for (Held held : before) {
-            if (!next.containsKey(held.versioned().key())) {
-                cancel(held, caller);
+        for (Owned owned : before) {
+            if (!next.containsKey(owned.versioned().key())) {
+                cancel(owned, caller);
             }
         }
     }
 
     private void register(Instance instance, Caller caller) {
-        Held before = held(instance.key());
+        Owned before = owned(instance.key());
         if (before != null
                 && before.versioned().withLastDirtyTimestamp(0).equals(instance)
                 && leases.naming.isLatest(before.versioned())
@@ -98,10 +98,10 @@ public final class ConnectionInstances {
             return;
         }
         leases.memory.take(bytes(instance));
-        Held held;
+        Owned owned;
         try {
             Instance versioned = leases.naming.registerVersion(instance, caller);
-            held = new Held(versioned, caller, versioned.lastDirtyTimestamp());
+            owned = new Owned(versioned, caller, versioned.lastDirtyTimestamp());
         } catch (RuntimeException refused) {
             leases.memory.giveBack(bytes(instance));
             throw refused;
@@ -111,7 +111,7 @@ public final class ConnectionInstances {
         } else if (services.isEmpty()) {
             leases.holders.incrementAndGet();
         }
-        services.computeIfAbsent(instance.app(), unused -> new HashMap<>(2)).put(instance.key(), held);
+        services.computeIfAbsent(instance.app(), unused -> new HashMap<>(2)).put(instance.key(), owned);
         lost.remove(instance.key());
         leases.follow(instance.key(), this);
     }
@@ -121,34 +121,34 @@ public final class ConnectionInstances {
      * connection has none there.
      */
     public synchronized boolean deregister(Service service, NacosInstance named, Caller caller) {
-        Held held = hasEnded ? null : find(service, named);
-        if (held != null) {
-            cancel(held, caller);
+        Owned owned = hasEnded ? null : find(service, named);
+        if (owned != null) {
+            cancel(owned, caller);
         }
-        return held != null;
+        return owned != null;
     }
 
-    private @Nullable Held find(Service service, NacosInstance named) {
-        Held exact = held(Naming.key(service, named));
+    private @Nullable Owned find(Service service, NacosInstance named) {
+        Owned exact = owned(Naming.key(service, named));
         return exact != null
                 ? exact
                 : services.getOrDefault(service.stored().text(), Map.of()).values().stream()
-                        .filter(held -> held.versioned().ipAddr().equals(named.ip())
-                                && held.versioned().port().number() == named.port())
-                        .min(Comparator.comparing(held -> held.versioned().id()))
+                        .filter(owned -> owned.versioned().ipAddr().equals(named.ip())
+                                && owned.versioned().port().number() == named.port())
+                        .min(Comparator.comparing(owned -> owned.versioned().id()))
                         .orElse(null);
     }
 
-    private void cancel(Held held, Caller caller) {
-        InstanceKey key = held.versioned().key();
-        leases.naming.cancelVersion(held.versioned(), caller);
+    private void cancel(Owned owned, Caller caller) {
+        InstanceKey key = owned.versioned().key();
+        leases.naming.cancelVersion(owned.versioned(), caller);
         services.computeIfPresent(key.app(), (app, all) -> {
             all.remove(key);
             return all.isEmpty() ? null : all;
         });
         lost.remove(key);
         leases.unfollow(key, this);
-        leases.memory.giveBack(bytes(held.versioned()));
+        leases.memory.giveBack(bytes(owned.versioned()));
         if (services.isEmpty()) {
             leases.holders.decrementAndGet();
         }
@@ -158,9 +158,9 @@ public final class ConnectionInstances {
     public synchronized boolean renew() {
         contested.clear();
         if (!hasEnded) {
-            forEach(held -> {
-                if (!leases.naming.renew(held.versioned().key(), held.caller()) || isDisplaced(held)) {
-                    lost.add(held.versioned().key());
+            forEach(owned -> {
+                if (!leases.naming.renew(owned.versioned().key(), owned.caller()) || isDisplaced(owned)) {
+                    lost.add(owned.versioned().key());
                 }
             });
         }
@@ -169,8 +169,8 @@ public final class ConnectionInstances {
 
     /** Compares an instance with the registry after a change. */
     synchronized void changed(InstanceKey key) {
-        Held held = hasEnded || lost.contains(key) ? null : held(key);
-        if (held == null || !isDisplaced(held)) {
+        Owned owned = hasEnded || lost.contains(key) ? null : owned(key);
+        if (owned == null || !isDisplaced(owned)) {
             return;
         }
         if (!contested.contains(key)) {
@@ -179,14 +179,14 @@ public final class ConnectionInstances {
         } else {
             // Two open connections with one address would otherwise replace each other's registration without end.
             long other = leases.naming.ephemeralVersion(key).orElse(0);
-            requireNonNull(services.get(key.app())).put(key, new Held(held.versioned(), held.caller(), other));
+            requireNonNull(services.get(key.app())).put(key, new Owned(owned.versioned(), owned.caller(), other));
         }
     }
 
-    private boolean isDisplaced(Held held) {
-        long own = held.versioned().lastDirtyTimestamp();
-        long listed = leases.naming.ephemeralVersion(held.versioned().key()).orElse(own);
-        return listed != own && listed != held.tolerated();
+    private boolean isDisplaced(Owned owned) {
+        long own = owned.versioned().lastDirtyTimestamp();
+        long listed = leases.naming.ephemeralVersion(owned.versioned().key()).orElse(own);
+        return listed != own && listed != owned.tolerated();
     }
 
     /**
@@ -195,10 +195,10 @@ public final class ConnectionInstances {
      */
     public synchronized void restore() {
         if (!lost.isEmpty() && !hasEnded) {
-            forEach(held -> {
-                if (lost.remove(held.versioned().key())) {
-                    contested.add(held.versioned().key());
-                    register(held.versioned().withLastDirtyTimestamp(0), held.caller());
+            forEach(owned -> {
+                if (lost.remove(owned.versioned().key())) {
+                    contested.add(owned.versioned().key());
+                    register(owned.versioned().withLastDirtyTimestamp(0), owned.caller());
                 }
             });
         }
@@ -229,10 +229,10 @@ public final class ConnectionInstances {
     }
 
     synchronized void removeAll() {
-        forEach(held -> {
-            Caller client = held.caller();
+        forEach(owned -> {
+            Caller client = owned.caller();
             leases.naming.disconnect(
-                    held.versioned(),
+                    owned.versioned(),
                     new Caller(
                             client.origin(),
                             client.identity(),
@@ -243,30 +243,30 @@ public final class ConnectionInstances {
     }
 
     synchronized void forget() {
-        forEach(held -> {
-            leases.memory.giveBack(bytes(held.versioned()));
-            leases.unfollow(held.versioned().key(), this);
+        forEach(owned -> {
+            leases.memory.giveBack(bytes(owned.versioned()));
+            leases.unfollow(owned.versioned().key(), this);
         });
         services.clear();
     }
 
     /** No client waits for these actions. After a refusal, the next renewal tries again, or the lease ends. */
-    private void forEach(Consumer<Held> action) {
-        for (Map<InstanceKey, Held> service : services.values()) {
-            for (Held held : service.values()) {
+    private void forEach(Consumer<Owned> action) {
+        for (Map<InstanceKey, Owned> service : services.values()) {
+            for (Owned owned : service.values()) {
                 try {
-                    action.accept(held);
+                    action.accept(owned);
                 } catch (NacosException refused) {
                     log.debug(
                             "the registry refused a change of {}: {}",
-                            held.versioned().key(),
+                            owned.versioned().key(),
                             refused.getMessage());
                 }
             }
         }
     }
 
-    private @Nullable Held held(InstanceKey key) {
+    private @Nullable Owned owned(InstanceKey key) {
         return services.getOrDefault(key.app(), Map.of()).get(key);
     }
 

@@ -108,7 +108,7 @@ public final class InstanceUpdates {
     }
 
     /** The registration of an instance that has a Nacos id. */
-    private record Found(LiveInstance held, Instance instance, NacosInstance stated) {
+    private record Found(LiveInstance stored, Instance instance, NacosInstance stated) {
         Optional<Updated> after(Outcome outcome) {
             return Naming.require(outcome) instanceof Outcome.NotFound
                     ? Optional.empty()
@@ -116,29 +116,29 @@ public final class InstanceUpdates {
         }
     }
 
-    private static Instance reported(LiveInstance held) {
-        return StatusState.unmarked(held.encoded().instance()).withStatus(report(held));
+    private static Instance reported(LiveInstance stored) {
+        return StatusState.unmarked(stored.encoded().instance()).withStatus(report(stored));
     }
 
     /** Each beat asks, so an instance without an override is not searched for the mark. */
-    private static InstanceStatus report(LiveInstance held) {
-        InstanceStatus stated = held.encoded().status();
-        return held.overriddenStatus() == InstanceStatus.UNKNOWN
+    private static InstanceStatus report(LiveInstance stored) {
+        InstanceStatus stated = stored.encoded().status();
+        return stored.overriddenStatus() == InstanceStatus.UNKNOWN
                 ? stated
-                : StatusState.markOf(held.encoded())
+                : StatusState.markOf(stored.encoded())
                         .filter(report -> report != InstanceStatus.UNKNOWN)
                         .orElse(stated);
     }
 
     private @Nullable Found find(InstanceKey key) {
-        LiveInstance held = naming.registry().registered(key);
-        if (held == null) {
+        LiveInstance stored = naming.registry().registered(key);
+        if (stored == null) {
             return null;
         }
-        Instance instance = reported(held);
-        return InstanceMapping.stated(instance, !held.kind().isPersistent())
+        Instance instance = reported(stored);
+        return InstanceMapping.stated(instance, !stored.kind().isPersistent())
                 .filter(stated -> stated.id().equals(key.id()))
-                .map(stated -> new Found(held, instance, stated))
+                .map(stated -> new Found(stored, instance, stated))
                 .orElse(null);
     }
 
@@ -198,9 +198,9 @@ public final class InstanceUpdates {
         if (!isRegisteredEnabled) {
             return override(key, InstanceStatus.UP, caller);
         }
-        LiveInstance held = naming.registry().own(key);
+        LiveInstance stored = naming.registry().own(key);
         // A needless request would renew the lease of a dead instance.
-        return held != null && held.kind().expires() && held.overriddenStatus() == InstanceStatus.UNKNOWN
+        return stored != null && stored.kind().expires() && stored.overriddenStatus() == InstanceStatus.UNKNOWN
                 ? completedFuture(new Outcome.Done())
                 : naming.apply(new Change.ClearOverride(key, null, Precondition.NONE), caller)
                         .settled();

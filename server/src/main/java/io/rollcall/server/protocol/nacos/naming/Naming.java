@@ -69,10 +69,10 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
      */
     public CompletableFuture<Void> register(Service service, NacosInstance nacos, Caller caller) {
         Instance instance = stored(service, nacos);
-        LiveInstance held = registry.registered(instance.key());
-        Instance repeated = instance.withLastDirtyTimestamp(version(held));
-        boolean isRepetition = held != null && held.encoded().instance().equals(repeated);
-        List<InstanceKey> replaced = held == null ? inOtherClusters(service, nacos, nacos.ephemeral()) : List.of();
+        LiveInstance stored = registry.registered(instance.key());
+        Instance repeated = instance.withLastDirtyTimestamp(version(stored));
+        boolean isRepetition = stored != null && stored.encoded().instance().equals(repeated);
+        List<InstanceKey> replaced = stored == null ? inOtherClusters(service, nacos, nacos.ephemeral()) : List.of();
         return settle(write(isRepetition ? repeated : newer(instance), mode(nacos), RegistrationKind.FULL, caller))
                 .thenCompose(done -> cancel(replaced, mode(nacos), caller));
     }
@@ -97,13 +97,13 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
         String address = named.address();
         String withCluster = address + ":";
         return instances(service).stream()
-                .filter(held -> held.key().id().startsWith(withCluster)
-                        || held.key().id().equals(address))
-                .filter(held -> held.kind().isPersistent() != ephemeral
-                        && !held.key().id().equals(named.id()))
-                .filter(held -> InstanceMapping.toNacos(Endpoint.of(held))
+                .filter(stored -> stored.key().id().startsWith(withCluster)
+                        || stored.key().id().equals(address))
+                .filter(stored -> stored.kind().isPersistent() != ephemeral
+                        && !stored.key().id().equals(named.id()))
+                .filter(stored -> InstanceMapping.toNacos(Endpoint.of(stored))
                         .filter(seen -> seen.address().equals(address)
-                                && seen.id().equals(held.key().id()))
+                                && seen.id().equals(stored.key().id()))
                         .isPresent())
                 .map(LiveInstance::key)
                 .toList();
@@ -127,13 +127,15 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
     /** Renews the lease of the instance at an address, and returns the instance. Empty if it has to register again. */
     public Optional<LiveInstance> beat(Service service, NacosInstance nacos, Caller caller) {
         InstanceKey key = locate(service, nacos, true);
-        LiveInstance held = registry.registered(key);
-        if (!renew(key, caller) || held == null) {
+        LiveInstance stored = registry.registered(key);
+        if (!renew(key, caller) || stored == null) {
             return Optional.empty();
         }
         // The version 0 marks an instance that came from an import or a last list, and not from its client.
         // A remembered instance must not register before the other nodes know that its client still runs.
-        return version(held) == 0 && held.kind() != InstanceKind.REMEMBERED ? Optional.empty() : Optional.of(held);
+        return version(stored) == 0 && stored.kind() != InstanceKind.REMEMBERED
+                ? Optional.empty()
+                : Optional.of(stored);
     }
 
     /** Returns false if the instance has to register again. */
@@ -150,14 +152,14 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
 
     /** Whether nothing has replaced or changed this registration, as far as this node knows. */
     public boolean isLatest(Instance versioned) {
-        LiveInstance held = registry.registered(versioned.key());
-        return held != null && held.encoded().instance().equals(versioned);
+        LiveInstance stored = registry.registered(versioned.key());
+        return stored != null && stored.encoded().instance().equals(versioned);
     }
 
     /** The version of an ephemeral instance; 0 if this node lists none, and empty if the id is persistent. */
     public OptionalLong ephemeralVersion(InstanceKey key) {
-        LiveInstance held = registry.registered(key);
-        return held != null && held.kind().isPersistent() ? OptionalLong.empty() : OptionalLong.of(version(held));
+        LiveInstance stored = registry.registered(key);
+        return stored != null && stored.kind().isPersistent() ? OptionalLong.empty() : OptionalLong.of(version(stored));
     }
 
     /** Removes an instance whose connection has closed, unless another registration has replaced it. */
@@ -178,12 +180,12 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
     }
 
     private Instance newer(Instance instance) {
-        long held = Math.min(version(registry.registered(instance.key())), Long.MAX_VALUE - 1);
-        return instance.withLastDirtyTimestamp(Math.max(wall.millis(), held + 1));
+        long stored = Math.min(version(registry.registered(instance.key())), Long.MAX_VALUE - 1);
+        return instance.withLastDirtyTimestamp(Math.max(wall.millis(), stored + 1));
     }
 
-    private static long version(@Nullable LiveInstance held) {
-        return held == null ? 0 : held.encoded().lastDirtyTimestamp();
+    private static long version(@Nullable LiveInstance stored) {
+        return stored == null ? 0 : stored.encoded().lastDirtyTimestamp();
     }
 
     private static Mode mode(NacosInstance instance) {

@@ -32,8 +32,8 @@ final class RemoteRules {
                 found.add(Finding.problem(
                         ended(copy + ": " + remote.failure()),
                         lookAt("that registry, and the setting 'remotes' of node " + node)));
-            } else if (remote.held() > 0) {
-                found.add(Finding.note(copy + ". The remote seems to have restarted, so " + remote.held()
+            } else if (remote.retained() > 0) {
+                found.add(Finding.note(copy + ". The remote seems to have restarted, so " + remote.retained()
                         + " of them stay for a lease without it."));
             } else if (remote.note() != null) {
                 found.add(Finding.note(copy + ". " + remote.note()));

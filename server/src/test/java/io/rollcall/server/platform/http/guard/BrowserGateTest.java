@@ -118,7 +118,7 @@ class BrowserGateTest {
     @ValueSource(strings = {"null", "", "http://localhost", "http://localhost:1"})
     void an_origin_that_is_not_the_address_of_the_request_is_foreign(String origin) throws IOException {
         ask(DRAIN, "Origin: " + origin + "\r\n").expect(403);
-        assertThat(node.held(ONE).status()).isEqualTo(InstanceStatus.UP);
+        assertThat(node.stored(ONE).status()).isEqualTo(InstanceStatus.UP);
     }
 
     @Test
@@ -133,7 +133,7 @@ class BrowserGateTest {
                     node.register("ORDERS", "drained-" + URI.create(origin).getHost());
             ask(DRAIN.replace("o-1", key.id()), "Connection: close\r\nOrigin: " + origin + "\r\n")
                     .expect(200);
-            assertThat(node.held(key).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+            assertThat(node.stored(key).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         }
     }
 

@@ -39,7 +39,7 @@ class EntryRestorerTest {
         BackupEntry entry = entry(InstanceStatus.OUT_OF_SERVICE);
         node.store.simulate(Fault.UNANSWERED);
         assertThat(restore(entry).failure()).isPresent();
-        assertThat(node.held(entry.key()).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        assertThat(node.stored(entry.key()).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 
         node.store.simulate(Fault.NONE);
         assertThat(restore(entry))
@@ -61,6 +61,6 @@ class EntryRestorerTest {
         assertThat(report.result().restored()).isZero();
         assertThat(report.result().left())
                 .containsExactly(new RestoreDocument.Left("DB", "db-1", "it changed during the restore"));
-        assertThat(node.held(INSTANCE.key()).status()).isEqualTo(InstanceStatus.DOWN);
+        assertThat(node.stored(INSTANCE.key()).status()).isEqualTo(InstanceStatus.DOWN);
     }
 }

@@ -34,7 +34,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
     }
 
     private InstanceStatus status() {
-        return node.held(ORDER).status();
+        return node.stored(ORDER).status();
     }
 
     private void seeCommand(String command) {
@@ -61,7 +61,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         see("#outcome", "o-1: All clients know that it is out of service. You can stop it.");
         see("#instances .mark", "drained");
         assertThat(status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
-        assertThat(node.held(above).status()).isEqualTo(InstanceStatus.UP);
+        assertThat(node.stored(above).status()).isEqualTo(InstanceStatus.UP);
 
         press("Undrain");
         seeCommand("undrain ORDERS o-1");
@@ -83,12 +83,12 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
 
         read("#outcome", "Do not stop it yet.");
         read("#instances .mark", "wait ");
-        assertThat(node.held(odd).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        assertThat(node.stored(odd).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 
         press("Undrain");
         confirm();
         see("#instances td.action", "Drain");
-        assertThat(node.held(odd).status()).isEqualTo(InstanceStatus.UP);
+        assertThat(node.stored(odd).status()).isEqualTo(InstanceStatus.UP);
     }
 
     @Test
@@ -138,7 +138,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
 
         read("#outcome", "host-1: its instances are out of service.");
         assertThat(List.of(ORDER, neighbour, elsewhere))
-                .extracting(key -> node.held(key).status())
+                .extracting(key -> node.stored(key).status())
                 .containsExactly(InstanceStatus.OUT_OF_SERVICE, InstanceStatus.OUT_OF_SERVICE, InstanceStatus.UP);
     }
 
@@ -154,8 +154,8 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         confirm();
         see("#outcome", "db.example:5432 is registered in DB.");
         InstanceKey entry = new InstanceKey("DB", "db.example:5432");
-        assertThat(node.held(entry).kind().isPersistent()).isTrue();
-        assertThat(node.held(entry).encoded().instance().metadata()).containsEntry("zone", "a=b");
+        assertThat(node.stored(entry).kind().isPersistent()).isTrue();
+        assertThat(node.stored(entry).encoded().instance().metadata()).containsEntry("zone", "a=b");
         try (LocalNode other = new LocalNode()) {
             CommandRun.at(
                             other,
@@ -173,8 +173,8 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
                             "--metadata",
                             "zone=a=b")
                     .expect(0);
-            assertThat(node.held(entry).encoded().instance())
-                    .isEqualTo(other.held(entry).encoded().instance());
+            assertThat(node.stored(entry).encoded().instance())
+                    .isEqualTo(other.stored(entry).encoded().instance());
         }
 
         fillEntry("zone=c");
@@ -201,7 +201,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         seeCommand("register DB --persistent --id named.example:5432 --host named.example --port 5432");
         confirm();
         see("#outcome", "named.example:5432 is registered in DB.");
-        assertThat(node.held(new InstanceKey("DB", "named.example:5432"))
+        assertThat(node.stored(new InstanceKey("DB", "named.example:5432"))
                         .encoded()
                         .instance()
                         .ipAddr())

@@ -45,7 +45,7 @@ class ContextPathBrowserTest extends HeadlessBrowserTest {
         see("dialog pre", "rollcall drain ORDERS o-1 --at " + origin + "/registry");
         confirm();
         see("#instances td.action", "Undrain");
-        assertThat(secured.held(order).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        assertThat(secured.stored(order).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 
         press("Log out");
         browser.navigate().refresh();

@@ -38,7 +38,7 @@ class ForeignPageBrowserTest extends HeadlessBrowserTest {
     }
 
     private InstanceStatus status() {
-        return node.held(ONE).status();
+        return node.stored(ONE).status();
     }
 
     @Test

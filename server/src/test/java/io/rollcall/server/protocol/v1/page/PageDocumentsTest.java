@@ -185,7 +185,7 @@ class PageDocumentsTest {
             cluster.node("a").persist(database);
             cluster.settle();
             cluster.time.passUntil("all nodes have the verdict", () -> nodes.stream()
-                    .allMatch(each -> each.held(database.key()).status() == InstanceStatus.DOWN));
+                    .allMatch(each -> each.stored(database.key()).status() == InstanceStatus.DOWN));
 
             // The check may just have moved to another node, which needs its timer to take it over.
             for (LocalNode each : nodes) {

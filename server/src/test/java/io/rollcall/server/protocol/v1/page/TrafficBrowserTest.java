@@ -106,10 +106,10 @@ class TrafficBrowserTest extends HeadlessBrowserTest {
         confirm();
 
         see("#outcome", "host-1: its drains have ended.");
-        assertThat(node.held(order).status()).isEqualTo(InstanceStatus.UP);
-        assertThat(node.held(stock).status()).isEqualTo(InstanceStatus.UP);
-        assertThat(node.held(down).status()).isEqualTo(InstanceStatus.DOWN);
-        assertThat(node.held(other).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        assertThat(node.stored(order).status()).isEqualTo(InstanceStatus.UP);
+        assertThat(node.stored(stock).status()).isEqualTo(InstanceStatus.UP);
+        assertThat(node.stored(down).status()).isEqualTo(InstanceStatus.DOWN);
+        assertThat(node.stored(other).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
     }
 
     @Test

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /** Keeps calls in order until they are released. From then on, it runs each call at once. Thread-safe. */
-final class HeldCalls {
-    private final Queue<Runnable> held = new ArrayDeque<>();
+final class DeferredCalls {
+    private final Queue<Runnable> deferred = new ArrayDeque<>();
     private boolean released;
 
     /** @param call must not block */
@@ -13,21 +13,21 @@ final class HeldCalls {
         if (released) {
             call.run();
         } else {
-            held.add(call);
+            deferred.add(call);
         }
     }
 
     synchronized void release() {
         released = true;
-        while (!held.isEmpty()) {
-            held.remove().run();
+        while (!deferred.isEmpty()) {
+            deferred.remove().run();
         }
     }
 
-    /** Drops the calls that are held. Returns whether there were any. */
+    /** Drops the calls that are deferred. Returns whether there were any. */
     synchronized boolean drop() {
-        boolean any = !held.isEmpty();
-        held.clear();
+        boolean any = !deferred.isEmpty();
+        deferred.clear();
         return any;
     }
 }
