@@ -7,11 +7,16 @@ import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 /** A version of Rollcall. The jars of earlier ones are in the folder that {@code -Dreleases} names. */
 public enum RollcallJar {
@@ -19,6 +24,8 @@ public enum RollcallJar {
     SECOND("80f284d7"),
     THIRD("d8c23127"),
     FOURTH("a1d8fab2"),
+    /** Only tests with {@code @LongRun} may use the jars of the releases before this one. */
+    LAST("82508503"),
     CURRENT("");
 
     private final String commit;
@@ -44,6 +51,20 @@ public enum RollcallJar {
                 : Needs.file(
                         Path.of(System.getProperty("releases", "../target/releases"), "rollcall-" + commit + ".jar"),
                         ".ci/build-releases");
+    }
+
+    /** Unpacks the files that this release wrote. The script {@code record} beside the archives describes them. */
+    public void unpackData(Path folder) throws IOException {
+        try (ZipFile zip = new ZipFile("src/test/resources/fixtures/releases/" + commit + ".zip")) {
+            for (ZipEntry entry : Collections.list(zip.entries())) {
+                Path file = folder.resolve(entry.getName());
+                if (entry.isDirectory()) {
+                    Files.createDirectories(file);
+                } else {
+                    Files.copy(zip.getInputStream(entry), file);
+                }
+            }
+        }
     }
 
     /** Starts this version through the command {@code launcher}, which executes the rest of its arguments. */

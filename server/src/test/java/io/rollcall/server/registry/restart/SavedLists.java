@@ -3,15 +3,29 @@ package io.rollcall.server.registry.restart;
 import io.rollcall.replication.replica.state.SavedInstance;
 import io.rollcall.server.platform.config.Config;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Reads the last list of a node in another process. */
+/** Gives tests access to the last list of a node in another process. */
 public final class SavedLists {
     private SavedLists() {}
+
+    /** Gives a recorded list the present time and another port, because a node ignores it otherwise. The entries stay. */
+    public static void adopt(Path file, int port) throws IOException {
+        ListFormat.Header old;
+        try (InputStream in = Files.newInputStream(file)) {
+            old = ListFormat.Header.read(in);
+        }
+        ListFormat.Header now = new ListFormat.Header(
+                new ListFile.Address(port, false), System.currentTimeMillis(), old.length(), old.checksum());
+        Files.write(file, now.bytes().array(), StandardOpenOption.WRITE);
+    }
 
     /** Returns what a start would restore now; nothing while the file is missing or being written. */
     public static List<SavedInstance> read(Path dataDirectory, String name, int port) {

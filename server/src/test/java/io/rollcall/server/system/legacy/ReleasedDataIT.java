@@ -1,0 +1,150 @@
+package io.rollcall.server.system.legacy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rollcall.server.CommandRun;
+import io.rollcall.server.process.ProcessCluster;
+import io.rollcall.server.process.RaftMembers;
+import io.rollcall.server.process.RollcallJar;
+import io.rollcall.server.process.RollcallProcess;
+import io.rollcall.server.process.traffic.LedgerEntry;
+import io.rollcall.server.process.traffic.SecuredNode;
+import io.rollcall.server.registry.restart.SavedLists;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Ports;
+import io.rollcall.testkit.TestIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Starts the packaged jar on the files that each release wrote. */
+@Tag("system")
+class ReleasedDataIT {
+    @TempDir
+    Path folder = Path.of(".");
+
+    /** Returns the stored fields of each instance in a Eureka list, by id. */
+    private static Map<String, JsonNode> instances(JsonNode list) {
+        Map<String, JsonNode> instances = new TreeMap<>();
+        for (JsonNode instance : list.findParents("instanceId")) {
+            instances.put(
+                    instance.path("instanceId").asText(),
+                    ((ObjectNode) instance)
+                            .retain("app", "hostName", "ipAddr", "port", "status", "overriddenStatus", "metadata"));
+        }
+        return instances;
+    }
+
+    private void assertLists(RollcallProcess node, String namespace) throws IOException {
+        Map<String, JsonNode> recorded = instances(
+                new ObjectMapper().readTree(folder.resolve(namespace + ".json").toFile()));
+        assertThat(recorded).isNotEmpty();
+        Eventually.asserted(() -> assertThat(instances(node.json("/ns/" + namespace + "/eureka/apps")))
+                .isEqualTo(recorded));
+    }
+
+    private boolean has(String file) {
+        return Files.exists(folder.resolve(file));
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CURRENT")
+    void a_node_lists_what_the_release_listed_and_restores_its_backup(RollcallJar release) throws IOException {
+        release.unpackData(folder);
+        try (RollcallProcess node = new RollcallProcess("name=a", "data-dir=data", "health.enabled=false")) {
+            useOptionalFiles(node);
+            node.in(folder).started();
+
+            assertLists(node, "public");
+            if (has("dev.json")) {
+                assertLists(node, "dev");
+            }
+            JsonNode amazon = node.json("/eureka/apps/GO/amazon").path("instance");
+            assertThat(amazon.at("/dataCenterInfo/@class").asText()).isEqualTo("com.netflix.appinfo.AmazonInfo");
+            assertThat(amazon.path("vipAddress").asText()).isEqualTo("GO");
+            if (has("entries.gz")) {
+                assertRestores(node);
+            }
+            new LedgerEntry("later", 1).awaitPut(node);
+        }
+    }
+
+    private void useOptionalFiles(RollcallProcess node) throws IOException {
+        if (has("access")) {
+            String login = Files.readString(folder.resolve("login")).strip();
+            node.with("access.file=access").callAs(new SecuredNode(node.url(), node.client(), login));
+        }
+        if (has("data/a+list")) {
+            SavedLists.adopt(folder.resolve("data/a+list"), node.port());
+            node.with("remember=true");
+        }
+        if (has("data/a+copy-west")) {
+            String url = "http://127.0.0.1:" + Ports.refusing() + "/eureka/";
+            // In place of a port, the release stores this hash of the remote's settings.
+            SavedLists.adopt(folder.resolve("data/a+copy-west"), Objects.hash(Set.of(url), "public", List.of()));
+            node.with("remotes=west=" + url, "fallback=public=west");
+        }
+    }
+
+    private void assertRestores(RollcallProcess node) throws IOException {
+        for (String entry : List.of("DB/in-snapshot", "DB/checked", "QUEUE/in-log", "GO/amazon")) {
+            Eventually.until(entry + " is gone", () -> node.status("DELETE", "/eureka/apps/" + entry, "") == 404);
+        }
+        CommandRun.of(
+                        "snapshot",
+                        "restore",
+                        folder.resolve("entries.gz").toString(),
+                        "--at=http://" + node.address(),
+                        "--credentials-file=" + folder.resolve("login"))
+                .expect(0);
+        assertLists(node, "public");
+    }
+
+    @Test
+    void a_stopped_cluster_of_the_first_release_starts_with_tls_and_sends_its_snapshot_to_a_new_member()
+            throws IOException {
+        RollcallJar.FIRST.unpackData(folder);
+        TestIdentity identity = TestIdentity.create(folder, "member");
+        // The first release took the byte order mark for a part of the secret.
+        Path secret = Files.writeString(folder.resolve("secret"), "\uFEFF0123456789abcdef0123456789abcdef\r\n");
+        try (ProcessCluster cluster = new ProcessCluster(folder)
+                .persistent()
+                .with("data-dir=" + folder.resolve("cluster"), "cluster-secret-file=" + secret, "health.enabled=false")
+                .with(RaftMembers.tls(identity, identity.certificate()))
+                .start()) {
+            for (RollcallProcess node : cluster.nodes) {
+                assertLists(node, "public");
+                Eventually.until("a snapshot", () -> node.status("POST", "/api/v1/raft/snapshot", "") == 200);
+            }
+
+            RollcallProcess leader = cluster.awaitLeader();
+            RollcallProcess gone = cluster.without(leader).get(0);
+            CommandRun.of("raft", "remove", gone.name(), "--at", leader.url()).expect(0);
+            gone.close();
+            RollcallProcess added = cluster.replace(gone, "d");
+            CommandRun.of("raft", "add", cluster.members().member("d"), "--at", leader.url())
+                    .expect(0);
+            added.awaitReady();
+
+            assertLists(added, "public");
+            assertThat(added.raft().path("snapshotIndex").asLong()).isPositive();
+            // A majority now needs the new member.
+            leader.kill();
+            new LedgerEntry("later", 1).awaitPut(added);
+            assertThat(cluster.output()).doesNotContain("NoClassDefFoundError", "ClassNotFoundException");
+        }
+    }
+}
