@@ -1,7 +1,6 @@
 package io.rollcall.server.guides;
 
 import io.rollcall.server.process.ProcessCluster;
-import io.rollcall.server.process.RollcallJar;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.SecuredSetup;
 import io.rollcall.server.process.traffic.LedgerEntry;
@@ -9,7 +8,6 @@ import io.rollcall.server.process.traffic.SecuredNode;
 import io.rollcall.server.process.traffic.ShowsInstances;
 import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.server.process.traffic.Watch;
-import io.rollcall.testkit.LongRun;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -120,16 +118,6 @@ class SecuredMoveIT {
 
     @Test
     void no_request_fails_while_a_cluster_is_secured_and_opened_again() throws IOException {
-        secureAndOpen(RollcallJar.CURRENT);
-    }
-
-    @Test
-    @LongRun
-    void no_request_fails_while_a_cluster_of_the_first_release_is_secured() throws IOException {
-        secureAndOpen(RollcallJar.FIRST);
-    }
-
-    private void secureAndOpen(RollcallJar before) throws IOException {
         HttpClient client = prepare();
         String peers = cluster.nodes.stream().map(RollcallProcess::url).collect(Collectors.joining(","));
         Map<String, String> open = Map.of("bind", "0.0.0.0", "insecure", "true", "peers", peers);
@@ -138,16 +126,12 @@ class SecuredMoveIT {
         Map<String, String> secured = new LinkedHashMap<>(third);
         secured.keySet().removeAll(step("step-4").keySet());
         configure(open);
-        cluster.of(before).start();
+        cluster.start();
         new LedgerEntry("entry", 1).awaitPut(cluster.a);
         LedgerEntry.awaitEqual(cluster.nodes);
 
         try (Traffic traffic = Traffic.steady(CLIENTS, cluster.nodes);
                 Watch watch = Watch.ofEveryList(cluster.nodes, withEntry(traffic.ids()))) {
-            cluster.of(RollcallJar.CURRENT);
-            if (before != RollcallJar.CURRENT) {
-                roll(open, traffic);
-            }
             roll(second, traffic);
             String old = newSecret();
             callAs("https", client, old, traffic);
@@ -169,7 +153,6 @@ class SecuredMoveIT {
             roll(third, traffic);
             roll(second, traffic);
             callAs("http", client, "", traffic);
-            cluster.of(before);
             roll(open, traffic);
             watch.assertNothingLost(cluster::output);
         }

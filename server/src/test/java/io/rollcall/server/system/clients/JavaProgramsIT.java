@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.server.process.RollcallJar;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.LongRun;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
 import java.io.File;
@@ -94,9 +95,21 @@ class JavaProgramsIT {
         assertExampleRuns("-p", path(CLIENT, OLDEST, folder.toString()), "-m", "shop/shop.Shop");
     }
 
+    @Test
+    void it_runs_when_compiled_against_the_last_release() throws IOException {
+        assertRunsWhenCompiledAgainst(RollcallJar.LAST);
+    }
+
+    @LongRun
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CURRENT")
-    void it_runs_when_compiled_against_an_earlier_release(RollcallJar release) throws IOException {
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"LAST", "CURRENT"})
+    void it_runs_when_compiled_against_an_older_release(RollcallJar release) throws IOException {
+        assertRunsWhenCompiledAgainst(release);
+    }
+
+    private void assertRunsWhenCompiledAgainst(RollcallJar release) throws IOException {
         compile("-proc:none", "-cp", release.file().toString(), example(""));
 
         assertExampleRuns("-cp", path(CLASS_PATH, folder.toString()), "Shop");

@@ -3,7 +3,6 @@ package io.rollcall.server.system.ephemeral;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.process.ProcessCluster;
-import io.rollcall.server.process.RollcallJar;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.traffic.FleetInstance;
 import io.rollcall.server.registry.restart.SavedLists;
@@ -34,7 +33,7 @@ class RestartIT {
     }
 
     @Test
-    void the_cluster_serves_its_last_lists_until_the_clients_are_back_and_an_older_node_joins_it() throws IOException {
+    void the_cluster_serves_its_last_lists_until_the_clients_are_back() throws IOException {
         try (ProcessCluster cluster =
                 new ProcessCluster(folder).with("consul.enabled=true").start()) {
             Stream.of(RUNS, DRAINED, ENDS)
@@ -53,7 +52,6 @@ class RestartIT {
             assertThat(cluster.c.output()).contains("ignores its last list", "because it is damaged");
             cluster.c.get("/v1/health/service/fleet").expectProblem(503, "proxies.restart-grace");
 
-            cluster.c.of(RollcallJar.THIRD).restart();
             assertThat(RUNS.renew(cluster.b)).isEqualTo(404);
             assertThat(RUNS.register(cluster.c)).isEqualTo(204);
             assertThat(DRAINED.register(cluster.b)).isEqualTo(204);

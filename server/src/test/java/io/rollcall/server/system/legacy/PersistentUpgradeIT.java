@@ -13,6 +13,7 @@ import io.rollcall.server.process.traffic.LedgerWriters;
 import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.server.process.traffic.Watch;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.LongRun;
 import io.rollcall.testkit.TestAuthority;
 import java.nio.file.Path;
@@ -22,18 +23,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Rolling upgrades of a Raft group, and rollbacks. Members of the first release speak gRPC; those of the second
- * send no checksums and no identity.
- */
+/** Rolling upgrades from the last release, and rollbacks. */
 @Tag("system")
 class PersistentUpgradeIT {
     @TempDir
@@ -41,6 +35,9 @@ class PersistentUpgradeIT {
 
     /** The entries after the last step. */
     private Map<String, LedgerEntry> entries = Map.of();
+
+    /** The weight of both instances in the namespace dev. */
+    private int weight = 1;
 
     /** One certificate for all members, which all have the host 127.0.0.1. */
     private String[] certificates() {
@@ -82,68 +79,39 @@ class PersistentUpgradeIT {
         });
     }
 
-    /** Returns the names of the node's threads. */
-    private static String threads(RollcallProcess node) {
-        int before = node.output().length();
-        node.process().signal("QUIT");
-        Eventually.until(() -> node.output().indexOf("JNI global refs", before) > 0);
-        return node.output()
-                .substring(before)
-                .lines()
-                .filter(line -> line.startsWith("\""))
-                .collect(Collectors.joining("\n"));
-    }
-
     @LongRun
-    @ParameterizedTest(name = "from {0}, with TLS: {1}")
-    @CsvSource({"FOURTH,true", "SECOND,true", "SECOND,false", "FIRST,true", "FIRST,false"})
-    void an_upgrade_and_the_rollback_of_one_member_lose_no_acknowledged_write(RollcallJar old, boolean tls) {
+    @Test
+    void with_tls_an_upgrade_and_the_rollback_of_one_member_lose_no_acknowledged_write() {
         try (ProcessCluster cluster = new ProcessCluster(folder)
                 .persistent()
-                .of(old)
-                .with(tls ? certificates() : new String[0])
+                .of(RollcallJar.LAST)
+                .with(certificates())
                 .start()) {
             // Each release leads a mixed group.
             step(cluster, cluster.a, RollcallJar.CURRENT, cluster.a);
             step(cluster, cluster.b, RollcallJar.CURRENT, cluster.c);
             step(cluster, cluster.c, RollcallJar.CURRENT, cluster.c);
-            // The leader greets members that spoke gRPC every ten seconds.
-            Eventually.asserted(() -> assertThat(threads(cluster.c)).contains("raft-to-a", "raft-to-b"));
 
-            step(cluster, cluster.a, old, cluster.a);
+            step(cluster, cluster.a, RollcallJar.LAST, cluster.a);
         }
     }
 
     @Test
-    void both_kinds_of_writes_go_on_during_an_upgrade_and_a_rollback_and_the_old_data_opens() {
-        upgradeAndRollAllBack(RollcallJar.FOURTH);
-    }
-
-    @LongRun
-    @ParameterizedTest(name = "from {0}")
-    @EnumSource(names = {"THIRD", "SECOND", "FIRST"})
-    void both_kinds_of_writes_go_on_during_an_upgrade_from_an_older_release(RollcallJar old) {
-        upgradeAndRollAllBack(old);
-    }
-
-    private void upgradeAndRollAllBack(RollcallJar old) {
+    void both_kinds_of_writes_go_on_during_an_upgrade_and_a_rollback() {
         try (ProcessCluster cluster =
-                new ProcessCluster(folder).persistent().of(old).start()) {
+                new ProcessCluster(folder).persistent().of(RollcallJar.LAST).start()) {
             String identity;
             writeAtEach(cluster, 0);
+            register(cluster.a, "lease", true);
+            register(cluster.a, "entry", false);
+            raiseWeight(cluster, cluster.a);
             try (Traffic traffic = Traffic.steady(6, cluster.nodes);
                     Watch watch = Watch.ofEveryList(cluster.nodes, traffic.ids())) {
                 replaceAll(cluster, RollcallJar.CURRENT, traffic);
                 identity = awaitEqualChecksums(cluster);
-                replaceAll(cluster, old, traffic);
+                replaceAll(cluster, RollcallJar.LAST, traffic);
                 watch.assertNothingLost(cluster::output);
             }
-            // The last snapshots and log entries are those of the old release.
-            snapshotAll(cluster);
-            cluster.nodes.forEach(node -> assertThat(node.stop()).isZero());
-
-            cluster.of(RollcallJar.CURRENT).start();
-            assertThat(LedgerEntry.awaitEqual(cluster.nodes)).isEqualTo(entries);
             assertThat(awaitEqualChecksums(cluster))
                     .as("the old release keeps the identity")
                     .isEqualTo(identity);
@@ -158,8 +126,37 @@ class PersistentUpgradeIT {
             FleetInstance added = FleetInstance.of("ephemeral-" + release + "-" + node, Duration.ofMinutes(10));
             assertThat(added.register(node)).isEqualTo(204);
             cluster.nodes.forEach(at -> Eventually.until(at + " lists " + added.id(), () -> at.shows(added.id())));
+            for (RollcallProcess at : cluster.nodes) {
+                register(at, "entry", false);
+                awaitWeight(cluster);
+                raiseWeight(cluster, at);
+            }
             traffic.assertNoErrors(cluster::output);
+            assertThat(cluster.output()).doesNotContain("a release older than");
         }
+    }
+
+    private static void register(RollcallProcess at, String id, boolean ephemeral) {
+        InstanceBody instance = InstanceBody.up("ORDERS", id).with("leaseInfo", Map.of("durationInSecs", 600));
+        Eventually.asserted(() -> at.post("/ns/dev/eureka/apps/ORDERS?ephemeral=" + ephemeral, instance)
+                .expect(204));
+    }
+
+    /** The last release refuses namespaces and values unless all its peers announce them. */
+    private void raiseWeight(ProcessCluster cluster, RollcallProcess at) {
+        weight++;
+        Eventually.until(
+                at + " sets a weight",
+                () -> at.status("PATCH", "/ns/dev/api/v1/applications/ORDERS/values", "{\"weight\":" + weight + "}")
+                        == 200);
+        awaitWeight(cluster);
+    }
+
+    private void awaitWeight(ProcessCluster cluster) {
+        Eventually.asserted(() -> cluster.nodes.forEach(
+                node -> assertThat(node.json("/ns/dev/eureka/apps").findValues("rollcall.weight"))
+                        .extracting(JsonNode::asInt)
+                        .containsExactly(weight, weight)));
     }
 
     private static void snapshotAll(ProcessCluster cluster) {

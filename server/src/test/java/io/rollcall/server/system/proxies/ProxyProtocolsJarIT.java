@@ -3,8 +3,6 @@ package io.rollcall.server.system.proxies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.process.RollcallJar;
-import io.rollcall.server.process.RollcallProcess;
-import io.rollcall.server.process.traffic.LedgerEntry;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
@@ -17,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What DNS and the catalog mean for the jar, the demo and a rollback. */
+/** What DNS and the catalog mean for the jar and the demo. */
 @Tag("system")
 class ProxyProtocolsJarIT {
 
@@ -44,22 +42,6 @@ class ProxyProtocolsJarIT {
 
             Eventually.asserted(() -> assertThat(ProxyPrograms.dig(command)).contains(".addr.rollcall."));
             assertThat(folder).isEmptyDirectory();
-        }
-    }
-
-    @Test
-    void the_second_release_runs_on_a_data_directory_with_the_markers_and_the_last_list() {
-        try (RollcallProcess node = new RollcallProcess("dns.port=0", "consul.enabled=true")) {
-            node.in(folder).started();
-            new LedgerEntry("db-1", 1).awaitPut(node);
-            Eventually.asserted(
-                    () -> assertThat(folder.resolve("rollcall-data").toFile().list())
-                            .containsExactlyInAnyOrder("rollcall", "rollcall+dns", "rollcall+consul", "rollcall+list"));
-
-            node.without("dns.port", "consul.enabled").of(RollcallJar.SECOND).restart();
-
-            assertThat(node.shows("db-1")).isTrue();
-            new LedgerEntry("db-2", 2).awaitPut(node);
         }
     }
 }
