@@ -66,7 +66,7 @@
     <jaxrs.version>3.1.0</jaxrs.version>
     <stax2.version>4.3.0</stax2.version>
     <snakeyaml.version>2.5</snakeyaml.version>
-    <!-- For the Nacos port. Ratis has its own copy, which only members of the cluster reach. -->
+    <!-- For the Nacos port. -->
     <grpc.version>1.86.0</grpc.version>
     <!-- The one that this gRPC is built with. -->
     <guava.version>33.7.2-jre</guava.version>
@@ -176,11 +176,6 @@
       <dependency>
         <groupId>org.apache.ratis</groupId>
         <artifactId>ratis-client</artifactId>
-        <version>${ratis.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.ratis</groupId>
-        <artifactId>ratis-grpc</artifactId>
         <version>${ratis.version}</version>
       </dependency>
       <dependency>

@@ -208,10 +208,21 @@
               <outputFile>${project.build.directory}/rollcall.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <filters>
-                <!-- The same classes are in the jar of JSpecify. -->
+                <!-- Members use neither gRPC nor Netty's sockets. The log of Ratis needs Netty's util and buffer. -->
                 <filter>
                   <artifact>org.apache.ratis:ratis-thirdparty-misc</artifact>
                   <excludes>
+                    <exclude>META-INF/native/**</exclude>
+                    <exclude>META-INF/native-image/**</exclude>
+                    <exclude>META-INF/services/**</exclude>
+                    <exclude>org/apache/ratis/thirdparty/io/grpc/**</exclude>
+                    <exclude>org/apache/ratis/thirdparty/io/perfmark/**</exclude>
+                    <exclude>org/apache/ratis/thirdparty/io/netty/bootstrap/**</exclude>
+                    <exclude>org/apache/ratis/thirdparty/io/netty/channel/**</exclude>
+                    <exclude>org/apache/ratis/thirdparty/io/netty/handler/**</exclude>
+                    <exclude>org/apache/ratis/thirdparty/io/netty/internal/**</exclude>
+                    <exclude>org/apache/ratis/thirdparty/io/netty/resolver/**</exclude>
+                    <!-- The same classes are in the jar of JSpecify. -->
                     <exclude>org/jspecify/**</exclude>
                   </excludes>
                 </filter>
@@ -277,7 +288,7 @@
                     <Implementation-Title>Rollcall</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>
                     <Multi-Release>true</Multi-Release>
-                    <!-- What the network library below Raft asks for on JDK 22 and later. -->
+                    <!-- Netty asks for this entry on JDK 22 and later. -->
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                   </manifestEntries>
                 </transformer>

@@ -25,7 +25,7 @@ class AsleepTest {
             assertThat(Thread.getAllStackTraces().keySet())
                     .filteredOn(thread -> !before.contains(thread))
                     .extracting(Thread::getName)
-                    .noneMatch(name -> name.contains("raft") || name.contains("grpc"));
+                    .noneMatch(name -> name.contains("raft"));
         }
     }
 }

@@ -109,10 +109,7 @@ final class ArchitectureRules {
             .that()
             .resideOutsideOfPackage("io.rollcall.raft.transport..")
             .should()
-            .dependOnClassesThat(isBelow(List.of(
-                            "org.apache.ratis.grpc",
-                            "org.apache.ratis.thirdparty.io",
-                            "org.apache.ratis.server.leader"))
+            .dependOnClassesThat(isBelow(List.of("org.apache.ratis.thirdparty.io", "org.apache.ratis.server.leader"))
                     .or(named(
                             "org.apache.ratis.server.RaftServerRpc",
                             "org.apache.ratis.server.ServerFactory",

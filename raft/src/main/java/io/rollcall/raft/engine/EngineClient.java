@@ -122,7 +122,7 @@ public final class EngineClient {
         }
     }
 
-    /** Sends a request and does not wait. It fails for a member of an older release. */
+    /** Sends a request and does not wait. */
     private <T> CompletableFuture<T> call(RaftPeerId to, MemberCall call, MessageLite request, Decoder<T> answer) {
         try {
             return MemberAnswers.call(rpc.link(to), call, request, answer);

@@ -4,11 +4,9 @@ import io.rollcall.raft.entry.Batch;
 import io.rollcall.raft.entry.BatchCodec;
 import io.rollcall.raft.log.LogFile;
 import io.rollcall.raft.model.RaftSettings;
-import io.rollcall.raft.transport.GrpcMembers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.client.RaftClientConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys.Log;
@@ -30,7 +28,6 @@ public final class EngineProperties {
         // The engine's default is below /tmp.
         RaftServerConfigKeys.setStorageDir(
                 properties, List.of(settings.engineDirectory().toFile()));
-        GrpcMembers.configure(properties);
         elections(properties, settings);
         log(properties, settings);
         // Snapshotter takes snapshots beside the apply thread. The engine's automatic snapshots would block every
@@ -43,7 +40,6 @@ public final class EngineProperties {
                 properties, millis(settings.election().multipliedBy(6).plusSeconds(3)));
         // Proposers retry for two seconds, or for 30 while a lone node starts.
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, TimeDuration.valueOf(60, TimeUnit.SECONDS));
-        RaftClientConfigKeys.Rpc.setRequestTimeout(properties, millis(RaftSettings.TIME_LIMIT));
         return properties;
     }
 

@@ -6,9 +6,7 @@ import io.rollcall.raft.transport.MemberRpc;
 import io.rollcall.raft.transport.RaftPeers;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
@@ -166,32 +164,5 @@ public final class GroupState {
 
     private static RaftPeerId id(ServerRpcProto follower) {
         return RaftPeerId.valueOf(follower.getId().getId());
-    }
-
-    /** Followers that lack entries but need no snapshot first, with the index of their last entry. */
-    public Map<RaftPeerId, Long> lagging() {
-        Map<RaftPeerId, Long> lagging = new HashMap<>();
-        RaftServer.Division leading =
-                division().filter(one -> one.getInfo().isLeader()).orElse(null);
-        if (leading == null || !leading.getRaftLog().isOpened()) {
-            return lagging;
-        }
-        List<ServerRpcProto> followers = followers(leading.getInfo());
-        // The arrays have the order of the followers. During a membership change, one follower may be taken for
-        // another. The only effect is a needless new connection.
-        long[] matched = leading.getInfo().getFollowerMatchIndices();
-        long[] next = leading.getInfo().getFollowerNextIndices();
-        if (matched == null || next == null || matched.length != followers.size() || next.length != followers.size()) {
-            return lagging; // This member no longer leads, or the members have changed.
-        }
-        long last = leading.getRaftLog().getNextIndex() - 1;
-        long first = leading.getRaftLog().getStartIndex();
-        for (int i = 0; i < followers.size(); i++) {
-            // A follower that needs the first entry may need the snapshot before it.
-            if (matched[i] < last && next[i] > first) {
-                lagging.put(id(followers.get(i)), matched[i]);
-            }
-        }
-        return lagging;
     }
 }

@@ -61,7 +61,7 @@ public record HistoryGuard(String self, EntryMachine machine, Divergence diverge
 
     /**
      * Refuses entries that contradict what this member has applied, and stops the member: a current leader has every
-     * committed entry. This also protects from leaders that send no fingerprint.
+     * committed entry.
      */
     @Override
     public void check(AppendEntriesRequestProto request, RaftServer server) throws IOException {

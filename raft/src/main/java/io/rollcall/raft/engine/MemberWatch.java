@@ -7,6 +7,7 @@ import io.rollcall.raft.model.StoreStatus.Role;
 import io.rollcall.raft.transport.MemberAnswers;
 import io.rollcall.raft.transport.MemberRpc;
 import io.rollcall.raft.transport.link.FailedRequestException;
+import io.rollcall.raft.transport.link.OlderMemberException;
 import io.rollcall.raft.transport.link.RefusedGreetingException;
 import java.io.IOException;
 import java.time.Duration;
@@ -85,7 +86,7 @@ public final class MemberWatch {
     public void ask(long nowNanos) {
         List<RaftPeerId> others = group.members().stream()
                 .map(RaftPeer::getId)
-                .filter(id -> !client.isSelf(id) && !rpc.isOlder(id))
+                .filter(id -> !client.isSelf(id))
                 .toList();
         watched.keySet().retainAll(others);
         for (RaftPeerId id : others) {
@@ -117,8 +118,8 @@ public final class MemberWatch {
             member.answer = info != null ? answer(info, committed) : withoutRole(member.answer);
             IOException failure = info != null ? null : MemberAnswers.failure(failed);
             member.reachable = failure == null || isAnswer(failure);
-            String refusal = failure instanceof RefusedGreetingException refused
-                    ? refused.refusal().reason()
+            String refusal = failure instanceof RefusedGreetingException || failure instanceof OlderMemberException
+                    ? String.valueOf(failure.getMessage())
                     : "";
             if (!refusal.isEmpty() && !refusal.equals(member.refusal)) {
                 log.warn("the connection to the Raft member {} is refused: {}", id, refusal);
@@ -185,7 +186,7 @@ public final class MemberWatch {
         boolean follows = group.role() == Role.LEADER
                 && rpc.isReached(id)
                 && !group.silentFor(SILENCE).contains(id);
-        boolean reachable = answers || follows || rpc.isOlder(id);
+        boolean reachable = answers || follows;
         Agreement entries = comparisons.verdict(id.toString());
         if (answer == null) {
             return new MemberView(Role.NONE, reachable, OptionalLong.empty(), entries);

@@ -58,7 +58,7 @@ final class ChecksumRound {
             report(member, comparisons.verdict(member));
             CompletableFuture<?> last = questions.get(member);
             RaftPeerId id = RaftPeerId.valueOf(member);
-            if ((last == null || last.isDone()) && !running.rpc().isOlder(id)) {
+            if (last == null || last.isDone()) {
                 questions.put(
                         member,
                         running.client().fingerprint(id).whenComplete((theirs, failed) -> heard(running, id, theirs)));

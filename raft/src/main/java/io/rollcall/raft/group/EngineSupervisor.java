@@ -394,7 +394,6 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
             }
         }
         loop.close();
-        reconnector.close();
         requests.close();
     }
 }

@@ -7,6 +7,7 @@ import io.rollcall.raft.engine.GroupState;
 import io.rollcall.raft.model.Member;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.transport.RaftPeers;
+import io.rollcall.raft.transport.link.OlderMemberException;
 import io.rollcall.raft.transport.link.RefusedGreetingException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -76,9 +77,9 @@ public record GroupSurvey(
                 }
             } catch (GroupMismatchException another) {
                 elsewhere.add(other.id());
-            } catch (RefusedGreetingException refused) {
-                silent.put(other.id(), refused.refusal().reason());
-                refusing.add(other.id() + " (" + refused.refusal().reason() + ")");
+            } catch (RefusedGreetingException | OlderMemberException refused) {
+                silent.put(other.id(), String.valueOf(refused.getMessage()));
+                refusing.add(other.id() + " (" + refused.getMessage() + ")");
             } catch (IOException | RuntimeException failed) {
                 silent.put(other.id(), reason(failed));
             }
@@ -89,9 +90,6 @@ public record GroupSurvey(
     /** Says in plain words why a request to another member failed. The engine passes on texts of its libraries. */
     public static String reason(Exception failed) {
         String message = String.valueOf(failed.getMessage());
-        if (message.contains("DEADLINE_EXCEEDED")) {
-            return "no answer in time";
-        }
         // A member opens its port before its log.
         if (message.contains("uninitialized")) {
             return "it is still starting";

@@ -4,9 +4,6 @@ import io.rollcall.raft.disk.EngineFiles;
 import io.rollcall.raft.disk.ReceivedSnapshots;
 import io.rollcall.raft.log.DurableFile;
 import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -154,23 +151,5 @@ final class DurableAnswers {
         if (!election.getPreVote()) {
             DurableFile.force(EngineFiles.current(group));
         }
-    }
-
-    /** The engine with these answers, for gRPC, which calls the engine itself. */
-    RaftServer asServer() {
-        InvocationHandler calls = (proxy, method, arguments) -> {
-            try {
-                return switch (method.getName()) {
-                    case "appendEntriesAsync" -> append((AppendEntriesRequestProto) arguments[0]);
-                    case "installSnapshot" -> install((InstallSnapshotRequestProto) arguments[0]);
-                    case "requestVote" -> vote((RequestVoteRequestProto) arguments[0]);
-                    default -> method.invoke(server, arguments);
-                };
-            } catch (InvocationTargetException failed) {
-                throw failed.getCause();
-            }
-        };
-        return (RaftServer)
-                Proxy.newProxyInstance(RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, calls);
     }
 }

@@ -59,8 +59,6 @@ final class EntryAppender extends LogAppenderBase {
     private final CommitNotices commits;
     private final LeaderDisk disk;
 
-    private volatile @Nullable GrpcAppender older;
-
     EntryAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, MemberRpc rpc) {
         super(server, leader, follower);
         this.rpc = rpc;
@@ -89,19 +87,12 @@ final class EntryAppender extends LogAppenderBase {
     @Override
     public CompletableFuture<LifeCycle.State> stopAsync() {
         rpc.leadsNoMore(getFollowerId(), this);
-        CompletableFuture<LifeCycle.State> stopped = super.stopAsync();
-        // Afterwards, so that an appender that begins now sees the stop.
-        GrpcAppender other = older;
-        if (other != null) {
-            CompletableFuture<?> unused = other.stopAsync();
-        }
-        return stopped;
+        return super.stopAsync();
     }
 
     @Override
     public long getCallId() {
-        GrpcAppender other = older;
-        return other == null ? calls.get() : other.getCallId();
+        return calls.get();
     }
 
     @Override
@@ -109,24 +100,9 @@ final class EntryAppender extends LogAppenderBase {
         return Comparator.naturalOrder();
     }
 
-    @Override
-    public void triggerHeartbeat() {
-        GrpcAppender other = older;
-        if (other == null) {
-            super.triggerHeartbeat();
-        } else {
-            other.triggerHeartbeat();
-        }
-    }
-
     /** The engine calls this method after each change that a follower may have to know. Never blocks. */
     @Override
     public void notifyLogAppender() {
-        GrpcAppender other = older;
-        if (other != null) {
-            other.notifyLogAppender();
-            return;
-        }
         isAsked = true;
         sendAsked();
     }
@@ -179,10 +155,7 @@ final class EntryAppender extends LogAppenderBase {
     }
 
     private void step() throws IOException {
-        if (link.isOlder()) {
-            snapshots.abort();
-            runOlder();
-        } else if (!link.isOpen()) {
+        if (!link.isOpen()) {
             snapshots.abort();
             CompletableFuture<?> unused = link.open().thenRun(work::release);
         } else if (disk.hangs()) {
@@ -196,26 +169,6 @@ final class EntryAppender extends LogAppenderBase {
                 send(true);
             }
             sendAsked();
-        }
-    }
-
-    /** Sends to a member of an older release, until another one takes its place. */
-    private void runOlder() throws IOException {
-        GrpcAppender other = new GrpcAppender(getServer(), getLeaderState(), getFollower(), link);
-        older = other;
-        try {
-            if (isRunning()) {
-                other.run();
-            }
-        } finally {
-            older = null;
-            CompletableFuture<?> unused = other.stopAsync();
-            sending.lock();
-            try {
-                rounds.begin(getFollower().getMatchIndex() + 1);
-            } finally {
-                sending.unlock();
-            }
         }
     }
 
@@ -294,14 +247,5 @@ final class EntryAppender extends LogAppenderBase {
         return previous == null && entries.isEmpty()
                 ? request.toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build()
                 : request;
-    }
-
-    /** Tells the follower what is committed, unless it knows. */
-    void tellCommitted() {
-        if (older == null) {
-            commits.tellAll();
-        } else {
-            triggerHeartbeat();
-        }
     }
 }

@@ -14,12 +14,12 @@ public enum MemberCall {
     TRANSFER_LEADERSHIP(9),
     /**
      * Asks a follower whether its connection from the leader has ended too. The answer's call id is the next index of the
-     * follower's log, or 0 from an older release.
+     * follower's log.
      */
     LEADER_LOST(10),
     /** Asks for the summary of the member's entries. */
     FINGERPRINT(11),
-    /** Asks whether the member's disk has room for writes. A member that does not know this request fails it. */
+    /** Asks whether the member's disk has room for writes. */
     HAS_ROOM(12);
 
     private static final MemberCall[] ALL = values();

@@ -6,7 +6,6 @@ import io.rollcall.raft.transport.MemberAnswers.Decoder;
 import io.rollcall.raft.transport.link.LinkPort;
 import io.rollcall.raft.transport.link.LinkThreads;
 import io.rollcall.raft.transport.link.MemberLink;
-import io.rollcall.raft.transport.link.OlderMemberException;
 import io.rollcall.raft.transport.link.Wire;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -46,15 +45,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Carries the engine's messages over one connection from each member to each other one. The engine's own transport,
- * gRPC, takes about a third of the processor time of a write, and most of the classes that an engine loads. Members of
- * older releases know only that one, so {@link GrpcMembers} serves them. Any thread may call.
+ * gRPC, takes about a third of the processor time of a write, and most of the classes that an engine loads. Any thread
+ * may call.
  */
 public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
     private final RaftServer server;
     private final RaftSettings settings;
     private final Wire wire;
     private final RequestGuard guard;
-    final GrpcMembers older;
     private final Map<RaftPeerId, MemberLink> links = new ConcurrentHashMap<>();
     /** The senders of the log to the followers; empty unless this member leads. */
     private final Map<RaftPeerId, EntryAppender> appenders = new ConcurrentHashMap<>();
@@ -70,7 +68,6 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
         this.wire = factory.wire();
         this.guard = factory.guard();
         this.durable = new DurableAnswers(server, settings.groupDirectory());
-        this.older = new GrpcMembers(durable.asServer(), factory.tls());
         this.requests = new MemberRequests(server, this, durable, factory);
     }
 
@@ -91,7 +88,7 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
     @Override
     public void start() throws IOException {
         int number = settings.selfMember().map(Member::port).orElse(0);
-        port = LinkPort.open(new InetSocketAddress(settings.listeningHost(), number), wire, requests, older::address);
+        port = LinkPort.open(new InetSocketAddress(settings.listeningHost(), number), wire, requests);
     }
 
     @Override
@@ -109,7 +106,6 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
                 .map(peer -> RaftPeers.find(configured, peer.getId().toString()).orElse(peer))
                 .filter(RaftPeers::hasAddress)
                 .toList();
-        older.add(others);
         for (RaftPeer peer : others) {
             Member member = RaftPeers.member(peer);
             links.computeIfAbsent(peer.getId(), id -> link(member)).moveTo(member.host(), member.port());
@@ -160,14 +156,9 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
         return groups.hasNext() ? server.getDivision(groups.next()).getRaftLog().getNextIndex() : 0;
     }
 
-    /** Whether there is a connection to the member, or it has answered in the way of an older release. */
+    /** Whether there is a connection to the member. */
     public boolean isReached(RaftPeerId member) {
-        return findLink(member).filter(link -> link.isOpen() || link.isOlder()).isPresent();
-    }
-
-    /** Whether the member is of a release that speaks gRPC only. */
-    public boolean isOlder(RaftPeerId member) {
-        return findLink(member).filter(MemberLink::isOlder).isPresent();
+        return findLink(member).filter(MemberLink::isOpen).isPresent();
     }
 
     /** Whether the member's process has ended. Blocks for a moment. */
@@ -175,9 +166,9 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
         return findLink(member).filter(MemberLink::isGone).isPresent();
     }
 
-    /** Renews the connection to a member that does not answer. Blocks for seconds if it is of an older release. */
+    /** Ends the connection to a member, which may be dead. The next request opens another one. Never blocks. */
     public void reconnect(RaftPeerId member) {
-        handleException(member, new IOException("it does not answer"), true);
+        findLink(member).ifPresent(MemberLink::reconnect);
     }
 
     public boolean hasFollowers() {
@@ -186,71 +177,48 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
 
     /** Tells the followers what is committed, unless they know. */
     public void tellCommitted() {
-        appenders.values().forEach(EntryAppender::tellCommitted);
+        appenders.values().forEach(appender -> appender.commits().tellAll());
     }
 
     public CompletableFuture<RaftClientReply> write(RaftPeerId to, RaftClientRequest request) throws IOException {
-        MemberLink link = link(to);
-        if (link.isOlder()) {
-            return older.client().sendRequestAsyncUnordered(request);
-        }
         return MemberAnswers.call(
-                link, MemberCall.WRITE, ClientProtoUtils.toRaftClientRequestProto(request), MemberAnswers::clientReply);
-    }
-
-    /** A request to a member of an older release. */
-    @FunctionalInterface
-    private interface OlderCall<T> {
-        T send() throws IOException;
+                link(to),
+                MemberCall.WRITE,
+                ClientProtoUtils.toRaftClientRequestProto(request),
+                MemberAnswers::clientReply);
     }
 
     /** Waits for the answer. */
-    private <T> T ask(
-            RaftPeerId to, MemberCall call, MessageLite request, Decoder<T> answer, Duration within, OlderCall<T> older)
+    private <T> T ask(RaftPeerId to, MemberCall call, MessageLite request, Decoder<T> answer, Duration within)
             throws IOException {
         MemberLink link = link(to);
-        if (link.isOlder()) {
-            return older.send();
-        }
-        try {
-            CompletableFuture<T> reply = MemberAnswers.call(link, call, request, answer);
-            // A new member may need any time to catch up. The leader gives it up if it makes no progress.
-            return call == MemberCall.SET_CONFIGURATION
-                    ? MemberAnswers.awaitWhileAlive(link, reply, within)
-                    : MemberAnswers.await(reply, within);
-        } catch (OlderMemberException found) {
-            return older.send();
-        }
+        CompletableFuture<T> reply = MemberAnswers.call(link, call, request, answer);
+        // A new member may need any time to catch up. The leader gives it up if it makes no progress.
+        return call == MemberCall.SET_CONFIGURATION
+                ? MemberAnswers.awaitWhileAlive(link, reply, within)
+                : MemberAnswers.await(reply, within);
     }
 
     /** Asks another member about its group, or to change it, and waits for the answer. */
-    @SuppressWarnings("unchecked") // the engine answers each type of request with its type of reply
     public <T extends RaftClientReply> T ask(
             RaftClientRequest request, MemberCall call, MessageLite encoded, Decoder<T> answer, Duration within)
             throws IOException {
-        T reply = ask(request.getServerId(), call, encoded, answer, within, () ->
-                (T) older.client().sendRequest(request));
+        T reply = ask(request.getServerId(), call, encoded, answer, within);
         if (!reply.isSuccess() && reply.getException() == null) {
             throw new IOException("the member " + request.getServerId() + " refuses without a reason");
         }
         return reply;
     }
 
-    private <T> T askServer(
-            RaftRpcRequestProto to, MemberCall call, MessageLite request, Decoder<T> answer, OlderCall<T> older)
+    private <T> T askServer(RaftRpcRequestProto to, MemberCall call, MessageLite request, Decoder<T> answer)
             throws IOException {
-        return ask(RaftPeerId.valueOf(to.getReplyId()), call, request, answer, Duration.ofSeconds(3), older);
+        return ask(RaftPeerId.valueOf(to.getReplyId()), call, request, answer, Duration.ofSeconds(3));
     }
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
         durable.forceVote(request);
-        return askServer(
-                request.getServerRequest(),
-                MemberCall.VOTE,
-                request,
-                RequestVoteReplyProto::parseFrom,
-                () -> older.server().requestVote(request));
+        return askServer(request.getServerRequest(), MemberCall.VOTE, request, RequestVoteReplyProto::parseFrom);
     }
 
     @Override
@@ -260,8 +228,7 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
                 request.getServerRequest(),
                 MemberCall.START_ELECTION,
                 request,
-                StartLeaderElectionReplyProto::parseFrom,
-                () -> older.server().startLeaderElection(request));
+                StartLeaderElectionReplyProto::parseFrom);
     }
 
     @Override
@@ -287,20 +254,13 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
     @Override
     public CompletableFuture<ReadIndexReplyProto> readIndexAsync(ReadIndexRequestProto request) throws IOException {
         MemberLink link = link(RaftPeerId.valueOf(request.getServerRequest().getReplyId()));
-        return link.isOlder()
-                ? older.server().async().readIndexAsync(request)
-                : MemberAnswers.call(link, MemberCall.READ_INDEX, request, ReadIndexReplyProto::parseFrom);
+        return MemberAnswers.call(link, MemberCall.READ_INDEX, request, ReadIndexReplyProto::parseFrom);
     }
 
-    /** Ends the connection to a member, which may be dead. Blocks for seconds if that member is of an older release. */
     @Override
     public void handleException(RaftPeerId member, Exception why, boolean reconnect) {
-        MemberLink link = links.get(member);
-        if (reconnect && link != null) {
-            link.reconnect();
-            if (link.isOlder()) {
-                older.reconnect(member, why);
-            }
+        if (reconnect) {
+            reconnect(member);
         }
     }
 
@@ -312,6 +272,5 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
         }
         links.values().forEach(MemberLink::close);
         writers.shutdown();
-        older.close();
     }
 }

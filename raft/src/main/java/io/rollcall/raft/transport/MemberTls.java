@@ -5,8 +5,6 @@ import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.client.tls.UnusableFileException;
 import io.rollcall.raft.disk.ObstacleException;
 import io.rollcall.raft.model.PeerSecurity.MutualTls;
-import org.apache.ratis.grpc.GrpcTlsConfig;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 
 /** The certificates of this member, and the authority of the others. New files are used by new connections. */
 public record MemberTls(IdentityFiles identity, TrustedFile trusted) {
@@ -22,16 +20,6 @@ public record MemberTls(IdentityFiles identity, TrustedFile trusted) {
                             : "raft.tls-trusted-file";
             throw new ObstacleException(key + ": " + unusable.getMessage(), unusable);
         }
-    }
-
-    GrpcTlsConfig config() {
-        return GrpcTlsConfig.newBuilder()
-                .setKeyManager(identity.keyManager())
-                .setTrustManager(trusted.trustManager())
-                .setMutualTls(true)
-                .setSslProvider(SslProvider.JDK)
-                .setProtocols("TLSv1.3")
-                .build();
     }
 
     /** Looks at the files. Blocks. */

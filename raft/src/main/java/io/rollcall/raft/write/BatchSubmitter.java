@@ -179,7 +179,7 @@ final class BatchSubmitter {
             }
             boolean broken = !isRetryable(cause);
             if (broken && !running.client().isSelf(from)) {
-                supervisor.reconnector.renewForWrites(running, from);
+                supervisor.reconnector.renewForWrites(running, from, loop.nanos());
             }
             if (running != engine || !from.equals(pendingAt)) {
                 return; // Another attempt was sent since.
@@ -239,7 +239,7 @@ final class BatchSubmitter {
                     && pendingAt != null
                     && !engine.client().isSelf(pendingAt)) {
                 // The connection may be dead although it is still open.
-                supervisor.reconnector.renewForWrites(engine, pendingAt);
+                supervisor.reconnector.renewForWrites(engine, pendingAt, loop.nanos());
             }
             finish(
                     committed != null

@@ -89,7 +89,6 @@ class FailedWritesTest {
         Engine before = store.engine().orElseThrow();
         EntryMachine machine = before.machine();
         Stores.server(store).getDivision(machine.getGroupId()).getRaftLog().close();
-        assertThat(before.group().lagging()).isEmpty();
         machine.notifyLogFailed(new IOException("No space left on device"), null);
 
         await(() -> store.status().state() == State.RUNNING

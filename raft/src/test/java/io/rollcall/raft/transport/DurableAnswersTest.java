@@ -59,14 +59,11 @@ class DurableAnswersTest {
         follower.hangDisk();
         CompletableFuture<AppendEntriesReplyProto> first = append(1, 0, 2);
         CompletableFuture<AppendEntriesReplyProto> repeated = append(1, 0, 1);
-        CompletableFuture<AppendEntriesReplyProto> overGrpc =
-                answers.asServer().appendEntriesAsync(follower.entries(1, 0, 2).build());
-        assertUnanswered(CompletableFuture.anyOf(first, repeated, overGrpc), 1, 0, 2);
+        assertUnanswered(CompletableFuture.anyOf(first, repeated), 1, 0, 2);
 
         follower.resumeDisk();
 
         assertThat(repeated.join().getMatchIndex()).isEqualTo(1);
-        assertThat(overGrpc.join().getMatchIndex()).isEqualTo(2);
         assertThat(follower.log().getFlushIndex()).isEqualTo(2);
     }
 

@@ -258,7 +258,7 @@ class RatisAssumptionsTest {
         }
     }
 
-    /** MemberRpc carries each of these messages, and DurableAnswers intercepts them by name for gRPC. */
+    /** MemberRpc carries each of these messages. */
     @Test
     void members_exchange_only_the_known_messages() {
         assertThat(Stream.of(RaftServerProtocol.class, RaftServerAsynchronousProtocol.class)
@@ -303,7 +303,7 @@ class RatisAssumptionsTest {
             };
             InetSocketAddress address = new InetSocketAddress(
                     InetAddress.getLoopbackAddress(), stores.members().get(1).port());
-            LinkPort port = LinkPort.open(address, Members.PLAIN, voter, () -> address);
+            LinkPort port = LinkPort.open(address, Members.PLAIN, voter);
             try (port) {
                 stores.start("n0");
                 assertThat(written.get()).contains("votedFor=n0", "term=" + term.get());

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.net.Socket;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -25,9 +24,6 @@ final class Callers implements Closeable {
     /** Threads for one member. That of a replaced connection stays while it waits for a hanging disk. */
     static final int MAX_THREADS = 16;
 
-    /** A member of an older release opens several. */
-    static final int MAX_OLDER = 200;
-
     /** In the order of their arrival. */
     private final Set<Socket> fresh = new LinkedHashSet<>();
 
@@ -35,7 +31,6 @@ final class Callers implements Closeable {
     /** The member that each thread serves, by the thread's connection. */
     private final Map<Socket, String> threads = new HashMap<>();
 
-    private final Set<Socket> older = new HashSet<>();
     private boolean closed;
 
     synchronized void add(Socket caller) {
@@ -60,11 +55,6 @@ final class Callers implements Closeable {
         }
     }
 
-    synchronized void isOlder(Socket caller) throws IOException {
-        require(caller, older.size() < MAX_OLDER);
-        older.add(caller);
-    }
-
     private void require(Socket caller, boolean hasRoom) throws IOException {
         if (!fresh.remove(caller) || closed) {
             throw new IOException("the connection was closed during its greeting");
@@ -86,7 +76,6 @@ final class Callers implements Closeable {
     synchronized void remove(Socket caller) {
         threads.remove(caller);
         fresh.remove(caller);
-        older.remove(caller);
         members.values().remove(caller);
     }
 
@@ -95,6 +84,5 @@ final class Callers implements Closeable {
         closed = true;
         fresh.forEach(LinkConnection::closeQuietly);
         members.values().forEach(LinkConnection::closeQuietly);
-        older.forEach(LinkConnection::closeQuietly);
     }
 }

@@ -18,17 +18,20 @@ import java.util.Optional;
  * The first bytes of a connection. The caller sends {@link #MAGIC}, the newest version of the protocol that it speaks,
  * and its member id. The called member answers with the magic and the version that both speak.
  *
- * <p>From version 2 on, the caller then names the member that it wants, and adds its payload. The called member answers
+ * <p>The caller then names the member that it wants, and adds its payload. The called member answers
  * with a byte that says whether it refuses; if so, its id, the reason and its own payload follow. Each of these parts has a
  * length of two bytes.
  */
 final class Greeting {
     static final byte[] MAGIC = "RCRAFT".getBytes(StandardCharsets.US_ASCII);
 
-    /** The messages after the greeting are the same in versions 1 and 2: see {@link LinkConnection}. */
+    /** {@link LinkConnection} describes the messages after the greeting. */
     private static final short VERSION = 2;
 
     static final int LENGTH = MAGIC.length + Short.BYTES;
+    /** The first bytes that a gRPC client sends. */
+    private static final byte[] HTTP2 = bytes("PRI * HT");
+
     private static final String CLOSED = "it closed the connection: does only one of both members use TLS?";
 
     private Greeting() {}
@@ -36,7 +39,7 @@ final class Greeting {
     /**
      * Sends the greeting and waits for the answer.
      *
-     * @throws OlderMemberException if the answer is in another protocol
+     * @throws OlderMemberException if the answer is in the protocol of an older release
      * @throws RefusedGreetingException if the member refuses
      */
     static void call(InputStream in, OutputStream out, String self, String wanted, byte[] payload) throws IOException {
@@ -57,56 +60,62 @@ final class Greeting {
             throw new EOFException(CLOSED);
         }
         if (!isGreeting(answer)) {
-            throw new OlderMemberException();
+            throw isHttp2Settings(answer)
+                    ? new OlderMemberException()
+                    : new IOException("another program answers there: is that the member's Raft port?");
         }
-        if (version(answer) >= 2) {
-            out.write(parts(new byte[0], bytes(wanted), payload));
-            DataInputStream from = new DataInputStream(in);
-            if (from.readBoolean()) {
-                throw new RefusedGreetingException(new Refusal(text(from), text(from), part(from)));
-            }
+        requireSupported(answer);
+        out.write(parts(new byte[0], bytes(wanted), payload));
+        DataInputStream from = new DataInputStream(in);
+        if (from.readBoolean()) {
+            throw new RefusedGreetingException(new Refusal(text(from), text(from), part(from)));
         }
+    }
+
+    /** A gRPC server begins with a frame of the type SETTINGS (RFC 9113, section 3.4). */
+    private static boolean isHttp2Settings(byte[] first) {
+        return first.length == LENGTH && first[0] == 0 && first[3] == 4;
     }
 
     private static boolean isGreeting(byte[] first) {
         return first.length == LENGTH && Arrays.equals(first, 0, MAGIC.length, MAGIC, 0, MAGIC.length);
     }
 
-    /** The version in the first {@link #LENGTH} bytes of a greeting or its answer. Fails for any other bytes. */
-    static int version(byte[] first) throws IOException {
+    /** Checks the first {@link #LENGTH} bytes of a greeting or its answer. */
+    private static void requireSupported(byte[] first) throws IOException {
         if (!isGreeting(first)) {
-            throw new IOException("a connection that is not from a member");
+            throw Arrays.equals(first, HTTP2)
+                    ? new OlderMemberException()
+                    : new IOException("a connection that is not from a member");
         }
-        return ByteBuffer.wrap(first).getShort(MAGIC.length);
+        if (ByteBuffer.wrap(first).getShort(MAGIC.length) < VERSION) {
+            throw new OlderMemberException();
+        }
     }
 
     /**
-     * Reads the rest of a greeting, answers, and returns the id of the caller.
+     * Reads a greeting, answers, and returns the id of the caller.
      *
-     * @param version the newest that the caller speaks
+     * @throws OlderMemberException if the caller speaks the protocol of an older release
      * @throws RefusedGreetingException if the reception refuses the caller
      */
-    static String answer(InputStream in, OutputStream out, int version, Reception reception) throws IOException {
+    static String answer(InputStream in, OutputStream out, Reception reception) throws IOException {
+        requireSupported(in.readNBytes(LENGTH));
         int length = in.read();
         byte[] id = in.readNBytes(Math.max(length, 0));
         if (length < 1 || id.length < length) {
             throw new EOFException("no member id in the greeting");
         }
         String caller = new String(id, StandardCharsets.UTF_8);
-        out.write(ByteBuffer.allocate(LENGTH)
-                .put(MAGIC)
-                .putShort((short) Math.min(version, VERSION))
-                .array());
-        if (version >= 2) {
-            DataInputStream from = new DataInputStream(in);
-            Optional<Refusal> refused = reception.refusal(caller, text(from), part(from));
-            if (refused.isPresent()) {
-                Refusal refusal = refused.get();
-                out.write(parts(new byte[] {1}, bytes(refusal.member()), bytes(refusal.reason()), refusal.payload()));
-                throw new RefusedGreetingException(refusal);
-            }
-            out.write(0);
+        out.write(ByteBuffer.allocate(LENGTH).put(MAGIC).putShort(VERSION).array());
+        DataInputStream from = new DataInputStream(in);
+        Optional<Refusal> refused = reception.refusal(caller, text(from), part(from));
+        if (refused.isPresent()) {
+            Refusal refusal = refused.get();
+            out.write(parts(new byte[] {1}, bytes(refusal.member()), bytes(refusal.reason()), refusal.payload()));
+            throw new RefusedGreetingException(refusal);
         }
+        out.write(0);
         return caller;
     }
 

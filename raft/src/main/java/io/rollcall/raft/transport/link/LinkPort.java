@@ -1,7 +1,6 @@
 package io.rollcall.raft.transport.link;
 
 import io.rollcall.client.tls.TlsFailure;
-import io.rollcall.raft.transport.link.Wire.Accepted;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -29,7 +28,6 @@ public final class LinkPort implements Closeable {
     private final ServerSocket port;
     private final Wire wire;
     private final Requests requests;
-    private final OlderMembers older;
     private final Callers callers = new Callers();
 
     /** Reads the connections, and writes what may block. */
@@ -66,21 +64,13 @@ public final class LinkPort implements Closeable {
         void fail(String reason);
     }
 
-    /** Where members of older releases are served. */
-    @FunctionalInterface
-    public interface OlderMembers {
-        InetSocketAddress address() throws IOException;
-    }
-
-    private LinkPort(ServerSocket port, Wire wire, Requests requests, OlderMembers older) {
+    private LinkPort(ServerSocket port, Wire wire, Requests requests) {
         this.port = port;
         this.wire = wire;
         this.requests = requests;
-        this.older = older;
     }
 
-    public static LinkPort open(InetSocketAddress address, Wire wire, Requests requests, OlderMembers older)
-            throws IOException {
+    public static LinkPort open(InetSocketAddress address, Wire wire, Requests requests) throws IOException {
         // Its connections block in one system call, as in MemberLink.
         ServerSocket port = ServerSocketChannel.open().socket();
         try {
@@ -90,7 +80,7 @@ public final class LinkPort implements Closeable {
             port.close();
             throw failed;
         }
-        LinkPort opened = new LinkPort(port, wire, requests, older);
+        LinkPort opened = new LinkPort(port, wire, requests);
         LinkThreads.start("raft-port-accept", opened::accept);
         return opened;
     }
@@ -126,24 +116,18 @@ public final class LinkPort implements Closeable {
             socket.setTcpNoDelay(true);
             socket.setKeepAlive(true);
             socket.setSoTimeout(wire.timing().greetingMillis());
-            Accepted accepted = wire.accept(socket);
-            if (accepted instanceof Accepted.Older first) {
-                callers.isOlder(socket);
-                socket.setSoTimeout(0);
-                Tunnel.run(socket, first.read(), older.address(), serving);
-            } else if (accepted instanceof Accepted.Member member) {
-                Socket from = member.socket();
-                String caller =
-                        Greeting.answer(from.getInputStream(), from.getOutputStream(), member.version(), requests);
-                callers.greeted(socket, caller);
-                socket.setSoTimeout(0);
-                try {
-                    answer(caller, new LinkConnection(from, socket, serving));
-                } finally {
-                    callers.ended(socket);
-                    disconnected(caller);
-                }
+            Socket from = wire.accept(socket);
+            String caller = Greeting.answer(from.getInputStream(), from.getOutputStream(), requests);
+            callers.greeted(socket, caller);
+            socket.setSoTimeout(0);
+            try {
+                answer(caller, new LinkConnection(from, socket, serving));
+            } finally {
+                callers.ended(socket);
+                disconnected(caller);
             }
+        } catch (OlderMemberException older) {
+            warn(socket, String.valueOf(older.getMessage()));
         } catch (SSLHandshakeException refused) {
             refused(socket, refused);
         } catch (IOException | RuntimeException ended) {
@@ -173,6 +157,10 @@ public final class LinkPort implements Closeable {
         } else if (message.startsWith("Empty client certificate chain")) {
             reason = "it has no certificate of a CA that is trusted here";
         }
+        warn(socket, reason);
+    }
+
+    private static void warn(Socket socket, String reason) {
         log.warn(
                 "a Raft member at {} cannot connect to this one: {}",
                 socket.getInetAddress().getHostAddress(),

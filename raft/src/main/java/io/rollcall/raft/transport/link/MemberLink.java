@@ -7,7 +7,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 public final class MemberLink implements Closeable {
     private static final int PROBE_MILLIS = 200;
 
-    /** Interval at which a member that spoke gRPC is greeted again. It may have a newer release by then. */
-    private static final Duration NEXT_GREETING = Duration.ofSeconds(10);
-
     private final String self;
     private final String name;
     private final Wire wire;
@@ -42,13 +38,11 @@ public final class MemberLink implements Closeable {
 
     private @Nullable CompletableFuture<Open> opening;
     private volatile @Nullable Open open;
-    private volatile boolean older;
     private boolean closed;
     /** Why the last attempt to connect failed, or why its connection ended. */
     private @Nullable Exception failure;
 
     private long attemptedAt;
-    private volatile long greetedAt;
 
     /**
      * @param self id of this member
@@ -162,7 +156,6 @@ public final class MemberLink implements Closeable {
         if (!moved.equals(address)) {
             address = moved;
             failure = null;
-            older = false;
             reconnect();
         }
     }
@@ -175,17 +168,9 @@ public final class MemberLink implements Closeable {
         return open != null;
     }
 
-    /** Opens the connection if there is none. Fails with {@link OlderMemberException} if the member speaks gRPC only. */
+    /** Opens the connection if there is none. */
     public CompletableFuture<Void> open() {
         return connect().thenApply(opened -> null);
-    }
-
-    /** Whether the last greeting showed a member that speaks gRPC only. */
-    public boolean isOlder() {
-        if (older && LinkThreads.nanos() - greetedAt > NEXT_GREETING.toNanos()) {
-            CompletableFuture<Open> unused = connect();
-        }
-        return older;
     }
 
     /** Ends the connection, which may be dead. The next request opens another one. */
@@ -193,9 +178,6 @@ public final class MemberLink implements Closeable {
         Open now = open;
         if (now != null) {
             now.connection.close();
-        } else if (older) {
-            // It may have been replaced by a newer release.
-            CompletableFuture<Open> unused = connect();
         }
     }
 
@@ -245,7 +227,6 @@ public final class MemberLink implements Closeable {
         }
         synchronized (this) {
             open = now;
-            older = false;
             if (closed || !to.equals(address)) {
                 now.connection.close();
             }
@@ -269,8 +250,6 @@ public final class MemberLink implements Closeable {
         open = null;
         opening = null;
         failure = why;
-        greetedAt = LinkThreads.nanos();
-        older = why instanceof OlderMemberException;
     }
 
     private LinkConnection greet(InetSocketAddress to) throws IOException {

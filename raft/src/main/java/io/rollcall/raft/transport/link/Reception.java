@@ -3,7 +3,7 @@ package io.rollcall.raft.transport.link;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Decides whether a port takes the connection of a member. Members of version 1 of the protocol are not asked. */
+/** Decides whether a port takes the connection of a member. */
 public interface Reception {
     /**
      * Returns empty to take the connection.

@@ -46,11 +46,11 @@ public record TlsWire(KeyManager keys, TrustManager trusted, Wire.Timing timing)
     }
 
     @Override
-    public Accepted accept(Socket accepted) throws IOException {
+    public Socket accept(Socket accepted) throws IOException {
         ClientHello hello = ClientHello.read(accepted.getInputStream());
-        // An older member offers nothing else. Web browsers and scanners do, and must not start a gRPC server.
+        // A member of the first release offers only HTTP/2. Web browsers and scanners offer more.
         if (hello.protocols().equals(List.of(OLDER_PROTOCOL))) {
-            return new Accepted.Older(hello.bytes());
+            throw new OlderMemberException();
         }
         if (!hello.protocols().contains(PROTOCOL)) {
             throw new IOException("a connection that is not from a member");
@@ -60,8 +60,7 @@ public record TlsWire(KeyManager keys, TrustManager trusted, Wire.Timing timing)
         parameters.setNeedClientAuth(true);
         socket.setSSLParameters(parameters);
         socket.startHandshake();
-        byte[] first = socket.getInputStream().readNBytes(Greeting.LENGTH);
-        return new Accepted.Member(socket, Greeting.version(first));
+        return socket;
     }
 
     private static SSLParameters parameters(SSLSocket socket, String... protocols) {

@@ -13,15 +13,6 @@ public sealed interface Wire permits PlainWire, TlsWire {
     /** Makes the first handshake of the caller. */
     Socket call(Socket connected, String host, int port) throws IOException;
 
-    /** Reads as much as is needed to recognize the protocol of a caller. */
-    Accepted accept(Socket accepted) throws IOException;
-
-    sealed interface Accepted {
-        /** A member that speaks this protocol up to {@code version}. The rest of its greeting comes next. */
-        record Member(Socket socket, int version) implements Accepted {}
-
-        /** A member that speaks gRPC, with the bytes that were read from its connection. */
-        @SuppressWarnings("ArrayRecordComponent") // never compared
-        record Older(byte[] read) implements Accepted {}
-    }
+    /** Answers the first handshake of a caller. */
+    Socket accept(Socket accepted) throws IOException;
 }

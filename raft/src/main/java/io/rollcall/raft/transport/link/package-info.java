@@ -1,7 +1,4 @@
-/**
- * Connections between members: requests with answers, and notices without. This package knows nothing of Raft. Members
- * of releases before it speak gRPC; it recognizes them, and passes their connections on.
- */
+/** Connections between members: requests with answers, and notices without. This package knows nothing of Raft. */
 @NullMarked
 package io.rollcall.raft.transport.link;
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -32,17 +32,23 @@ class GreetingTest {
     }
 
     @Test
-    void a_member_of_version_1_gets_nothing_after_the_id() throws IOException {
-        Greeting.call(from("RCRAFT\0\1"), sent, "a", "b", bytes("A"));
-
-        assertThat(sent.toByteArray()).isEqualTo(bytes("RCRAFT\0\2\1a"));
+    void a_member_that_answers_in_version_1_or_http2_is_older() {
+        for (String answer : List.of("RCRAFT\0\1", "\0\0\0\4\0\0\0\0\0")) {
+            assertThatThrownBy(() -> Greeting.call(from(answer), sent, "a", "b", bytes("A")))
+                    .isInstanceOf(OlderMemberException.class);
+        }
     }
 
     @Test
-    void a_caller_of_version_1_is_answered_in_version_1() throws IOException {
-        assertThat(Greeting.answer(from("\1a"), sent, 1, REFUSES)).isEqualTo("a");
+    void a_web_server_is_not_taken_for_an_older_member() {
+        assertThatThrownBy(() -> Greeting.call(from("HTTP/1.1 400"), sent, "a", "b", bytes("A")))
+                .hasMessageContaining("another program");
+    }
 
-        assertThat(sent.toByteArray()).isEqualTo(bytes("RCRAFT\0\1"));
+    @Test
+    void a_caller_of_version_1_is_older() {
+        assertThatThrownBy(() -> Greeting.answer(from("RCRAFT\0\1\1a"), sent, REFUSES))
+                .isInstanceOf(OlderMemberException.class);
     }
 
     @Test
@@ -59,7 +65,7 @@ class GreetingTest {
 
     @Test
     void a_caller_of_a_later_version_is_refused_in_version_2() {
-        assertThatThrownBy(() -> Greeting.answer(from("\1a" + "\0\1b" + "\0\1A"), sent, 3, REFUSES))
+        assertThatThrownBy(() -> Greeting.answer(from("RCRAFT\0\3\1a" + "\0\1b" + "\0\1A"), sent, REFUSES))
                 .isInstanceOf(RefusedGreetingException.class);
 
         assertThat(sent.toByteArray()).isEqualTo(bytes(REFUSAL));

@@ -6,12 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.raft.RaftLogLines;
 import io.rollcall.testkit.Eventually;
-import io.rollcall.testkit.Ports;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
@@ -57,7 +55,7 @@ class LinkPortTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"GET / HTTP/1.1\r\n\r\n", "\u0016\u0003\u0001\u0000\u0010hello", "RCRAFT\u0000\u0001\u0000"})
+            strings = {"GET / HTTP/1.1\r\n\r\n", "\u0016\u0003\u0001\u0000\u0010hello", "RCRAFT\u0000\u0002\u0000"})
     void a_caller_that_is_no_member_is_disconnected_without_an_answer(String first) throws Exception {
         Socket stranger = members.connect(members.port(Members.ECHO).number());
         stranger.getOutputStream().write(first.getBytes(US_ASCII));
@@ -168,19 +166,16 @@ class LinkPortTest {
     }
 
     @Test
-    void a_connection_that_begins_like_http2_is_passed_on_to_the_server_of_older_members() throws Exception {
-        byte[] preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);
-        ServerSocket grpc = members.listen();
-        LinkPort port = members.port(Members.PLAIN, Members.ECHO, () -> Ports.loopback(grpc.getLocalPort()));
-        Socket older = members.connect(port.number());
-        older.getOutputStream().write(preface);
-        try (Socket passedOn = grpc.accept()) {
-            InputStream there = passedOn.getInputStream();
-            assertThat(there.readNBytes(preface.length)).isEqualTo(preface);
-            passedOn.getOutputStream().write("settings".getBytes(US_ASCII));
-            assertThat(older.getInputStream().readNBytes(8)).isEqualTo("settings".getBytes(US_ASCII));
+    void the_port_refuses_an_older_member_and_logs_the_remedy() throws Exception {
+        try (RaftLogLines log = new RaftLogLines()) {
+            Socket older = members.connect(members.port(Members.ECHO).number());
+            older.getOutputStream().write("PRI * HTTP/2.0".getBytes(US_ASCII));
+
+            assertClosed(older);
+            Eventually.asserted(() -> assertThat(log.lines())
+                    .anyMatch(line ->
+                            line.matches("WARN a Raft member at 127.0.0.1 .* to 82508503 first, or stop all nodes.*")));
         }
-        assertClosed(older);
     }
 
     @Test

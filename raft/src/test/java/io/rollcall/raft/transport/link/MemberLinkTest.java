@@ -37,7 +37,6 @@ class MemberLinkTest {
     private void greetBack(ServerSocket listener, MemberLink link) throws Exception {
         Socket accepted = members.closing(listener.accept());
         CompletableFuture<Void> opened = link.open();
-        accepted.getInputStream().readNBytes(Greeting.LENGTH);
         Members.answerGreeting(accepted);
         answer(opened);
     }
@@ -160,22 +159,6 @@ class MemberLinkTest {
         for (CompletableFuture<byte[]> request : requests) {
             assertThatThrownBy(() -> answer(request)).hasCauseInstanceOf(IOException.class);
         }
-    }
-
-    @Test
-    void a_member_that_answers_like_http2_is_of_an_older_release() throws Exception {
-        byte[] settings = {0, 0, 0, 4, 0, 0, 0, 0, 0};
-        ServerSocket older = members.listen();
-        MemberLink link = members.link(older.getLocalPort());
-        CompletableFuture<byte[]> request = link.request(0, new byte[0]);
-        members.closing(older.accept()).getOutputStream().write(settings);
-        assertThatThrownBy(() -> answer(request)).hasCauseInstanceOf(OlderMemberException.class);
-        assertThat(link.isOlder()).isTrue();
-
-        // After a failure of gRPC, the member is greeted at once: it may have been replaced.
-        link.reconnect();
-        greetBack(older, link);
-        assertThat(link.isOlder()).isFalse();
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.rollcall.raft.transport.link;
 
-import io.rollcall.raft.transport.link.LinkPort.OlderMembers;
 import io.rollcall.raft.transport.link.LinkPort.Requests;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
@@ -30,11 +29,6 @@ public final class Members implements AutoCloseable {
 
     static final Requests ECHO = (from, kind, body, answer) -> answer.send(body);
 
-    /** For tests without a member of an older release. */
-    static final OlderMembers NO_OLDER = () -> {
-        throw new IOException("no older member was expected");
-    };
-
     /** Notices that the links have received. */
     final BlockingQueue<byte[]> notices = new LinkedBlockingQueue<>();
 
@@ -46,12 +40,12 @@ public final class Members implements AutoCloseable {
         return made;
     }
 
-    LinkPort port(Wire wire, Requests requests, OlderMembers older) throws IOException {
-        return closing(LinkPort.open(Ports.loopback(0), wire, requests, older));
+    LinkPort port(Wire wire, Requests requests) throws IOException {
+        return closing(LinkPort.open(Ports.loopback(0), wire, requests));
     }
 
     LinkPort port(Requests requests) throws IOException {
-        return port(PLAIN, requests, NO_OLDER);
+        return port(PLAIN, requests);
     }
 
     MemberLink link(Wire wire, int port) {
@@ -88,9 +82,8 @@ public final class Members implements AutoCloseable {
         return new LinkConnection(socket, socket, writers);
     }
 
-    /** Answers the rest of a greeting as a member that knows only version 1. */
     static void answerGreeting(Socket caller) throws IOException {
-        Greeting.answer(caller.getInputStream(), caller.getOutputStream(), 1, new Reception() {});
+        Greeting.answer(caller.getInputStream(), caller.getOutputStream(), new Reception() {});
     }
 
     /** A link from n1 to the member n0 of a real store. */

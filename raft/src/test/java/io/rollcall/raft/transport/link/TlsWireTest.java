@@ -8,7 +8,6 @@ import io.rollcall.client.tls.IdentityFiles;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.raft.RaftLogLines;
 import io.rollcall.testkit.Eventually;
-import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -26,6 +24,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TlsWireTest {
     @TempDir
@@ -51,7 +51,7 @@ class TlsWireTest {
     }
 
     private LinkPort port() throws Exception {
-        return members.port(wire(ours, ours), Members.ECHO, Members.NO_OLDER);
+        return members.port(wire(ours, ours), Members.ECHO);
     }
 
     @Test
@@ -105,7 +105,7 @@ class TlsWireTest {
         MemberLink link = members.link(wire, silent.getLocalPort());
         CompletableFuture<Void> opened = link.open();
         Socket accepted = members.closing(silent.accept());
-        Socket secured = ((Wire.Accepted.Member) wire.accept(accepted)).socket();
+        Socket secured = wire.accept(accepted);
         Members.answerGreeting(secured);
         answer(opened);
         CompletableFuture<byte[]> request = link.request(0, new byte[15 << 20]);
@@ -131,27 +131,17 @@ class TlsWireTest {
         assertThatThrownBy(() -> answer(opened)).hasCauseInstanceOf(OlderMemberException.class);
     }
 
-    @Test
-    void only_a_client_that_offers_nothing_but_http2_is_passed_on_to_the_server_of_older_members() throws Exception {
-        SSLContext client = TestIdentity.trusting("TLS", ours);
-        ServerSocket grpc = members.listen(ours.serving().getServerSocketFactory());
-        LinkPort port = members.port(wire(ours, ours), Members.ECHO, () -> Ports.loopback(grpc.getLocalPort()));
-        SSLSocket browser =
-                (SSLSocket) members.closing(client.getSocketFactory().createSocket("127.0.0.1", port.number()));
-        speak(browser, "h2", "http/1.1");
-        assertThatThrownBy(browser::startHandshake).isInstanceOf(IOException.class);
+    @ParameterizedTest
+    @CsvSource({"h2, older than 82508503", "h2 http/1.1, not from a member"})
+    void only_a_caller_that_offers_nothing_but_http2_is_an_older_member(String offered, String reason)
+            throws Exception {
+        ServerSocket port = members.listen();
+        SSLSocket caller = (SSLSocket) members.closing(
+                TestIdentity.trusting("TLS", ours).getSocketFactory().createSocket("127.0.0.1", port.getLocalPort()));
+        speak(caller, offered.split(" ", -1));
+        Future<?> unused = members.writers.submit(caller::getSession);
 
-        SSLSocket older =
-                (SSLSocket) members.closing(client.getSocketFactory().createSocket("127.0.0.1", port.number()));
-        speak(older, "h2");
-        Future<?> handshake = members.writers.submit(() -> {
-            older.startHandshake();
-            return null;
-        });
-        SSLSocket passedOn = (SSLSocket) members.closing(grpc.accept());
-        speak(passedOn, "h2");
-        passedOn.startHandshake();
-        answer(handshake);
-        assertThat(older.getApplicationProtocol()).isEqualTo("h2");
+        assertThatThrownBy(() -> wire(ours, ours).accept(members.closing(port.accept())))
+                .hasMessageContaining(reason);
     }
 }
