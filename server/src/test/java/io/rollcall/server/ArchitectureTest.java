@@ -175,8 +175,9 @@ class ArchitectureTest {
                         "ReadinessTest.java",
                         // TLS.
                         "ClusterOverTlsTest.java",
-                        // The handshake: wrong secrets, and nodes with an access file.
+                        // The handshake: wrong secrets, older releases, and nodes with an access file.
                         "ClusterTest.java",
+                        "OlderPeersTest.java",
                         "PeerCheckTest.java",
                         "SecuredNodesTest.java");
     }

@@ -26,6 +26,7 @@ public final class Synchronizer {
     private static final Duration GRACE = Duration.ofSeconds(20);
 
     private static final Duration RETRY = Duration.ofMillis(200);
+    private static final Duration OLDER_PEER_PAUSE = Duration.ofSeconds(1);
 
     /** Pause between the pulls of a node whose heap is too small: each of them repeats all that it lacks. */
     private static final Duration SHORTFALL_PAUSE = Duration.ofSeconds(10);
@@ -113,9 +114,21 @@ public final class Synchronizer {
                     copiedUnready.add(link.address);
                     sync();
                 }
-                case FAILED -> loop.after(candidates.size() > 1 ? RETRY.dividedBy(2) : RETRY, this::sync);
+                case FAILED -> retry(link, candidates.size() > 1 ? RETRY.dividedBy(2) : RETRY);
             }
         }));
+    }
+
+    /** An older peer has the registry. A start without it would let a rolling upgrade go on with empty lists. */
+    private void retry(PeerLink failed, Duration pause) {
+        if (failed.runsOlderRelease()) {
+            loop.after(OLDER_PEER_PAUSE, () -> {
+                extendDeadline();
+                sync();
+            });
+        } else {
+            loop.after(pause, this::sync);
+        }
     }
 
     private void endWithoutPeers() {

@@ -40,6 +40,10 @@ public final class PeerLink {
         this.outbox = new Outbox(outboxBound);
     }
 
+    public boolean runsOlderRelease() {
+        return cause == PeerReply.Cause.OLDER_RELEASE;
+    }
+
     /** The node that answered last at this address. */
     @Nullable
     NodeId node() {

@@ -160,7 +160,7 @@ public final class PeerLinks {
                 if (reply instanceof PeerReply.Answered answered) {
                     link.received(kind, answered.answer().length);
                 }
-                // Earlier releases do not know these two kinds, so a failure says nothing about the link.
+                // Replication does not need these two kinds, so their failure must not delay its requests.
                 if (kind != PeerRequest.Kind.CLAIM && kind != PeerRequest.Kind.INQUIRY) {
                     update(link, kind, reply, decoded);
                 }
@@ -258,7 +258,10 @@ public final class PeerLinks {
     }
 
     private void failed(PeerLink link, PeerRequest.Kind kind, PeerReply.Failed failure, Duration retryAfter) {
-        if (link.failed(kind, failure, retryAfter, loop.nanos(), random.nextDouble())) {
+        boolean isNews = link.failed(kind, failure, retryAfter, loop.nanos(), random.nextDouble());
+        if (link.runsOlderRelease()) {
+            log.warn("this node does not replicate with {}: {}", link.address, failure.why());
+        } else if (isNews) {
             log.info("{} does not answer: {}", link.address, failure.why());
         }
     }

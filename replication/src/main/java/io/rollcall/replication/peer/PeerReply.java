@@ -37,6 +37,8 @@ public sealed interface PeerReply {
         ANSWER_TIMEOUT,
         /** The peer declines all requests, because a later process has its name. */
         SAME_NAME,
+        /** This node does not replicate with the release that the peer runs. */
+        OLDER_RELEASE,
         OTHER
     }
 

@@ -25,9 +25,7 @@ public sealed interface PeerRequest {
         FORWARD("forward", 6, Forward.class, Forward::read, PeerAnswer.Forwarded.class, PeerAnswer.Forwarded::read),
         // 7 is not available: its answer would have the number of a declined request.
         TOLD("told", 8, DeliveryQuery.class, DeliveryQuery::read, PeerAnswer.Watching.class, PeerAnswer.Watching::read),
-        /** Earlier releases answer this kind with 404. */
         CLAIM("claim", 9, Claims.class, Claims::read, PeerAnswer.Verdicts.class, PeerAnswer.Verdicts::read),
-        /** Earlier releases answer this kind with 404. */
         INQUIRY("inquiry", 10, Inquiry.class, Inquiry::read, PeerAnswer.Insight.class, PeerAnswer.Insight::read);
 
         /** All kinds, without the copy that {@code values()} makes. */
@@ -232,7 +230,6 @@ public sealed interface PeerRequest {
         @Override
         public void write(MessageWriter out) throws IOException {
             out.number("number", number).vector("upTo", upTo).number("raft", raft);
-            // Earlier releases do not know this field, and never receive it.
             if (!namespace.isPublic()) {
                 out.text("namespace", namespace.name());
             }

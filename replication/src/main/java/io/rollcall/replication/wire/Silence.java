@@ -12,9 +12,8 @@ import java.util.function.Function;
 /**
  * How a node treats the instances of a home that fell silent without refusing connections.
  *
- * <p>Messages of the first release have no field for this, and its readers reject unknown fields. The entry of such a
- * home is therefore repeated: once for {@link #HELD}, twice for {@link #RELEASED}. A node of the first release reads
- * the same entry again, which changes nothing there.
+ * <p>A summary has no field for this. It repeats the entry of such a home: once for {@link #HELD}, twice for
+ * {@link #RELEASED}.
  */
 public enum Silence {
     /** No special treatment: the home is alive, or its instances are hidden one lease after its last sign of life. */

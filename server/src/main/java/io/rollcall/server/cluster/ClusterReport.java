@@ -152,6 +152,7 @@ public record ClusterReport(
         return switch (peer.cause()) {
             case WRONG_SECRET -> "the setting 'cluster-secret-file' of both nodes: the files must be equal";
             case SAME_NAME -> "the setting 'name' of " + there + " and of the other process with that name";
+            case OLDER_RELEASE -> "the release of " + there;
             case NO_CLUSTER -> "the settings 'peers' and 'cluster-secret-file' of " + there;
             case UNTRUSTED_CERTIFICATE -> "the setting 'tls.trusted-file' of " + self;
             case INVALID_CERTIFICATE -> "the setting 'tls.certificates-file' of " + there;

@@ -24,9 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +48,6 @@ public final class Registry {
     private final InstanceHistory history;
     private final AddressGuard addresses;
     private final HeapBudget budget;
-    private volatile Function<Mode, Optional<String>> namespaceObstacle = mode -> Optional.empty();
-    private volatile Supplier<Optional<String>> valueObstacle = Optional::empty;
 
     private volatile boolean hasEurekaPeers;
 
@@ -82,15 +78,12 @@ public final class Registry {
      */
     public Outcome apply(Change change, Caller caller) {
         Outcome refusal = permissions.refusal(caller, change, this::registered);
-        if (refusal == null && !Namespace.PUBLIC.contains(change.key())) {
-            refusal = refusalOfCluster(change);
-        }
         if (refusal != null) {
             return refusal;
         }
         Change admitted = ReservedMetadata.admit(change, caller);
-        refusal = refusalOfValues(admitted);
-        return refusal != null ? refusal : route(admitted, caller);
+        requireFitForEurekaPeers(admitted);
+        return route(admitted, caller);
     }
 
     private Outcome route(Change change, Caller caller) {
@@ -105,7 +98,7 @@ public final class Registry {
     }
 
     /** Refuses to give an ephemeral instance values that the callers of another server would miss. */
-    private @Nullable Outcome refusalOfValues(Change change) {
+    private void requireFitForEurekaPeers(Change change) {
         InstanceKey key = change.key();
         Map<String, String> added = Map.of();
         if (change instanceof Change.SetValues set && !entries.isPersistent(key)) {
@@ -115,33 +108,11 @@ public final class Registry {
         } else if (change instanceof Change.SetMode && change.mode() == Mode.EPHEMERAL && entries.isPersistent(key)) {
             added = values(key).stream().collect(Collectors.toMap(OperatorValue::name, OperatorValue::text));
         }
-        if (added.isEmpty()) {
-            return null;
-        }
         if (hasEurekaPeers && Namespace.PUBLIC.contains(key) && Overlay.hasWeightZero(added)) {
             throw new InvalidInstanceException(
                     "the servers of eureka-peers know no weights, so their clients would still call " + key
                             + " with the weight 0; drain it instead");
         }
-        return obstacleToValues()
-                .map(why -> new Outcome.Refused(Outcome.Reason.NOT_READY, why))
-                .orElse(null);
-    }
-
-    /** Only changes that create an instance are refused, so that an operator can still empty a namespace. */
-    private @Nullable Outcome refusalOfCluster(Change change) {
-        Mode mode = null;
-        if (change instanceof Change.Register register) {
-            mode = mode(register);
-        } else if (change instanceof Change.SetMode move) {
-            mode = move.mode();
-        } else if (change instanceof Change.Restore) {
-            mode = Mode.PERSISTENT;
-        }
-        return Optional.ofNullable(mode)
-                .flatMap(namespaceObstacle)
-                .map(why -> new Outcome.Refused(Outcome.Reason.NOT_READY, why))
-                .orElse(null);
     }
 
     private Outcome register(Change.Register register, Caller caller) {
@@ -301,28 +272,9 @@ public final class Registry {
         }
     }
 
-    /**
-     * Sets the check that precedes each registration outside {@code public}.
-     *
-     * @param obstacle explains which node cannot store such an instance in a mode; empty if all can
-     */
-    public void guardNamespaces(Function<Mode, Optional<String>> obstacle) {
-        namespaceObstacle = obstacle;
-    }
-
-    /** Sets the check that precedes each setting of an operator's values. */
-    public void guardValues(Supplier<Optional<String>> obstacle) {
-        valueObstacle = obstacle;
-    }
-
     /** Declares that Eureka servers get the ephemeral instances of {@code public}, without an operator's values. */
     void replicatesToEureka(boolean hasPeers) {
         hasEurekaPeers = hasPeers;
-    }
-
-    /** Explains which node would ignore an operator's values; empty if none would. */
-    public Optional<String> obstacleToValues() {
-        return valueObstacle.get();
     }
 
     public Permissions permissions() {

@@ -73,6 +73,7 @@ record PeerCheck(Config config, List<PeerAddress> others, PeerGreeting greeting)
             case UNTRUSTED_CERTIFICATE -> new ConfigLine(config).now(Keys.TLS_TRUSTED_FILE);
             case INVALID_CERTIFICATE ->
                 "give the node at " + address + " a valid certificate for that host, or correct its URL in peers";
+            case OLDER_RELEASE -> "upgrade the node at " + address + ", as docs/upgrade.md describes";
             case NEEDS_TLS -> peersWith(address, address.replaceFirst("^http:", "https:"));
             case SPEAKS_NO_TLS -> peersWith(address, address.replaceFirst("^https:", "http:"));
             case CONNECT_TIMEOUT, ANSWER_TIMEOUT, SAME_NAME, OTHER -> peersWith(address, address);

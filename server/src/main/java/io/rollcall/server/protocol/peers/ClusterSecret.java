@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * the first line, then remove the old one.
  *
  * <p>The first release treated a byte order mark as a part of the secret, and a comment after the mark as a secret.
- * Nodes of that release may run in the same cluster with such a file, so the secrets are also accepted in that form.
+ * The secrets are also used in that form, so that a node reports such a peer as older, and not as a stranger.
  */
 public final class ClusterSecret {
     public static final String HOW_TO_MAKE_ONE = "openssl rand -hex 32 > cluster-secret; chmod 600 cluster-secret";

@@ -14,7 +14,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -34,8 +33,8 @@ public final class HttpPeerTransport implements PeerTransport {
     private final Supplier<NodeId> self;
     private final RandomGenerator random;
     private final int maxAnswerBytes;
-    private final PeerReleases releases = new PeerReleases();
     private final Map<PeerAddress, OutgoingSession> sessions = new ConcurrentHashMap<>();
+    private volatile Consumer<PeerAddress> unnumbered = peer -> {};
 
     /**
      * @param http its executor compresses and signs messages; two threads are enough
@@ -92,19 +91,9 @@ public final class HttpPeerTransport implements PeerTransport {
         }
     }
 
-    /** Opens sessions with new peers at once, to learn what their releases support. */
-    void greet(Set<PeerAddress> peers) {
-        for (PeerAddress peer : releases.configure(peers)) {
-            try {
-                session(peer).use(state -> releases.greeted(peer, state));
-            } catch (IllegalArgumentException | RejectedExecutionException unsent) {
-                releases.greeted(peer, new OutgoingSession.Closed(new PeerReply.Failed(unsent.toString())));
-            }
-        }
-    }
-
-    PeerReleases releases() {
-        return releases;
+    /** Calls the listener once for each session with a peer that sends no {@link PeerHeaders#RELEASE}. */
+    void onUnnumberedRelease(Consumer<PeerAddress> listener) {
+        unnumbered = listener;
     }
 
     private OutgoingSession session(PeerAddress to) {
@@ -118,7 +107,6 @@ public final class HttpPeerTransport implements PeerTransport {
     /** @param mayRepeat whether to open a new session and repeat the message if the peer forgot the session */
     private void send(Message message, boolean mayRepeat) {
         message.session.use(state -> {
-            releases.greeted(message.peer, state);
             if (state instanceof OutgoingSession.Open open) {
                 send(message, open, mayRepeat);
             } else if (state instanceof OutgoingSession.Closed closed) {
@@ -130,6 +118,9 @@ public final class HttpPeerTransport implements PeerTransport {
     private void send(Message message, OutgoingSession.Open open, boolean mayRepeat) {
         PackedBody body = PackedBody.of(message.bytes);
         long number = open.number().incrementAndGet();
+        if (number == 1 && !open.namesRelease()) {
+            unnumbered.accept(message.peer);
+        }
         Map<String, String> headers = headers(message, open, number, body);
         http.send(message.to, headers, body.bytes(), timeout(message.kind), maxAnswerBytes, result -> {
             if (mayRepeat && PeerErrors.isRefused(result, PeerRefusal.SESSION)) {

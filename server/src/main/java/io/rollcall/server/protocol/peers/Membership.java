@@ -2,8 +2,6 @@ package io.rollcall.server.protocol.peers;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.settings.Settings;
-import io.rollcall.raft.PersistentStore;
-import io.rollcall.raft.model.StoreStatus;
 import io.rollcall.replication.PeerReplicator;
 import io.rollcall.replication.ReplicatorSettings;
 import io.rollcall.replication.peer.ClusterView;
@@ -34,7 +32,6 @@ import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.platform.measurement.TimeHistogram;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.tls.TlsFiles;
-import io.rollcall.server.registry.Mode;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -112,11 +109,6 @@ final class Membership implements Feature.Part, Peers {
         Lookup lookup =
                 new Lookup(new JdkDns(), AddressForm.NODE, tls.outgoing().isPresent() ? "https" : "http");
         discovery = new Discovery(config.get(Keys.PEERS), lookup, environment.loop("peer-lookups"), this::peersChanged);
-        node.registry().guardNamespaces(this::obstacleToNamespaces);
-        node.registry()
-                .guardValues(() -> transport instanceof HttpPeerTransport http
-                        ? http.releases().obstacleToValues(this::view)
-                        : Optional.empty());
         gate = secret == null ? null : new PeerGate(secret, environment.random(), loop::nanos);
         if (!config.get(Keys.PEERS).isEmpty()) {
             replica.peering().synced(false);
@@ -138,12 +130,14 @@ final class Membership implements Feature.Part, Peers {
         HttpClient.Builder http =
                 PeerHttpClient.settings(io).connectTimeout(environment.realLimit(PeerHttpClient.CONNECT_TIMEOUT));
         tls.outgoing().ifPresent(http::sslContext);
-        return new HttpPeerTransport(
+        HttpPeerTransport signed = new HttpPeerTransport(
                 new PeerHttpClient(http.build(), io, loop),
                 secret,
                 replica::self,
                 environment.random(),
                 HttpPeerTransport.MAX_ANSWER_BYTES);
+        signed.onUnnumberedRelease(new ReleaseProbe(signed, loop, replica::self)::schedule);
+        return signed;
     }
 
     @Override
@@ -171,23 +165,7 @@ final class Membership implements Feature.Part, Peers {
         });
     }
 
-    private Optional<String> obstacleToNamespaces(Mode mode) {
-        Optional<String> peer = transport instanceof HttpPeerTransport http
-                ? http.releases().obstacleToNamespaces(this::view)
-                : Optional.empty();
-        PersistentStore store = node.core().entries().store();
-        if (peer.isPresent() || mode == Mode.EPHEMERAL || store == null) {
-            return peer;
-        }
-        List<String> members =
-                store.status().members().stream().map(StoreStatus.MemberAt::id).toList();
-        return members.size() < 2 ? Optional.empty() : PeerReleases.memberWithoutLink(members, view());
-    }
-
     private void peersChanged(Set<PeerAddress> peers) {
-        if (transport instanceof HttpPeerTransport http) {
-            http.greet(peers);
-        }
         replicator.peers(peers);
         if (!peers.isEmpty()) {
             begin();
@@ -272,7 +250,9 @@ final class Membership implements Feature.Part, Peers {
             String hint = "the setting 'peers' of the other nodes, which must lead to this one";
             return List.of(new NotReadyReason(Cause.UNREACHABLE, detail, hint, missing()));
         }
-        String hint = "these peers and the setting 'peers'; after sync.timeout, this node goes on without them";
+        String hint = view().peers().stream().anyMatch(peer -> peer.cause() == PeerReply.Cause.OLDER_RELEASE)
+                ? "the release of these peers; this node waits while they run"
+                : "these peers and the setting 'peers'; after sync.timeout, this node goes on without them";
         return List.of(new NotReadyReason(Cause.FIRST_SYNC, detail, hint, missing()));
     }
 

@@ -18,6 +18,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The client side of the session with one peer. Callers share one hello in flight. Thread-safe. */
 final class OutgoingSession {
+    static final PeerReply.Failed OLDER_RELEASE = new PeerReply.Failed(
+            "it runs a release older than 82508503: upgrade all nodes to 82508503 first, or stop all nodes and"
+                    + " start them with this release",
+            PeerReply.Cause.OLDER_RELEASE,
+            PeerReply.Loss.UNCLEAR);
+
     private static final Duration HELLO_TIMEOUT = Duration.ofSeconds(2);
 
     /** The answer to a hello has no body, and an error message is short. */
@@ -51,9 +57,7 @@ final class OutgoingSession {
 
     /** An open session. The number is the last one that a request used. */
     @SuppressWarnings("ArrayRecordComponent") // never modified or compared
-    record Open(
-            String id, String challenge, byte[] key, AtomicLong number, boolean knowsNamespaces, boolean knowsValues)
-            implements State {}
+    record Open(String id, String challenge, byte[] key, AtomicLong number, boolean namesRelease) implements State {}
 
     record Closed(PeerReply why) implements State {}
 
@@ -119,14 +123,11 @@ final class OutgoingSession {
         if (parts.length != 3 || !Proof.matches(parts[2], Proof.welcome(signing, sender, nonce, parts[0], parts[1]))) {
             return new Closed(PeerErrors.NOT_A_PEER);
         }
+        if (answer.header(PeerHeaders.VALUES) == null) {
+            return new Closed(OLDER_RELEASE);
+        }
         byte[] key = Proof.sessionKey(signing, sender, nonce, parts[0], parts[1]);
-        return new Open(
-                parts[0],
-                parts[1],
-                key,
-                new AtomicLong(),
-                "true".equals(answer.header(PeerHeaders.NAMESPACES)),
-                "true".equals(answer.header(PeerHeaders.VALUES)));
+        return new Open(parts[0], parts[1], key, new AtomicLong(), answer.header(PeerHeaders.RELEASE) != null);
     }
 
     private void finishHello(State state) {

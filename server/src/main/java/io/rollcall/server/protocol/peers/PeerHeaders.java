@@ -1,6 +1,7 @@
 package io.rollcall.server.protocol.peers;
 
 import io.rollcall.replication.record.NodeId;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -23,11 +24,14 @@ public final class PeerHeaders {
     /** Name and incarnation of the sender. */
     public static final String NODE = "X-Rollcall-Node";
 
-    /** In the answer to a hello, with the value {@code true}: this node knows namespaces. */
+    /** In the answer to a hello. Without this header, the release 82508503 refuses writes to namespaces. */
     static final String NAMESPACES = "X-Rollcall-Namespaces";
 
-    /** The same for an operator's weight and metadata. */
+    /** The same for an operator's weight and metadata. The first three releases do not send it. */
     static final String VALUES = "X-Rollcall-Values";
+
+    /** In the answer to a hello: the ordinal number of the node's release. The first five releases do not send it. */
+    static final String RELEASE = "X-Rollcall-Release";
 
     public static final String SMILE = "application/x-jackson-smile";
 
@@ -41,6 +45,11 @@ public final class PeerHeaders {
         }
         String[] parts = authorization.substring(SCHEME.length() + 1).split("\\.", -1);
         return parts.length == count ? parts : null;
+    }
+
+    /** Returns the headers of the answer to an accepted hello. */
+    static Map<String, String> welcome(String credentials) {
+        return Map.of(AUTHENTICATION_INFO, credentials, NAMESPACES, "true", VALUES, "true", RELEASE, "6");
     }
 
     static String credentials(String... parts) {

@@ -85,16 +85,7 @@ public record PeerResource(@Nullable PeerGate gate, Handler answers) implements 
     public Reply hello(Request request, byte[] body) {
         PeerGate.Verdict verdict = requiredGate().hello(head(request));
         return verdict instanceof PeerGate.Welcome welcome
-                ? Reply.of(
-                        204,
-                        Map.of(
-                                PeerHeaders.AUTHENTICATION_INFO,
-                                welcome.credentials(),
-                                PeerHeaders.NAMESPACES,
-                                "true",
-                                PeerHeaders.VALUES,
-                                "true"),
-                        body)
+                ? Reply.of(204, PeerHeaders.welcome(welcome.credentials()), body)
                 : refusal(((PeerGate.Refused) verdict).why());
     }
 

@@ -34,7 +34,7 @@ public record WatchToken(int filter, long minute, ReaderPosition position, long 
     private static final int EMPTY_VERSION = 0;
 
     private static final int CHECKSUM_BYTES = 4;
-    /** Nodes of the first release reject tokens with more. */
+    /** All releases reject tokens with more. */
     private static final int MAX_WRITERS = 256;
 
     private static final int MAX_VARINT_SHIFT = 56;

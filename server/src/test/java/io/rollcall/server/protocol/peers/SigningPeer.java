@@ -11,7 +11,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.security.SecureRandom;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,9 @@ public final class SigningPeer implements ResponseDefinitionTransformerV2 {
 
     /** The received messages, in order. */
     final List<Message> messages = new CopyOnWriteArrayList<>();
+
+    /** The answer to a hello lacks these headers, as that of an earlier release does. */
+    volatile Set<String> omittedHeaders = Set.of();
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Message(PeerRequest.Kind kind, byte[] bytes) {}
@@ -59,10 +65,7 @@ public final class SigningPeer implements ResponseDefinitionTransformerV2 {
                 return said;
             }
             return gate.hello(head) instanceof PeerGate.Welcome welcome
-                    ? new ResponseDefinitionBuilder()
-                            .withStatus(204)
-                            .withHeader(PeerHeaders.AUTHENTICATION_INFO, welcome.credentials())
-                            .build()
+                    ? welcome(welcome)
                     : refused(PeerRefusal.SECRET);
         }
         byte[] body = request.getBody();
@@ -75,6 +78,14 @@ public final class SigningPeer implements ResponseDefinitionTransformerV2 {
         return verdict instanceof PeerGate.Passed passed
                 ? answer(said, passed, head, body)
                 : refused(((PeerGate.Refused) verdict).why());
+    }
+
+    private ResponseDefinition welcome(PeerGate.Welcome welcome) {
+        ResponseDefinitionBuilder answer = new ResponseDefinitionBuilder().withStatus(204);
+        Map<String, String> headers = new HashMap<>(PeerHeaders.welcome(welcome.credentials()));
+        headers.keySet().removeAll(omittedHeaders);
+        headers.forEach(answer::withHeader);
+        return answer.build();
     }
 
     private static @Nullable String header(Request request, String name) {
