@@ -7,7 +7,6 @@ import io.rollcall.replication.lease.Arrival;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.InstanceRecord;
-import io.rollcall.replication.record.OverrideRecord;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.TombstoneReason;
 import io.rollcall.replication.record.Version;
@@ -17,7 +16,6 @@ import io.rollcall.replication.replica.state.RecordWriter;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.values.OperatorValue;
-import io.rollcall.replication.replica.values.Piece;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -51,9 +49,6 @@ public record RecordMerger(
         InstanceRecord former = state.table().instance(key);
         // The first sync also brings instances that registered long ago.
         boolean first = before == null && identity.isSynced() && former == null;
-        if (keepsPiece(arriving)) {
-            return;
-        }
         if (!state.table().merge(arriving)) {
             return;
         }
@@ -84,23 +79,6 @@ public record RecordMerger(
                 publisher.valuesChanged(key);
             }
         }
-    }
-
-    /**
-     * Answers a removal that keeps the stamp of its piece. Only a node of an earlier release writes one, because it takes
-     * the piece for the leftover override of an instance that has gone. Returns whether the piece stays.
-     */
-    private boolean keepsPiece(RegistryRecord arriving) {
-        if (!(arriving instanceof OverrideRecord removal) || removal.isLive() || !Piece.isPiece(removal.key())) {
-            return false;
-        }
-        OverrideRecord stored = state.table().override(removal.key());
-        if (stored == null || !stored.isLive() || stored.stamp() != removal.stamp()) {
-            return false;
-        }
-        // An operator's removal has the time of its request as its stamp, so it still wins.
-        writer.restoreOverride(stored.key(), stored.status(), stored.stamp() + 1);
-        return true;
     }
 
     private void removed(InstanceRecord tombstone, @Nullable LiveInstance before) {

@@ -13,9 +13,6 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
-import io.rollcall.replication.record.Dot;
-import io.rollcall.replication.record.NodeId;
-import io.rollcall.replication.record.OverrideRecord;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.replica.TestNode;
 import io.rollcall.replication.replica.state.GrowthLimits;
@@ -147,16 +144,6 @@ class ValueOperationsTest {
         assertThat(shown(node))
                 .isEqualTo(shown(other))
                 .isEqualTo(Map.of("version", "late".repeat(200), "owner", "anna"));
-    }
-
-    @Test
-    void a_node_of_an_earlier_release_cannot_remove_a_value_as_a_leftover() {
-        set(node, WEIGHT, "2");
-        OverrideRecord piece = (OverrideRecord) pieces(node).get(0);
-
-        node.merge(new OverrideRecord(piece.key(), null, piece.stamp(), new Dot(new NodeId("old", 1), 1)));
-
-        assertThat(node.replica.values(key("a"))).hasSize(1);
     }
 
     @Test

@@ -7,9 +7,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,9 +16,6 @@ import org.slf4j.LoggerFactory;
  * The secrets that the nodes of a cluster share. A node signs with the first secret of its file and accepts all of
  * them, so a secret can be changed while the cluster runs: add the new one to every node as a second line, then make it
  * the first line, then remove the old one.
- *
- * <p>The first release treated a byte order mark as a part of the secret, and a comment after the mark as a secret.
- * The secrets are also used in that form, so that a node reports such a peer as older, and not as a stranger.
  */
 public final class ClusterSecret {
     public static final String HOW_TO_MAKE_ONE = "openssl rand -hex 32 > cluster-secret; chmod 600 cluster-secret";
@@ -32,24 +28,16 @@ public final class ClusterSecret {
     private static final int MAX_SECRETS = 8;
     private static final int MAX_BYTES = 1 << 20;
 
-    private final List<byte[]> toSignWith;
     private final List<byte[]> accepted;
 
-    private ClusterSecret(Set<String> toSignWith, Set<String> accepted) {
-        this.toSignWith = bytes(toSignWith);
-        this.accepted = bytes(accepted);
-    }
-
-    private static List<byte[]> bytes(Set<String> secrets) {
-        return secrets.stream()
+    private ClusterSecret(Stream<String> secrets) {
+        accepted = secrets.distinct()
                 .map(secret -> secret.getBytes(StandardCharsets.UTF_8))
                 .toList();
     }
 
     public static ClusterSecret of(String first, String... others) {
-        Set<String> accepted = new LinkedHashSet<>(List.of(first));
-        accepted.addAll(List.of(others));
-        return new ClusterSecret(Set.of(first), accepted);
+        return new ClusterSecret(Stream.concat(Stream.of(first), Stream.of(others)));
     }
 
     /**
@@ -68,9 +56,9 @@ public final class ClusterSecret {
             throw wrong(file, "cannot be read: " + TextFile.reason(unreadable));
         }
         List<String> secrets = secrets(text.lines());
-        List<String> withMarks = secrets(text.linesWithMarks());
         String fault = fault(secrets);
         if (!fault.isEmpty()) {
+            List<String> withMarks = secrets(text.linesWithMarks());
             if (!fault(withMarks).isEmpty()) {
                 throw wrong(file, fault + "; make one with: " + HOW_TO_MAKE_ONE);
             }
@@ -83,18 +71,7 @@ public final class ClusterSecret {
             secrets = withMarks;
         }
         warnIfOthersCanRead(file);
-        Set<String> toSignWith = new LinkedHashSet<>(List.of(secrets.get(0)));
-        Set<String> accepted = new LinkedHashSet<>(secrets);
-        if (fault(withMarks).isEmpty() && !withMarks.equals(secrets)) {
-            log.warn(
-                    "cluster-secret-file: {} has a byte order mark, which nodes of the first release take for a part of the"
-                            + " secret. This node accepts both forms; once all nodes run this release, save the file"
-                            + " without the mark",
-                    file);
-            toSignWith.add(withMarks.get(0));
-            accepted.addAll(withMarks);
-        }
-        return new ClusterSecret(toSignWith, accepted);
+        return new ClusterSecret(secrets.stream());
     }
 
     private static List<String> secrets(List<String> lines) {
@@ -127,9 +104,8 @@ public final class ClusterSecret {
         }
     }
 
-    /** In the order in which to try them: the next one only if a node refuses the previous one. */
-    List<byte[]> toSignWith() {
-        return toSignWith;
+    byte[] toSignWith() {
+        return accepted.get(0);
     }
 
     List<byte[]> all() {

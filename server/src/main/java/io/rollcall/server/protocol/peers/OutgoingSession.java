@@ -79,7 +79,7 @@ final class OutgoingSession {
         if (now != null) {
             then.accept(now);
         } else if (first) {
-            sayHello(0);
+            sayHello();
         }
     }
 
@@ -90,9 +90,8 @@ final class OutgoingSession {
         }
     }
 
-    /** @param form index of the secret to sign with; if the peer refuses it, the next one is tried */
-    private void sayHello(int form) {
-        byte[] signing = secret.toSignWith().get(form);
+    private void sayHello() {
+        byte[] signing = secret.toSignWith();
         NodeId sender = self.get();
         String nonce = Proof.nonce(random);
         Map<String, String> headers = new LinkedHashMap<>();
@@ -100,13 +99,13 @@ final class OutgoingSession {
         headers.put(
                 PeerHeaders.AUTHORIZATION,
                 PeerHeaders.credentials(nonce, Proof.text(Proof.hello(signing, sender, nonce))));
-        http.send(hello, headers, new byte[0], HELLO_TIMEOUT, MAX_ANSWER_BYTES, result -> {
-            if (form + 1 < secret.toSignWith().size() && PeerErrors.isRefused(result, PeerRefusal.SECRET)) {
-                sayHello(form + 1);
-            } else {
-                finishHello(state(result, signing, sender, nonce));
-            }
-        });
+        http.send(
+                hello,
+                headers,
+                new byte[0],
+                HELLO_TIMEOUT,
+                MAX_ANSWER_BYTES,
+                result -> finishHello(state(result, signing, sender, nonce)));
     }
 
     private static State state(PeerHttpClient.Result result, byte[] signing, NodeId sender, String nonce) {

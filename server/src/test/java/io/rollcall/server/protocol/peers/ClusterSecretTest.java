@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterSecretTest {
     private static final String OLD = "0123456789abcdef0123456789abcdef";
@@ -31,7 +32,7 @@ class ClusterSecretTest {
     void the_first_secret_signs_and_all_are_accepted() throws IOException {
         ClusterSecret secret = ClusterSecret.read(file("# of the cluster\n  " + NEW + "\n\n" + OLD + "\r\n"));
 
-        assertThat(texts(secret.toSignWith())).startsWith(NEW);
+        assertThat(secret.toSignWith()).asString(StandardCharsets.UTF_8).isEqualTo(NEW);
         assertThat(texts(secret.all())).containsExactly(NEW, OLD);
     }
 
@@ -41,22 +42,10 @@ class ClusterSecretTest {
                 .toList();
     }
 
-    @Test
-    void a_byte_order_mark_is_ignored_and_both_forms_of_the_secret_are_accepted() throws IOException {
-        ClusterSecret secret = ClusterSecret.read(file("\uFEFF" + NEW + "\r\n" + OLD + "\r\n"));
-
-        assertThat(texts(secret.toSignWith())).containsExactly(NEW, "\uFEFF" + NEW);
-        assertThat(texts(secret.all())).containsExactly(NEW, OLD, "\uFEFF" + NEW);
-    }
-
-    /** The first release signed with such a comment, so its signatures must be accepted. */
-    @Test
-    void a_comment_after_a_byte_order_mark_is_not_the_first_secret_to_sign_with() throws IOException {
-        String comment = "\uFEFF# the secret of the production cluster";
-        ClusterSecret secret = ClusterSecret.read(file(comment + "\n" + NEW + "\n"));
-
-        assertThat(texts(secret.toSignWith())).containsExactly(NEW, comment);
-        assertThat(texts(secret.all())).containsExactly(NEW, comment);
+    @ParameterizedTest
+    @ValueSource(strings = {"\uFEFF", "\uFEFF# the secret of the production cluster\n"})
+    void a_byte_order_mark_is_ignored(String start) throws IOException {
+        assertThat(texts(ClusterSecret.read(file(start + NEW + "\r\n")).all())).containsExactly(NEW);
     }
 
     @Test
@@ -64,7 +53,7 @@ class ClusterSecretTest {
         Path file =
                 Files.write(folder.resolve("secret"), ("\uFEFF" + NEW + "\r\n").getBytes(StandardCharsets.UTF_16LE));
 
-        assertThat(texts(ClusterSecret.read(file).toSignWith())).startsWith(NEW);
+        assertThat(texts(ClusterSecret.read(file).all())).containsExactly(NEW);
     }
 
     /** The line has 32 characters only together with its byte order mark. */
@@ -72,7 +61,7 @@ class ClusterSecretTest {
     void a_file_that_the_first_release_accepted_is_accepted() throws IOException {
         String marked = "\uFEFF" + NEW.substring(1);
 
-        assertThat(texts(ClusterSecret.read(file(marked)).toSignWith())).containsExactly(marked);
+        assertThat(texts(ClusterSecret.read(file(marked)).all())).containsExactly(marked);
     }
 
     @ParameterizedTest
