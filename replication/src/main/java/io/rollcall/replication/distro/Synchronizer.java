@@ -121,7 +121,9 @@ public final class Synchronizer {
 
     /** An older peer has the registry. A start without it would let a rolling upgrade go on with empty lists. */
     private void retry(PeerLink failed, Duration pause) {
-        if (failed.runsOlderRelease()) {
+        if (failed.runsOlderRelease() && !replica.isSynced()) {
+            // The peers would never list an instance that registers here.
+            replica.peering().refuseWritesUntilSynced("the peers of this node run an older release; ask one of them");
             loop.after(OLDER_PEER_PAUSE, () -> {
                 extendDeadline();
                 sync();

@@ -169,6 +169,10 @@ public final class Peering {
         }
     }
 
+    public void refuseWritesUntilSynced(String why) {
+        parts.identity.refuseUntilSynced(why);
+    }
+
     /** Records that the first sync begins, or that it has ended. */
     public void synced(boolean ended) {
         synchronized (replica) {

@@ -232,9 +232,9 @@ public final class Replica {
         return process(() -> parts.clients.putMetadata(key, pairs, origin, parts.admission));
     }
 
-    /** Processes a request unless this node is fenced. */
+    /** Processes a request unless this node refuses writes. */
     synchronized RequestOutcome process(Supplier<RequestOutcome> request) {
-        String reason = parts.identity.fenced();
+        String reason = parts.identity.refusal();
         return reason == null ? request.get() : new RequestOutcome.NotReady(reason);
     }
 

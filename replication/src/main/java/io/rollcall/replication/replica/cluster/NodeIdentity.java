@@ -41,6 +41,7 @@ public final class NodeIdentity {
     private @Nullable Namesake namesake;
     private long beat;
     private volatile boolean synced = true;
+    private volatile @Nullable String refusalUntilSynced;
     private volatile @Nullable String fenced;
     /** While this node is fenced: the latest incarnation of the other processes with its name. */
     private long fencedBy;
@@ -63,6 +64,7 @@ public final class NodeIdentity {
 
     /** Records that a sync begins or has ended. After it, a fenced node continues with a later incarnation. */
     public void setSynced(boolean ended) {
+        refusalUntilSynced = null;
         synced = ended;
         if (fenced == null) {
             return;
@@ -81,6 +83,16 @@ public final class NodeIdentity {
     /** Returns why this node takes no writes; null if it does. Any thread may call this. */
     public @Nullable String fenced() {
         return fenced;
+    }
+
+    /** Makes this node refuse the writes of clients until its first sync ends. Any thread may call this. */
+    public void refuseUntilSynced(String why) {
+        refusalUntilSynced = why;
+    }
+
+    /** Returns why this node refuses the writes of clients; null if it takes them. */
+    public @Nullable String refusal() {
+        return fenced != null ? fenced : refusalUntilSynced;
     }
 
     /** Counts another round of summaries. */

@@ -11,6 +11,7 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.TlsMock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,9 +62,11 @@ class OlderPeersTest {
             assertThat(node.get("/health/ready").expect(503).json().toString()).contains(REMEDY);
             assertThat(log.linesWith(REMEDY)).anyMatch(line -> line.startsWith("WARN"));
             assertThat(peer.messages).isEmpty();
+            node.post("/eureka/apps/SHOP", InstanceBody.up("SHOP", "s")).expectProblem(503, "older release");
 
             server.stop();
             node.time.passUntil("the node starts alone", node.replica::isSynced);
+            node.post("/eureka/apps/SHOP", InstanceBody.up("SHOP", "s")).expect(204);
         }
     }
 
