@@ -4,6 +4,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.WritableText;
+import io.rollcall.replication.lease.ImportMark;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.status.InstanceState;
 import io.rollcall.replication.replica.status.StatusRules;
@@ -82,6 +83,10 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
     private InstanceState registered(Change.Register register, InstanceState state, Caller caller) {
         Instance incoming = ReservedMetadata.withoutMarks(register.incoming()).instance();
         InstanceStatus claimed = register.incoming().registration().overriddenStatus();
+        // Scripts repeat their status in this field. As an override, it would outlast their next registration.
+        if (claimed == incoming.status() && !register.kind().setsStatus() && !ImportMark.isOn(register.incoming())) {
+            claimed = InstanceStatus.UNKNOWN;
+        }
         InstanceState after = state.with(registeredBy(caller, incoming))
                 .with(state.status().registered(incoming.status(), claimed, true));
         String name = ReservedMetadata.OPERATOR_WEIGHT.key();

@@ -91,6 +91,23 @@ class PersistentChangesTest extends PersistentInstanceRequests {
     }
 
     @Test
+    void a_eureka_registration_takes_an_entry_out_of_service_and_back() {
+        for (String claimed : List.of("UNKNOWN", "OUT_OF_SERVICE")) {
+            String path = "/eureka/apps/" + DB.app() + "?ephemeral=false";
+            node.post(
+                            path,
+                            InstanceBody.up(DB.app(), DB.id())
+                                    .with("status", "OUT_OF_SERVICE")
+                                    .with("overriddenStatus", claimed))
+                    .expect(204);
+            assertThat(status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+
+            node.post(path, InstanceBody.up(DB.app(), DB.id())).expect(204);
+            assertThat(status()).isEqualTo(InstanceStatus.UP);
+        }
+    }
+
+    @Test
     void an_override_can_be_set_and_removed_with_an_expected_version() {
         String etag = put(NATIVE + "?ephemeral=false", db()).header("ETag");
         HttpAnswer set = node.put(NATIVE + "/override?status=OUT_OF_SERVICE", "If-Match", etag);
