@@ -33,8 +33,8 @@ public final class ReceivedProblem {
                     .orElse(ProblemCode.OTHER);
         }
         String body = new String(answer, StandardCharsets.UTF_8);
-        // Releases without codes send these words. They stay, whatever later messages say.
-        if (body.contains("this port speaks TLS: use https")) {
+        // Nacos's format and earlier releases have no code. These words stay, whatever later messages say.
+        if (body.contains("this port speaks TLS: ")) {
             return ProblemCode.TLS_REQUIRED;
         }
         if (body.contains("addresses.allow permits only")) {

@@ -44,6 +44,7 @@ class ProblemCodeTest {
                     """
             TLS_REQUIRED        | {"title":"TLS required","detail":"this port speaks TLS: use https, and replace"}
             TLS_REQUIRED        | TLS required: this port speaks TLS: use https
+            TLS_REQUIRED        | {"code":10001,"message":"this port speaks TLS: turn it on in the client"}
             ADDRESS_NOT_ALLOWED | {"title":"Not allowed","detail":"addresses.allow permits only 10.0.0.0/8"}
             OTHER               | {"title":"Not allowed","detail":"this needs the role operate"}
             NO_SUCH_PATH        | {"title":"Not Found","status":404}
