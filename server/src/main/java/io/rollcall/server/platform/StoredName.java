@@ -8,7 +8,7 @@ import io.rollcall.client.wire.Namespace;
  * the name that callers see, so only this type prevents a mix-up.
  */
 public record StoredName(String text) {
-    /** @param application without a namespace, in any letter case */
+    /** Takes a name without a namespace, in any letter case. */
     public static StoredName of(Namespace namespace, String application) {
         return new StoredName(namespace.stored(application));
     }

@@ -1,7 +1,7 @@
 package io.rollcall.client.internal.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.params.provider.Arguments.of;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.rollcall.client.internal.http.HttpFailure.Cause;
 import io.rollcall.client.tls.TlsFailure;
@@ -25,15 +25,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 class HttpFailureTest {
     static Stream<Arguments> failures() {
         return Stream.of(
-                of(new ConnectException().initCause(new UnresolvedAddressException()), Cause.UNKNOWN_HOST),
-                of(new UnknownHostException("a"), Cause.UNKNOWN_HOST),
-                of(new ConnectException("Connection refused"), Cause.REFUSED),
-                of(new HttpConnectTimeoutException("late").initCause(new ConnectException()), Cause.CONNECT_TIMEOUT),
-                of(new ConnectException().initCause(new NoRouteToHostException()), Cause.CONNECT_TIMEOUT),
-                of(new HttpTimeoutException("late"), Cause.ANSWER_TIMEOUT),
-                of(Json.malformed(new TooLargeException("it", 5)), Cause.TOO_LARGE),
-                of(new IOException(new OutOfMemoryError()), Cause.LOCAL),
-                of(new IOException("the answer has more than 5 bytes"), Cause.OTHER));
+                arguments(new ConnectException().initCause(new UnresolvedAddressException()), Cause.UNKNOWN_HOST),
+                arguments(new UnknownHostException("a"), Cause.UNKNOWN_HOST),
+                arguments(new ConnectException("Connection refused"), Cause.REFUSED),
+                arguments(
+                        new HttpConnectTimeoutException("late").initCause(new ConnectException()),
+                        Cause.CONNECT_TIMEOUT),
+                arguments(new ConnectException().initCause(new NoRouteToHostException()), Cause.CONNECT_TIMEOUT),
+                arguments(new HttpTimeoutException("late"), Cause.ANSWER_TIMEOUT),
+                arguments(Json.malformed(new TooLargeException("it", 5)), Cause.TOO_LARGE),
+                arguments(new IOException(new OutOfMemoryError()), Cause.LOCAL),
+                arguments(new IOException("the answer has more than 5 bytes"), Cause.OTHER));
     }
 
     @ParameterizedTest
