@@ -195,6 +195,9 @@
     </profile>
     <profile>
       <id>system</id>
+      <properties>
+        <netflix.contract.skip>false</netflix.contract.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -237,6 +240,7 @@
                 <configuration>
                   <groups>contract</groups>
                   <reportNameSuffix>netflix</reportNameSuffix>
+                  <skipITs>${netflix.contract.skip}</skipITs>
                   <classpathDependencyExcludes>
                     <exclude>io.rollcall:rollcall-spring-boot-starter</exclude>
                   </classpathDependencyExcludes>

@@ -25,10 +25,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Secures a running cluster with the steps of the security page, and undoes them, while clients renew and read. None
- * of their requests may fail.
+ * Secures a running cluster with the steps of the security page, while clients renew and read. None of their requests
+ * may fail. With {@code -Dlong}, the test also undoes the steps.
  */
 @Tag("system")
+@Tag("also-long")
 class SecuredMoveIT {
     private static final int CLIENTS = 20;
 
@@ -117,7 +118,7 @@ class SecuredMoveIT {
     }
 
     @Test
-    void no_request_fails_while_a_cluster_is_secured_and_opened_again() throws IOException {
+    void no_request_fails_while_a_cluster_is_secured() throws IOException {
         HttpClient client = prepare();
         String peers = cluster.nodes.stream().map(RollcallProcess::url).collect(Collectors.joining(","));
         Map<String, String> open = Map.of("bind", "0.0.0.0", "insecure", "true", "peers", peers);
@@ -150,10 +151,12 @@ class SecuredMoveIT {
                 new SecuredNode("https://" + node.address(), client, old).awaitStatus(401, "/eureka/apps");
             }
 
-            roll(third, traffic);
-            roll(second, traffic);
-            callAs("http", client, "", traffic);
-            roll(open, traffic);
+            if (Boolean.getBoolean("long")) {
+                roll(third, traffic);
+                roll(second, traffic);
+                callAs("http", client, "", traffic);
+                roll(open, traffic);
+            }
             watch.assertNothingLost(cluster::output);
         }
     }

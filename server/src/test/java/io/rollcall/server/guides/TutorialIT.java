@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.rollcall.server.process.Shell;
+import io.rollcall.testkit.LongRun;
 import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.PrivateRepository;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code calls*} counts answers, and runs once, so that a failed call is noticed.
  */
 @Tag("system")
+@LongRun
 class TutorialIT {
     private static final Guide TUTORIAL = new Guide("docs/tutorial.md");
 

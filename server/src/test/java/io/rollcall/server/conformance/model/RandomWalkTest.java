@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.conformance.RawHttp;
 import io.rollcall.server.conformance.ServerUnderTest;
+import io.rollcall.testkit.LongRun;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,13 @@ class RandomWalkTest {
 
     @Test
     @Tag("system")
+    void more_histories_match_the_model() {
+        walk(6, 30);
+    }
+
+    @Test
+    @Tag("system")
+    @LongRun
     void many_histories_match_the_model_and_use_every_deviation() {
         assertThat(walk(1, 200).neverExercised()).isEmpty();
     }
