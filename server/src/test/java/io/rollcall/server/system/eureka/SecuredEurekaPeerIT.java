@@ -9,6 +9,7 @@ import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.Ports;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,11 +42,14 @@ class SecuredEurekaPeerIT {
     }
 
     private static void changesReach(HttpTarget changed, HttpTarget other, String app) {
-        String path = "apps/" + app + "/i-1";
+        // Each attempt has its own id. Eureka restarts the delay of a batch whenever the same id registers again.
+        AtomicInteger attempts = new AtomicInteger();
         Eventually.until("replication of " + app, () -> {
-            InstanceShapes.register(changed, app, "i-1");
-            return other.get(path).status() == 200;
+            InstanceShapes.register(changed, app, "i-" + attempts.incrementAndGet());
+            return other.get("apps/" + app).status() == 200;
         });
+        String path = "apps/" + app + "/"
+                + other.json("apps/" + app).findValue("instanceId").asText();
         changed.put(path + "/status?value=OUT_OF_SERVICE").expect(200);
         Eventually.until(() -> other.json(path).at("/instance/status").asText().equals("OUT_OF_SERVICE"));
         changed.delete(path).expect(200);
