@@ -2,7 +2,7 @@ package io.rollcall.server.deploy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.rollcall.server.guides.Guide;
+import io.rollcall.server.conformance.guides.Guide;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;

@@ -2,7 +2,7 @@ package io.rollcall.server.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.guides.Guide;
+import io.rollcall.server.conformance.guides.Guide;
 import io.rollcall.server.process.Shell;
 import io.rollcall.testkit.LongRun;
 import io.rollcall.testkit.Needs;

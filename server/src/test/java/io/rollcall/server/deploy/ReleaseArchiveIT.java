@@ -3,8 +3,8 @@ package io.rollcall.server.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.server.guides.Guide;
-import io.rollcall.server.guides.SecurityGuideIT;
+import io.rollcall.server.conformance.guides.Guide;
+import io.rollcall.server.conformance.guides.SecurityGuideIT;
 import io.rollcall.server.process.SecuredSetup;
 import io.rollcall.server.process.Shell;
 import io.rollcall.server.process.traffic.FleetInstance;

@@ -1,4 +1,4 @@
-package io.rollcall.server.guides;
+package io.rollcall.server.conformance.guides;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,5 @@
 /** Runs the commands that the documentation prints. */
 @NullMarked
-package io.rollcall.server.guides;
+package io.rollcall.server.conformance.guides;
 
 import org.jspecify.annotations.NullMarked;

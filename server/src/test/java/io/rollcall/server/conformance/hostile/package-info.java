@@ -3,6 +3,6 @@
  * and readers, forged identities, and more connections, data or instances than the limits allow.
  */
 @NullMarked
-package io.rollcall.server.hostile;
+package io.rollcall.server.conformance.hostile;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.rollcall.server.hostile;
+package io.rollcall.server.conformance.hostile;
 
 import io.rollcall.testkit.Gzip;
 import io.rollcall.testkit.InstanceBody;

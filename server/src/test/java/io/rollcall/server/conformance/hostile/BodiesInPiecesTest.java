@@ -1,4 +1,4 @@
-package io.rollcall.server.hostile;
+package io.rollcall.server.conformance.hostile;
 
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpConnection;

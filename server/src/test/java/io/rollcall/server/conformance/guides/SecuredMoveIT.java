@@ -1,4 +1,4 @@
-package io.rollcall.server.guides;
+package io.rollcall.server.conformance.guides;
 
 import io.rollcall.server.process.ProcessCluster;
 import io.rollcall.server.process.RollcallProcess;

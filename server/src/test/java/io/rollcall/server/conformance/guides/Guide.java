@@ -1,4 +1,4 @@
-package io.rollcall.server.guides;
+package io.rollcall.server.conformance.guides;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

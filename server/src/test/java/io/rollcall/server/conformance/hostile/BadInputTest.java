@@ -1,4 +1,4 @@
-package io.rollcall.server.hostile;
+package io.rollcall.server.conformance.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
