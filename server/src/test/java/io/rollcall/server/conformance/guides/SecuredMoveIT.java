@@ -8,6 +8,7 @@ import io.rollcall.server.process.traffic.SecuredNode;
 import io.rollcall.server.process.traffic.ShowsInstances;
 import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.server.process.traffic.Watch;
+import io.rollcall.testkit.LongRun;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -25,11 +26,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Secures a running cluster with the steps of the security page, while clients renew and read. None of their requests
- * may fail. With {@code -Dlong}, the test also undoes the steps.
+ * Secures a running cluster with the steps of the security page, and undoes them, while clients renew and read. None
+ * of their requests may fail.
  */
 @Tag("system")
-@Tag("also-long")
+@LongRun
 class SecuredMoveIT {
     private static final int CLIENTS = 20;
 
@@ -118,7 +119,7 @@ class SecuredMoveIT {
     }
 
     @Test
-    void no_request_fails_while_a_cluster_is_secured() throws IOException {
+    void no_request_fails_while_a_cluster_is_secured_and_opened_again() throws IOException {
         HttpClient client = prepare();
         String peers = cluster.nodes.stream().map(RollcallProcess::url).collect(Collectors.joining(","));
         Map<String, String> open = Map.of("bind", "0.0.0.0", "insecure", "true", "peers", peers);
@@ -151,12 +152,10 @@ class SecuredMoveIT {
                 new SecuredNode("https://" + node.address(), client, old).awaitStatus(401, "/eureka/apps");
             }
 
-            if (Boolean.getBoolean("long")) {
-                roll(third, traffic);
-                roll(second, traffic);
-                callAs("http", client, "", traffic);
-                roll(open, traffic);
-            }
+            roll(third, traffic);
+            roll(second, traffic);
+            callAs("http", client, "", traffic);
+            roll(open, traffic);
             watch.assertNothingLost(cluster::output);
         }
     }

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real nodes with small heaps, and the garbage collector of the start script. {@code -Dseed} varies the loads. */
 @Tag("system")
+@LongRun
 class SmallHeapIT {
     private static final long SEED = Long.getLong("seed", 1);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -74,19 +75,9 @@ class SmallHeapIT {
         return mib;
     }
 
-    @Test
-    void a_node_survives_the_reads_of_all_protocols_and_slow_readers() throws IOException {
-        assertSurvivesReads(HeapReads.Shape.LARGE_INSTANCES);
-    }
-
-    @LongRun
     @ParameterizedTest
-    @EnumSource(names = "LARGE_INSTANCES", mode = EnumSource.Mode.EXCLUDE)
-    void a_node_survives_the_reads_of_other_shapes_of_lists(HeapReads.Shape shape) throws IOException {
-        assertSurvivesReads(shape);
-    }
-
-    private void assertSurvivesReads(HeapReads.Shape shape) throws IOException {
+    @EnumSource
+    void a_node_survives_the_reads_of_all_protocols_and_slow_readers(HeapReads.Shape shape) throws IOException {
         try (HeapReads reads = new HeapReads(node.port());
                 TestProcess process = ready(start(node, HeapReads.HEAP_MIB, reads.settings()))) {
             try {
@@ -109,7 +100,6 @@ class SmallHeapIT {
         }
     }
 
-    @LongRun
     @ParameterizedTest
     @ValueSource(ints = {128, 256})
     void a_node_survives_mixed_loads_and_keeps_the_acknowledged_entries(int heapMib) throws Exception {
@@ -212,7 +202,6 @@ class SmallHeapIT {
         assertThat(node.json("/api/v1/applications").path("instances").asInt()).isEqualTo(count);
     }
 
-    @LongRun
     @Test
     void a_node_that_is_too_small_for_its_data_names_a_heap_that_opens_them() {
         try (TestProcess large = ready(start(node, 384, members))) {
@@ -229,7 +218,6 @@ class SmallHeapIT {
         }
     }
 
-    @LongRun
     @Test
     void a_node_that_is_too_small_for_its_cluster_names_a_heap_and_recovers_when_instances_leave() {
         RollcallProcess other = new RollcallProcess("name=b", "data-dir=" + folder);

@@ -222,6 +222,7 @@ class ClientWatchIT {
     }
 
     @Test
+    @LongRun
     void while_no_node_answers_a_client_keeps_its_list_and_later_watches_again() {
         put("stands");
         cluster.nodes.forEach(RollcallProcess::kill);

@@ -10,6 +10,7 @@ import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.server.process.traffic.Watch;
 import io.rollcall.testkit.BackgroundTasks;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.LongRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * duration.
  */
 @Tag("system")
+@LongRun
 class MixedLoadIT {
     private static final int CLIENTS = 332;
     private static final Duration BETWEEN_CHANGES = Duration.ofMillis(100);

@@ -6,6 +6,7 @@ import io.rollcall.server.process.traffic.LedgerEntry;
 import io.rollcall.server.process.traffic.LedgerWriters;
 import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.LongRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dkills=50} repeats it more often.
  */
 @Tag("system")
+@LongRun
 class PersistentKillsIT {
     private static final int KILLS = Integer.getInteger("kills", 2);
     private static final long SEED = Long.getLong("seed", 1);
