@@ -11,8 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
@@ -55,15 +57,37 @@ final class BareFollower implements AutoCloseable {
         RaftGroupId id = RaftGroupId.valueOf(settings.groupId());
         EngineSafeguards.install();
         group = settings.groupDirectory();
+        RaftProperties properties = EngineProperties.of(settings);
+        var transport = new TransportFactory(settings, Optional.empty(), member -> {}, new NoGuard());
         server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf("n0"))
-                .setProperties(EngineProperties.of(settings))
+                .setParameters(transport.install(properties))
+                .setProperties(properties)
                 .setOption(StartupOption.RECOVER)
                 .setGroup(RaftGroup.valueOf(id, RaftPeers.of(settings)))
                 .setStateMachine(new Machine())
                 .build();
         server.start();
         division = server.getDivision(id);
+    }
+
+    /** The engine needs a transport, but no member connects to it. */
+    private static final class NoGuard implements RequestGuard {
+        @Override
+        public byte[] fingerprint() {
+            return new byte[0];
+        }
+
+        @Override
+        public boolean hasRoom() {
+            return true;
+        }
+
+        @Override
+        public void requireNoDivergence() {}
+
+        @Override
+        public void check(AppendEntriesRequestProto request, RaftServer engine) {}
     }
 
     private final class Machine extends BaseStateMachine {
