@@ -8,7 +8,6 @@ import io.rollcall.server.process.traffic.SecuredNode;
 import io.rollcall.server.process.traffic.ShowsInstances;
 import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.server.process.traffic.Watch;
-import io.rollcall.testkit.LongRun;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  * of their requests may fail.
  */
 @Tag("system")
-@LongRun
 class SecuredMoveIT {
     private static final int CLIENTS = 20;
 
