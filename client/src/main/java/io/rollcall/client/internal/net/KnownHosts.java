@@ -1,0 +1,249 @@
+package io.rollcall.client.internal.net;
+
+import io.rollcall.client.log.SafeLog;
+import io.rollcall.client.model.HostAndPort;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.channels.SocketChannel;
+import java.nio.channels.UnsupportedAddressTypeException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Resolves the names of servers, and keeps their last addresses for as long as DNS fails or hangs. Java cannot tell a
+ * removed name from a failed name server, so only a new answer replaces the addresses. Thread-safe.
+ */
+public final class KnownHosts {
+    /** The shortest time between two look-ups of a host. The JVM's own cache adds to it. */
+    public static final Duration REFRESH = Duration.ofSeconds(2);
+
+    /** Callers wait for this first part of a look-up, so that they follow a change at once while DNS works. */
+    private static final Duration PROMPT_ANSWER = Duration.ofMillis(100);
+
+    /** A look-up that takes longer counts as failed. */
+    private static final Duration HANGING = Duration.ofSeconds(5);
+
+    /** A host without a look-up in this time is no longer reported. */
+    private static final Duration UNUSED = Duration.ofMinutes(2);
+
+    /** The addresses of a host share the timeout of a connection, but each gets at least this time. */
+    private static final long SHORTEST_ATTEMPT_MILLIS = 500;
+
+    private static final int MAX_HOSTS = 1_024;
+
+    /** Returns at least one address. May block without a limit. */
+    @FunctionalInterface
+    public interface Resolver {
+        Resolver SYSTEM = host -> List.of(InetAddress.getAllByName(host));
+
+        List<InetAddress> resolve(String host) throws IOException;
+    }
+
+    private final Resolver resolver;
+    private final Executor executor;
+    private final LongSupplier nanos;
+
+    /** The least recently used host is the first. */
+    private final Map<String, Host> hosts = new LinkedHashMap<>(8, 0.75f, true);
+
+    /**
+     * Creates an instance that knows no host yet.
+     *
+     * @param executor runs at most one look-up for each host, and needs a thread for each
+     */
+    public KnownHosts(Resolver resolver, Executor executor, LongSupplier nanos) {
+        this.resolver = resolver;
+        this.executor = executor;
+        this.nanos = nanos;
+    }
+
+    /** Starts a look-up and returns, so that the addresses are known if DNS fails before the first connection. */
+    public void prepare(String host) {
+        host(host).refresh();
+    }
+
+    /**
+     * Returns at least one address. The one that accepted the last connection is the first.
+     *
+     * @param host a name or an IP address
+     * @param wait for the first answer about this host; its look-up goes on afterwards
+     * @throws UnknownHostException if DNS has never answered for this host
+     */
+    public List<InetAddress> addresses(String host, Duration wait) throws IOException {
+        try {
+            return host(host).addresses(wait);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted during the look-up of " + host);
+        }
+    }
+
+    /**
+     * Connects to the first of the host's {@link #addresses} that accepts. An interrupt closes the channel.
+     *
+     * @param timeout for the first look-up, and again for the connection
+     * @throws IOException the failure of the first address; a {@link java.net.ConnectException} if that refused
+     */
+    public SocketChannel connect(String host, int port, Duration timeout) throws IOException {
+        List<InetAddress> addresses = addresses(host, timeout);
+        long start = nanos.getAsLong();
+        long leftMillis = Math.max(1, timeout.toMillis());
+        List<IOException> failures = new ArrayList<>();
+        for (int i = 0; i < addresses.size() && leftMillis > 0; i++) {
+            long share = Math.max(SHORTEST_ATTEMPT_MILLIS, leftMillis / (addresses.size() - i));
+            try {
+                SocketChannel channel =
+                        open(new InetSocketAddress(addresses.get(i), port), Math.min(share, leftMillis));
+                host(host).prefer(addresses.get(i));
+                return channel;
+            } catch (IOException failed) {
+                failures.add(failed);
+            }
+            leftMillis = timeout.minusNanos(nanos.getAsLong() - start).toMillis();
+        }
+        throw failures.get(0);
+    }
+
+    private static SocketChannel open(InetSocketAddress address, long timeoutMillis) throws IOException {
+        SocketChannel channel = SocketChannel.open();
+        try {
+            channel.socket().setTcpNoDelay(true);
+            channel.socket().connect(address, (int) Math.min(timeoutMillis, Integer.MAX_VALUE));
+            return channel;
+        } catch (UnsupportedAddressTypeException noIpv6) {
+            throw new IOException("this JVM has no IPv6", noIpv6);
+        } finally {
+            if (!channel.isConnected()) {
+                channel.close();
+            }
+        }
+    }
+
+    /** Returns the hosts in use whose look-up fails or hangs, each with its last addresses, which may be none. */
+    public synchronized Map<String, List<InetAddress>> failures() {
+        Map<String, List<InetAddress>> failures = new TreeMap<>();
+        hosts.forEach((name, host) -> {
+            if (host.isFailing()) {
+                failures.put(name, host.addresses);
+            }
+        });
+        return failures;
+    }
+
+    private synchronized Host host(String name) {
+        Host host = hosts.computeIfAbsent(name, Host::new);
+        if (hosts.size() > MAX_HOSTS) {
+            hosts.remove(hosts.keySet().iterator().next());
+        }
+        return host;
+    }
+
+    private record Attempt(long startNanos, CountDownLatch done) {
+        boolean isRunning() {
+            return done.getCount() > 0;
+        }
+    }
+
+    private final class Host {
+        private final String name;
+        private final boolean isLiteral;
+        private volatile List<InetAddress> addresses;
+        private volatile boolean hasFailed;
+        private volatile Attempt last = new Attempt(nanos.getAsLong() - REFRESH.toNanos(), new CountDownLatch(0));
+
+        Host(String name) {
+            this.name = name;
+            addresses = HostAndPort.ipAddress(name.replace("[", "").replace("]", "")).stream()
+                    .toList();
+            isLiteral = !addresses.isEmpty();
+        }
+
+        List<InetAddress> addresses(Duration wait) throws InterruptedException, UnknownHostException {
+            refresh();
+            Attempt attempt = last;
+            long limit = addresses.isEmpty()
+                    ? wait.toNanos()
+                    : Math.min(wait.toNanos(), PROMPT_ANSWER.toNanos() - age(attempt));
+            boolean isDone = attempt.done.await(limit, TimeUnit.NANOSECONDS);
+            if (addresses.isEmpty()) {
+                throw new UnknownHostException(
+                        (isDone ? "DNS has no address for " : "DNS does not answer for ") + name);
+            }
+            return addresses;
+        }
+
+        synchronized void refresh() {
+            if (isLiteral || last.isRunning() || age(last) < REFRESH.toNanos()) {
+                return;
+            }
+            Attempt attempt = new Attempt(nanos.getAsLong(), new CountDownLatch(1));
+            try {
+                executor.execute(() -> lookUp(attempt));
+                last = attempt;
+            } catch (RejectedExecutionException closed) {
+                // The owner stops, and its last requests use the last addresses.
+            }
+        }
+
+        /** Loads the logger late, because a command that logs nothing starts faster without it. */
+        private void lookUp(Attempt attempt) {
+            boolean wasKnown = !addresses.isEmpty();
+            boolean hadFailed = hasFailed;
+            try {
+                replace(resolver.resolve(name));
+                hasFailed = false;
+            } catch (IOException failed) {
+                hasFailed = true;
+            } finally {
+                attempt.done.countDown();
+            }
+            if (wasKnown && hasFailed && !hadFailed) {
+                SafeLog.of(KnownHosts.class)
+                        .warn(
+                                "DNS does not resolve {}; its last address {} stays in use",
+                                name,
+                                addresses.get(0).getHostAddress());
+            } else if (wasKnown && !hasFailed && hadFailed) {
+                SafeLog.of(KnownHosts.class).info("DNS resolves {} again", name);
+            }
+        }
+
+        private synchronized void replace(List<InetAddress> found) {
+            addresses = addresses.isEmpty() ? List.copyOf(found) : withFirst(addresses.get(0), found);
+        }
+
+        synchronized void prefer(InetAddress address) {
+            addresses = withFirst(address, addresses);
+        }
+
+        private static List<InetAddress> withFirst(InetAddress first, List<InetAddress> all) {
+            return all.stream()
+                    .sorted(Comparator.comparing(each -> !each.equals(first)))
+                    .toList();
+        }
+
+        boolean isFailing() {
+            Attempt attempt = last;
+            return attempt.isRunning()
+                    ? hasFailed || age(attempt) > HANGING.toNanos()
+                    : hasFailed && age(attempt) < UNUSED.toNanos();
+        }
+
+        private long age(Attempt attempt) {
+            return nanos.getAsLong() - attempt.startNanos;
+        }
+    }
+}
