@@ -180,7 +180,7 @@ public final class RaftStore implements PersistentStore {
         Optional<GroupState> group = running.map(Engine::group);
         return new StoreStatus(
                 now.state(),
-                now.why(),
+                supervisor.disk.whyStalled().orElse(now.why()),
                 settings.self(),
                 group.map(GroupState::role).orElse(Role.NONE),
                 group.map(GroupState::term).orElse(0L),

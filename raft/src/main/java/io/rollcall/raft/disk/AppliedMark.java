@@ -95,6 +95,21 @@ public final class AppliedMark {
         before = now.last;
     }
 
+    /** Writes the mark again and forces it, which blocks while the disk hangs. */
+    public void probeDisk() {
+        synchronized (this) {
+            write(now);
+        }
+        FileChannel open = channel;
+        try {
+            if (open != null) {
+                open.force(false);
+            }
+        } catch (IOException failed) {
+            log.debug("the file {} cannot be forced; the engine reports a failing disk", file, failed);
+        }
+    }
+
     private void write(Positions positions) {
         now = positions;
         FileChannel open = channel;

@@ -8,27 +8,64 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+import org.apache.ratis.util.function.CheckedRunnable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Watches the free space for the log. The engine stops if it cannot write its log. Writes are therefore refused while
  * there is still space for pending entries, snapshots and the engine's votes.
+ *
+ * <p>Also notices a disk that hangs, from the time that a short task has been waiting for it. One thread runs these tasks;
+ * any thread may read the state.
  */
 public final class DiskWatch {
     private static final Logger log = LoggerFactory.getLogger(DiskWatch.class);
 
+    /** A disk that is only busy answers sooner. */
+    static final Duration STALL = Duration.ofSeconds(5);
+
     private final Path directory;
     private final long leastBytes;
     private final RaftEnvironment.DiskSpace space;
+    private final LongSupplier nanos;
     private volatile long usableBytes = -1;
     private volatile long usedBytes;
 
-    public DiskWatch(Path directory, long leastBytes, RaftEnvironment.DiskSpace space) {
+    /** When the running task began; empty if none runs. */
+    private volatile OptionalLong waitsSinceNanos = OptionalLong.empty();
+
+    public DiskWatch(Path directory, long leastBytes, RaftEnvironment.DiskSpace space, LongSupplier nanos) {
         this.directory = directory;
         this.leastBytes = leastBytes;
         this.space = space;
+        this.nanos = nanos;
+    }
+
+    /** Runs a task that takes long only if the disk hangs. Calls must not be nested. */
+    public <E extends Exception> void timed(CheckedRunnable<E> task) throws E {
+        long began = nanos.getAsLong();
+        waitsSinceNanos = OptionalLong.of(began);
+        try {
+            task.run();
+        } finally {
+            if (isStalled()) {
+                log.warn(
+                        "the disk of {} answers again after {} s",
+                        directory,
+                        Duration.ofNanos(nanos.getAsLong() - began).toSeconds());
+            }
+            waitsSinceNanos = OptionalLong.empty();
+        }
+    }
+
+    private boolean isStalled() {
+        OptionalLong since = waitsSinceNanos;
+        return since.isPresent() && nanos.getAsLong() - since.getAsLong() >= STALL.toNanos();
     }
 
     /** May block if the disk blocks. */
@@ -65,7 +102,7 @@ public final class DiskWatch {
     }
 
     public Disk disk() {
-        return new Disk(usableBytes, leastBytes, usedBytes);
+        return new Disk(usableBytes, leastBytes, usedBytes, isStalled());
     }
 
     public Optional<String> whyFull() {
@@ -74,5 +111,9 @@ public final class DiskWatch {
                 ? Optional.of("the disk of " + directory + " is nearly full: " + (now.usableBytes() >> 20)
                         + " MiB are left, and writes need " + (now.leastBytes() >> 20) + " MiB")
                 : Optional.empty();
+    }
+
+    public Optional<String> whyStalled() {
+        return isStalled() ? Optional.of("the disk of " + directory + " hangs") : Optional.empty();
     }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
@@ -87,6 +88,15 @@ public final class GroupState {
     /** Whether this member has an entry or a snapshot on its disk. */
     public boolean hasLog() {
         return division().filter(one -> one.getRaftLog().getFlushIndex() >= 0).isPresent();
+    }
+
+    /** The first log index that waits for the disk; empty if none does. */
+    public OptionalLong unwrittenIndex() {
+        return division()
+                .map(RaftServer.Division::getRaftLog)
+                .filter(log -> log.getFlushIndex() + 1 < log.getNextIndex())
+                .map(log -> OptionalLong.of(log.getFlushIndex() + 1))
+                .orElse(OptionalLong.empty());
     }
 
     /** The last index that any member has committed, as far as this one has heard; -1 if it knows none. */

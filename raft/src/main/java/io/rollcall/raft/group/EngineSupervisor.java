@@ -5,6 +5,7 @@ import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.raft.disk.AppliedMark;
 import io.rollcall.raft.disk.DataDirectory;
 import io.rollcall.raft.disk.DirectoryLock;
+import io.rollcall.raft.disk.DiskCheck;
 import io.rollcall.raft.disk.DiskWatch;
 import io.rollcall.raft.disk.EngineFiles;
 import io.rollcall.raft.disk.Failures;
@@ -68,6 +69,7 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
     public final AppliedIndex applied = new AppliedIndex();
     private final AppliedMark mark;
     public final DiskWatch disk;
+    private final DiskCheck diskCheck;
     public final Snapshotter snapshotter;
     public final Reconnector reconnector = new Reconnector();
     private final CommitBroadcast commitBroadcast;
@@ -99,7 +101,9 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
         this.settings = settings;
         this.table = table;
         this.mark = new AppliedMark(settings.dataDir());
-        this.disk = new DiskWatch(settings.dataDir(), settings.limits().leastDiskBytes(), environment.disk());
+        this.disk =
+                new DiskWatch(settings.dataDir(), settings.limits().leastDiskBytes(), environment.disk(), loop::nanos);
+        this.diskCheck = new DiskCheck(disk, mark);
         this.snapshotter = new Snapshotter(settings, loop.nanos());
         this.commitBroadcast = new CommitBroadcast(proposals, this::engine);
         this.joiner =
@@ -162,6 +166,9 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
     }
 
     private String staleBecause(long lag, boolean isBehind) {
+        if (disk.disk().isStalled() && !settings.isAlone()) {
+            return "the disk of this member hangs";
+        }
         if (lag > 0 && (isBehind || !confirmed)) {
             return "this member is " + lag + (lag == 1 ? " log entry" : " log entries") + " behind its group";
         }
@@ -248,7 +255,7 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
             return;
         }
         try {
-            disk.check();
+            disk.timed(disk::check);
             Optional<String> failure = running.writeFailure();
             if (lifecycle.state() == State.FAILED || failure.isPresent() || !running.isAlive()) {
                 stop(running, failure);
@@ -299,7 +306,7 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
         silentLeader.watch();
         joiner.requireMembership(running);
         invited.check(running);
-        mark.settle();
+        diskCheck.run(running.group().leaderId().orElse(null), running.group().unwrittenIndex());
         reconnector.check(running, loop.nanos());
         running.refreshCertificates();
         if (snapshotter.isDue(running, loop.nanos()) && !disk.disk().isNearlyFull()) {

@@ -68,8 +68,9 @@ public record StoreStatus(
      * @param usableBytes free space at the last check; negative if unknown
      * @param leastBytes writes are refused if less is free
      * @param usedBytes size of the log and its snapshots at the last check
+     * @param isStalled whether a read or write has been waiting for the disk for seconds
      */
-    public record Disk(long usableBytes, long leastBytes, long usedBytes) {
+    public record Disk(long usableBytes, long leastBytes, long usedBytes, boolean isStalled) {
         public boolean isNearlyFull() {
             return usableBytes >= 0 && usableBytes < leastBytes;
         }

@@ -38,7 +38,7 @@ class SameFindingsTest {
 
     @Test
     void a_full_disk() {
-        node.store.disk = new StoreStatus.Disk(1, 2, 0);
+        node.store.disk = new StoreStatus.Disk(1, 2, 0, false);
 
         assertProblemEverywhere("The disk of node steered is nearly full, so it refuses persistent writes.");
     }

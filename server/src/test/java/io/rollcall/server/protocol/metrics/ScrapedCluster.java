@@ -29,7 +29,7 @@ final class ScrapedCluster {
                 "tls.required=false",
                 "sync.timeout=1s");
         LocalNode a = cluster.member("a").start();
-        a.store.disk = new StoreStatus.Disk(1L << 30, 0, 0);
+        a.store.disk = new StoreStatus.Disk(1L << 30, 0, 0, false);
         cluster.time.passUntil(a.node::mayBeRead);
         LocalNode b = cluster.member("b").set("remotes=west=" + a.url()).start();
         Eventually.until(() -> ScrapedPage.of(b).sum("registry_remote_up") == 1);

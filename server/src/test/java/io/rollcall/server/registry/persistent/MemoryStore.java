@@ -50,7 +50,7 @@ public final class MemoryStore implements PersistentStore {
     private int applied;
 
     /** The disk that the status reports. */
-    public volatile Disk disk = new Disk(-1, 0, 0);
+    public volatile Disk disk = new Disk(-1, 0, 0, false);
 
     private volatile Fault fault = Fault.NONE;
     private volatile CompletableFuture<Void> answersFrom = CompletableFuture.completedFuture(null);
