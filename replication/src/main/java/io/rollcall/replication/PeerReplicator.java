@@ -153,6 +153,7 @@ public final class PeerReplicator {
     }
 
     private void round() {
+        replica.peering().linked(links.nodes());
         if (replica.fenced().isEmpty()) {
             writes.summarize();
         } else if (replica.isSynced()) {

@@ -137,6 +137,12 @@ public final class Vouches {
         return Math.max(Math.max(vouchedAt(home) + lease.duration().toNanos(), aliveUntil(home)), lease.dueAt());
     }
 
+    /** When a beat last proved a home alive; 0 if this node knows the home only from records or from a copy. */
+    public long heardAt(NodeId home) {
+        Home known = homes.get(home);
+        return known == null || known.guessed ? 0 : known.aliveAt;
+    }
+
     public boolean isAlive(NodeId home, long now, Duration limit) {
         Home known = homes.get(home);
         return now - (known == null ? 0 : known.aliveAt) <= limit.toNanos();

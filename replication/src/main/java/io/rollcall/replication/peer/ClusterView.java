@@ -36,6 +36,7 @@ public record ClusterView(
      * @param node the node that answered there; empty if none has answered yet
      * @param detail the last failure and where to look for its cause; empty if there is none
      * @param cause of that failure
+     * @param life what is known of the peer although the link is {@link Link#DOWN}; otherwise {@link Life#UNKNOWN}
      * @param queued number of writes that wait to be sent, or for the answer
      * @param lastDigest how long ago the last digest round with the peer ended; empty if none has
      * @param digestResult its result: "equal", "differs", "repaired 3"
@@ -47,11 +48,26 @@ public record ClusterView(
             Link link,
             String detail,
             PeerReply.Cause cause,
+            Life life,
             int queued,
             Backlog backlog,
             Optional<Duration> lastDigest,
             String digestResult,
-            Map<String, Traffic> traffic) {}
+            Map<String, Traffic> traffic) {
+        /** The node's name, or the address if no node has answered. */
+        public String name() {
+            return node.map(NodeId::name).orElseGet(address::toString);
+        }
+    }
+
+    /** What is known of a peer that does not answer. */
+    public enum Life {
+        /** It refuses connections, and no sign of life has arrived for some seconds, not even through another node. */
+        DEAD,
+        /** Its own requests still arrive: only this node cannot call it. {@link Link#ONE_WAY} is the other direction. */
+        CALLING,
+        UNKNOWN
+    }
 
     public enum Link {
         /** Messages pass in both directions. */

@@ -29,8 +29,8 @@ public final class PeerLink {
     private long failingSince;
     /** No requests of regular rounds are sent before this time. */
     private long notBefore;
-    /** Whether a failure since the last reply has shown how the peer stopped answering. */
-    private boolean lossKnown;
+    /** Whether a connection was refused since the last answer. */
+    private boolean refused;
 
     private long lastDigest;
     private String digestResult = "";
@@ -99,24 +99,25 @@ public final class PeerLink {
     boolean answered(NodeId sender) {
         boolean failed = failures > 0;
         failures = 0;
+        refused = false;
         node = sender;
         return failed;
     }
 
-    /** Records that the peer replied, even if it was busy or its answer is not usable. */
-    void replied() {
-        lossKnown = false;
+    /** Records a refused connection. Returns whether it is the first since the last answer. */
+    boolean refused() {
+        boolean first = !refused;
+        refused = true;
+        return first;
     }
 
-    /**
-     * Returns whether this is the first failure since the last reply that shows how the peer stopped answering. Only
-     * that one shows what the peer's clients experienced: a host that hung may be restarted and then refuse connections
-     * while the clients still wait.
-     */
-    boolean lost(PeerReply.Loss loss) {
-        boolean known = lossKnown;
-        lossKnown |= isPeer() && node != null && loss != PeerReply.Loss.UNCLEAR;
-        return lossKnown && !known;
+    boolean isRefusing() {
+        return cause == PeerReply.Cause.REFUSED;
+    }
+
+    /** Whether all requests have failed since before this time. */
+    boolean wasFailingAt(long nanos) {
+        return failures > 0 && failingSince < nanos;
     }
 
     void state(ClusterView.Link newState, String newDetail) {
@@ -158,13 +159,14 @@ public final class PeerLink {
     }
 
     /** @param merged this node's last write that the peer has merged, according to its last summary */
-    ClusterView.Peer view(long merged, long now) {
+    ClusterView.Peer view(long merged, ClusterView.Life life, long now) {
         return new ClusterView.Peer(
                 address,
                 Optional.ofNullable(node),
                 state,
                 detail,
                 cause,
+                life,
                 outbox.queued(),
                 outbox.backlog(merged, now),
                 lastDigest == 0 ? Optional.empty() : Optional.of(Duration.ofNanos(now - lastDigest)),

@@ -3,6 +3,7 @@ package io.rollcall.replication.peer;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.state.LinkedNodes;
 import io.rollcall.replication.wire.FromPeer;
 import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.OutboxItem;
@@ -13,12 +14,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -133,11 +136,42 @@ public final class PeerLinks {
         mergedThere.put(sender.name(), summary.seqOf(replica.self()));
     }
 
+    /** Returns the nodes that the links lead to. */
+    public LinkedNodes nodes() {
+        return new LinkedNodes(
+                nodesOf(PeerLink::isPeer),
+                nodesOf(PeerLink::isAnswering),
+                links.values().stream().allMatch(link -> link.node() != null));
+    }
+
+    private Set<NodeId> nodesOf(Predicate<PeerLink> condition) {
+        return links.values().stream()
+                .filter(condition)
+                .map(PeerLink::node)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
     public List<ClusterView.Peer> view() {
         long now = loop.nanos();
         return links.values().stream()
-                .map(link -> link.view(mergedThere.getOrDefault(link.name(), 0L), now))
+                .map(link -> link.view(mergedThere.getOrDefault(link.name(), 0L), life(link), now))
                 .toList();
+    }
+
+    private ClusterView.Life life(PeerLink link) {
+        Long lastRequest = lastRequests.get(link.name());
+        if (link.isRefusing() && replica.peering().livingPeers().stream().noneMatch(name -> mayLeadTo(link, name))) {
+            return ClusterView.Life.DEAD;
+        }
+        return lastRequest != null && link.wasFailingAt(lastRequest) && isRequesting(link.name())
+                ? ClusterView.Life.CALLING
+                : ClusterView.Life.UNKNOWN;
+    }
+
+    /** An address that has never answered may belong to any node that has no other. */
+    private boolean mayLeadTo(PeerLink link, String name) {
+        return link.node() == null ? to(name) == null : link.leadsTo(name);
     }
 
     private boolean isRequesting(String name) {
@@ -193,32 +227,17 @@ public final class PeerLinks {
 
     private void update(PeerLink link, PeerRequest.Kind kind, PeerReply reply, Decoded decoded) {
         if (reply instanceof PeerReply.Failed failure) {
-            reportLoss(link, failure.loss());
+            NodeId node = link.node();
+            if (failure.cause() == PeerReply.Cause.REFUSED && link.refused() && node != null) {
+                replica.peering().peerRefusedConnection(node);
+            }
             failed(link, kind, failure, Duration.ZERO);
-            return;
-        }
-        link.replied();
-        if (reply instanceof PeerReply.Busy busy) {
+        } else if (reply instanceof PeerReply.Busy busy) {
             failed(link, kind, new PeerReply.Failed("it is busy: " + busy.why()), busy.retryAfter());
         } else if (decoded.answer == null) {
-            failed(
-                    link,
-                    kind,
-                    new PeerReply.Failed(decoded.failure, decoded.cause, PeerReply.Loss.UNCLEAR),
-                    Duration.ZERO);
+            failed(link, kind, new PeerReply.Failed(decoded.failure, decoded.cause), Duration.ZERO);
         } else {
             answered(link, decoded.answer);
-        }
-    }
-
-    private void reportLoss(PeerLink link, PeerReply.Loss loss) {
-        NodeId node = link.node();
-        if (node != null && link.lost(loss)) {
-            switch (loss) {
-                case SILENT -> replica.peering().peerTimedOut(node);
-                case REFUSED -> replica.peering().peerRefusedConnection(node);
-                case UNCLEAR -> {}
-            }
         }
     }
 

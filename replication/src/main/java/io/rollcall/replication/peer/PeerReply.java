@@ -11,19 +11,18 @@ public sealed interface PeerReply {
     record Busy(Duration retryAfter, String why) implements PeerReply {}
 
     /** No valid answer: a lost or refused connection, a time-out, or another program. The request may have arrived. */
-    record Failed(String why, Cause cause, Loss loss) implements PeerReply {
-        public Failed(String why, Loss loss) {
-            this(why, Cause.OTHER, loss);
-        }
-
-        /** A failure that does not show whether the peer is running. */
+    record Failed(String why, Cause cause) implements PeerReply {
         public Failed(String why) {
-            this(why, Loss.UNCLEAR);
+            this(why, Cause.OTHER);
         }
     }
 
-    /** Why a request failed, as far as that decides what an operator must change. */
+    /** Why a request failed, as far as that decides what this node does, or what an operator must change. */
     enum Cause {
+        /** The peer's host refused the connection. No other failure is evidence that the peer's process has ended. */
+        REFUSED,
+        /** The look-up of the peer's host name failed or hangs, and no earlier address is known. */
+        UNKNOWN_HOST,
         WRONG_SECRET,
         /** The peer was started without a cluster secret. */
         NO_CLUSTER,
@@ -40,15 +39,5 @@ public sealed interface PeerReply {
         /** This node does not replicate with the release that the peer runs. */
         OLDER_RELEASE,
         OTHER
-    }
-
-    /** What a failure shows about the peer, and so how long its clients wait before they use another node. */
-    enum Loss {
-        /** Neither an answer nor a refusal in time: the host hangs or is off, and the peer's clients wait as well. */
-        SILENT,
-        /** The connection was refused or reset: the process has ended, and the peer's clients notice at once. */
-        REFUSED,
-        /** Nothing: the request did not leave this node, or another program answered. */
-        UNCLEAR
     }
 }

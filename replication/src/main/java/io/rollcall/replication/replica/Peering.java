@@ -9,6 +9,7 @@ import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.cluster.KnownNode;
 import io.rollcall.replication.replica.cluster.PeerStreams;
 import io.rollcall.replication.replica.request.EurekaReconciliation;
+import io.rollcall.replication.replica.state.LinkedNodes;
 import io.rollcall.replication.replica.state.RecordWriter;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.RequestOrigin;
@@ -117,15 +118,23 @@ public final class Peering {
         }
     }
 
-    public void peerTimedOut(NodeId peer) {
+    /** Returns the names of the other nodes whose beats arrive, directly or through a relay. */
+    public List<String> livingPeers() {
         synchronized (replica) {
-            parts.silentHomes.unresponsive(peer);
+            return parts.cluster.livingPeers();
         }
     }
 
+    public void linked(LinkedNodes nodes) {
+        synchronized (replica) {
+            parts.silentHomes.linked(nodes);
+        }
+    }
+
+    /** Records the first refused connection after an answer. */
     public void peerRefusedConnection(NodeId peer) {
         synchronized (replica) {
-            parts.silentHomes.refused(peer);
+            parts.silentHomes.seemsStopped(peer);
         }
     }
 

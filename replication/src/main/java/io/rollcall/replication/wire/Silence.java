@@ -10,10 +10,10 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * How a node treats the instances of a home that fell silent without refusing connections.
+ * How a node treats the instances of a home that no longer vouches for them.
  *
  * <p>A summary has no field for this. It repeats the entry of such a home: once for {@link #HELD}, twice for
- * {@link #RELEASED}.
+ * {@link #RELEASED}, three times for {@link #STOPPED}.
  */
 public enum Silence {
     /** No special treatment: the home is alive, or its instances are hidden one lease after its last sign of life. */
@@ -21,10 +21,12 @@ public enum Silence {
     /** The sender keeps the home's instances listed, because their clients may still be waiting for an answer. */
     HELD,
     /** An operator has confirmed that these instances are gone. */
-    RELEASED;
+    RELEASED,
+    /** The sender has evidence that the home's process has ended. Release 82508503 reads this as {@link #NONE}. */
+    STOPPED;
 
     /** The index is the number of repetitions. */
-    private static final List<Silence> BY_REPEATS = List.of(NONE, HELD, RELEASED);
+    private static final List<Silence> BY_REPEATS = List.of(NONE, HELD, RELEASED, STOPPED);
 
     /** Returns the entries with the repetitions that encode their silence. */
     static <T> List<T> repeated(Collection<T> entries, Function<T, Silence> silence) {

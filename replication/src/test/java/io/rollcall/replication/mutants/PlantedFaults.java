@@ -360,7 +360,7 @@ final class PlantedFaults {
                                 "silent-home-hidden",
                                 "instances of a silent home go after their lease, though their clients wait",
                                 "SilentHomes.java",
-                                "return !found.isEmpty() && of(home) == Silence.HELD ? limitOf(home) : 0;",
+                                "return known != null && known.silence == Silence.HELD ? limitOf(home) : 0;",
                                 "return 0;")
                         .in(Bias.SILENT),
                 Mutant.of(
@@ -374,8 +374,8 @@ final class PlantedFaults {
                                 "refusal-taken-for-silence",
                                 "an instance that died with its home's process stays listed beyond its lease",
                                 "PeerLinks.java",
-                                "case REFUSED -> replica.peering().peerRefusedConnection(node);",
-                                "case REFUSED -> replica.peering().peerTimedOut(node);")
+                                "replica.peering().peerRefusedConnection(node);",
+                                "")
                         .in(Bias.SILENT),
                 Mutant.of(
                                 "silence-not-sent-to-new-nodes",

@@ -120,7 +120,7 @@ public final class Network implements Cluster.Wires {
         kernel.after(
                 weather.timeout,
                 sender.machine(),
-                () -> exchange.finish(new PeerReply.Failed("nothing was answered", PeerReply.Loss.SILENT)));
+                () -> exchange.finish(new PeerReply.Failed("nothing was answered", PeerReply.Cause.ANSWER_TIMEOUT)));
         int copies = chance.of(weather.duplicates) ? 2 : 1;
         for (int copy = 0; copy < copies; copy++) {
             if (isLost(sender.machine(), to) || isTooLarge(kind)) {
@@ -155,7 +155,7 @@ public final class Network implements Cluster.Wires {
             } else if (to.isSilent()) {
                 trace.line(() -> "dark     " + this);
             } else if (receiver == null) {
-                reply(new PeerReply.Failed("connection refused", PeerReply.Loss.REFUSED));
+                reply(new PeerReply.Failed("connection refused", PeerReply.Cause.REFUSED));
             } else if (chance.of(weather.busy)) {
                 reply(new PeerReply.Busy(Duration.ofSeconds(chance.below(3)), "too much to do"));
             } else {

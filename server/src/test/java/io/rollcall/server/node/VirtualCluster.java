@@ -28,8 +28,7 @@ public final class VirtualCluster implements AutoCloseable {
     /** The time after which the real transport gives up on a silent peer. */
     private static final Duration PEER_TIMEOUT = Duration.ofSeconds(2);
 
-    private static final PeerReply TIMED_OUT =
-            new PeerReply.Failed("no answer", PeerReply.Cause.ANSWER_TIMEOUT, PeerReply.Loss.SILENT);
+    private static final PeerReply TIMED_OUT = new PeerReply.Failed("no answer", PeerReply.Cause.ANSWER_TIMEOUT);
 
     public final VirtualTime time;
 
@@ -172,7 +171,7 @@ public final class VirtualCluster implements AutoCloseable {
     private void send(VirtualNode sender, VirtualNode receiver, Consumer<PeerReply> reply, Runnable delivery) {
         boolean isLinked = connects(sender, receiver);
         if (sender.isDown() || (isLinked && receiver.isDown())) {
-            reply.accept(new PeerReply.Failed("the connection was refused", PeerReply.Loss.REFUSED));
+            reply.accept(new PeerReply.Failed("the connection was refused", PeerReply.Cause.REFUSED));
         } else if (isLinked && receiver.isRunning()) {
             delivery.run();
         } else {

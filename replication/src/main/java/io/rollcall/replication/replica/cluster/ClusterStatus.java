@@ -130,6 +130,13 @@ public final class ClusterStatus {
         return vouches.isAlive(home, state.now(), large ? limit.multipliedBy(3).dividedBy(2) : limit);
     }
 
+    public List<String> livingPeers() {
+        return current().stream()
+                .filter(node -> !node.equals(table.self()) && isAlive(node))
+                .map(NodeId::name)
+                .toList();
+    }
+
     public boolean areAllAlive() {
         return current().stream().allMatch(node -> node.equals(table.self()) || isAlive(node));
     }
@@ -142,7 +149,7 @@ public final class ClusterStatus {
 
     /** Whether the process of a home has ended. False for a silent one, which may run beyond a partition. */
     public boolean hasStopped(NodeId home) {
-        return isFormerIncarnation(home) || silentHomes.refuses(home);
+        return isFormerIncarnation(home) || silentHomes.hasStopped(home);
     }
 
     public boolean isFormerIncarnation(NodeId home) {

@@ -21,12 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Homes that fell silent without refusing connections: their host hangs or is off. Their clients wait for an answer as
- * well, for minutes with the defaults of Spring, and only then renew at another node. The instances of such a home
- * therefore stay listed for {@link ReplicaSettings#silentHome} after its last sign of life.
+ * Decides whether a home that no longer vouches is dead or silent. It is dead only by evidence: right after its last
+ * vouch, it refused a connection or was started again. Otherwise it is silent, whatever the fault is. Its clients may
+ * still renew there, or wait for an answer, for minutes with the defaults of Spring. The instances of a silent home
+ * therefore stay listed for {@link ReplicaSettings#silentHome} after its last vouch.
  *
- * <p>A node judges a home by its own link, if the home had answered there until then. Every node also believes the other
- * nodes, so that nodes without a link to the home, and nodes that start while it is silent, list the same instances.
+ * <p>A node judges only the homes among its peers. Every node also believes the other nodes, so that nodes without a
+ * link to the home, and nodes that start later, list the same instances.
  *
  * <p>Guarded by the {@code Replica}'s lock, but any thread may ask for the {@link #report}.
  */
@@ -35,7 +36,7 @@ public final class SilentHomes {
 
     private static final Logger log = LoggerFactory.getLogger(SilentHomes.class);
 
-    /** Relays may deliver beats of a home for this long after it stopped. Such beats do not end its silence. */
+    /** Relays may deliver beats of a home for this long after it stopped. Such beats do not show that it runs. */
     private static final Duration LATE_BEATS = Duration.ofSeconds(10);
 
     /** A peer that missed more of the last beats of a home than this cannot judge its end, and is ignored. */
@@ -49,8 +50,10 @@ public final class SilentHomes {
     private final Map<NodeId, Ended> ended = new TreeMap<>();
     /** Homes that the log has reported, because some instances are listed only due to their silence. */
     private final Set<NodeId> reported = new TreeSet<>();
-    /** Since when homes have refused connections, until they answer again or have no instances. */
-    private final Map<NodeId, Long> refusing = new TreeMap<>();
+    /** When the evidence of each home's death arrived. A later sign of life disproves it: a firewall can refuse too. */
+    private final Map<NodeId, Long> stopped = new TreeMap<>();
+
+    private LinkedNodes linked = LinkedNodes.NONE;
 
     /** Whether {@link #found} has changed since the last tick. */
     private boolean changed;
@@ -66,25 +69,30 @@ public final class SilentHomes {
         this.limitNanos = state.settings().silentHome().toNanos();
     }
 
-    /** Records that a home that had answered neither answers nor refuses connections. */
-    public void unresponsive(NodeId home) {
-        Found known = found.get(home);
-        if (limitNanos > 0 && (known == null || known.silence == Silence.HELD)) {
-            find(home, Silence.HELD, state.now() + LATE_BEATS.toNanos());
+    public void linked(LinkedNodes nodes) {
+        linked = nodes;
+        stopped.keySet().removeAll(nodes.answering());
+    }
+
+    /**
+     * Records evidence that the process of a home has ended. A silence that began more than {@link #LATE_BEATS} ago
+     * continues: a host that hung may be restarted while its clients still wait.
+     */
+    public void seemsStopped(NodeId home) {
+        if (state.now() - vouches.vouchedAt(home) <= LATE_BEATS.toNanos()) {
+            stop(home);
         }
     }
 
-    /** Records that a home refuses connections. A silence that began more than {@link #LATE_BEATS} ago continues. */
-    public void refused(NodeId home) {
-        if (vouches.isAlive(home, state.now(), LATE_BEATS)) {
-            end(home, "the node has answered since");
-            refusing.put(home, state.now());
-        }
+    private void stop(NodeId home) {
+        stopped.put(home, state.now());
+        end(home, "its process has ended");
     }
 
-    /** Whether a home has refused a connection right after its last sign of life. */
-    public boolean refuses(NodeId home) {
-        return refusing.containsKey(home);
+    /** Whether there is evidence that the process of a home has ended, and its beats have ceased. */
+    public boolean hasStopped(NodeId home) {
+        return stopped.containsKey(home)
+                && !vouches.isAlive(home, state.now(), state.settings().homeDeadAfter());
     }
 
     /** Processes the state of a home that another node sent. {@code beat} is the last one that reached that node. */
@@ -93,6 +101,7 @@ public final class SilentHomes {
         long now = state.now();
         if (silence == Silence.NONE
                 || limitNanos == 0
+                || stopped.containsKey(home)
                 || (known != null && known.silence.compareTo(silence) >= 0)
                 || beat + SAME_BEAT < vouches.beat(home)
                 || now > limitOf(home)
@@ -101,15 +110,25 @@ public final class SilentHomes {
         }
         if (silence == Silence.RELEASED) {
             release(home, now, "an operator released them at another node");
-        } else {
+        } else if (silence == Silence.HELD) {
             find(home, silence, now);
+        } else if (!linked.answering().contains(home) && !missedItsEnd(home, beat)) {
+            stop(home);
         }
+    }
+
+    /** Whether a home ran on after its last vouch here. Its clients then need more time than their leases here have left. */
+    private boolean missedItsEnd(NodeId home, long lastBeat) {
+        return isJudgedHere(home) && vouches.beat(home) + SAME_BEAT < lastBeat;
     }
 
     /** The state of a home as this node sends it to others. */
     public Silence of(NodeId home) {
         Found known = found.get(home);
-        return known == null ? Silence.NONE : known.silence;
+        if (known != null) {
+            return known.silence;
+        }
+        return hasStopped(home) && state.now() <= limitOf(home) ? Silence.STOPPED : Silence.NONE;
     }
 
     public List<NodeId> held() {
@@ -135,7 +154,8 @@ public final class SilentHomes {
 
     /** Until when the instances of a home stay listed because of its silence; 0 if it is not silent, or was released. */
     long heldUntil(NodeId home) {
-        return !found.isEmpty() && of(home) == Silence.HELD ? limitOf(home) : 0;
+        Found known = found.get(home);
+        return known != null && known.silence == Silence.HELD ? limitOf(home) : 0;
     }
 
     /** Returns until when an instance is listed if nothing changes: while it counts as alive, or its home is silent. */
@@ -170,7 +190,7 @@ public final class SilentHomes {
         }
     }
 
-    /** Ends silences that are over. Returns whether any silence began or ended since the last tick. */
+    /** Begins and ends silences. Returns whether any silence began or ended since the last tick. */
     boolean tick() {
         long now = state.now();
         found.forEach((home, known) -> {
@@ -185,13 +205,32 @@ public final class SilentHomes {
                 logEnd(home, "all have renewed at another node or were cancelled");
             }
         });
-        refusing.entrySet()
-                .removeIf(each -> state.homes().of(each.getKey()) == 0
-                        || vouches.vouchedAt(each.getKey()) > each.getValue() + LATE_BEATS.toNanos());
+        stopped.entrySet()
+                .removeIf(each -> vouches.heardAt(each.getKey()) > each.getValue() + LATE_BEATS.toNanos()
+                        || (now > limitOf(each.getKey()) && state.homes().of(each.getKey()) == 0));
+        for (NodeId home : vouches.silent(now, state.settings().homeDeadAfter())) {
+            if (now <= limitOf(home) && isJudgedHere(home)) {
+                judge(home, now);
+            }
+        }
         ended.values().removeIf(last -> now - last.since > limitNanos);
         boolean since = changed;
         changed = false;
         return since;
+    }
+
+    /** A node that was removed from the peers gets no requests, so evidence of its death could never arrive. */
+    private boolean isJudgedHere(NodeId home) {
+        return linked.known().contains(home) || (vouches.heardAt(home) != 0 && linked.mayInclude(home.name()));
+    }
+
+    private void judge(NodeId home, long now) {
+        if (vouches.newest(home.name()) > home.incarnation()) {
+            seemsStopped(home);
+        }
+        if (!stopped.containsKey(home) && !found.containsKey(home)) {
+            find(home, Silence.HELD, now);
+        }
     }
 
     void logListed(HomeCounts listed) {

@@ -193,7 +193,7 @@ final class HandNetwork implements Cluster.Wires {
             if (isCut(from(), to) || (receiver == null && to.isSilent())) {
                 kernel.after(TIMEOUT, from(), this::fail);
             } else if (receiver == null) {
-                done(new PeerReply.Failed("refused", PeerReply.Loss.REFUSED));
+                done(new PeerReply.Failed("refused", PeerReply.Cause.REFUSED));
             } else {
                 byte[] answer = handle();
                 if (isCut(to, from())) {
@@ -219,7 +219,7 @@ final class HandNetwork implements Cluster.Wires {
 
         /** Reports to the sender that there was no answer. The request may still be processed later. */
         void fail() {
-            done(new PeerReply.Failed("lost", PeerReply.Loss.SILENT));
+            done(new PeerReply.Failed("lost", PeerReply.Cause.ANSWER_TIMEOUT));
         }
 
         private void done(PeerReply reply) {

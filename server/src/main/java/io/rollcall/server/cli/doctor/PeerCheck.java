@@ -23,8 +23,8 @@ import java.util.Optional;
 record PeerCheck(Config config, List<PeerAddress> others, PeerGreeting greeting) implements Check {
     private static final int CONNECT_MILLIS = 2_000;
     private static final int HELLOS = 4;
-    private static final PeerReply.Failed NO_TLS = new PeerReply.Failed(
-            "it speaks no TLS there: is it http in place of https?", Cause.SPEAKS_NO_TLS, PeerReply.Loss.UNCLEAR);
+    private static final PeerReply.Failed NO_TLS =
+            new PeerReply.Failed("it speaks no TLS there: is it http in place of https?", Cause.SPEAKS_NO_TLS);
 
     @Override
     public List<Finding> run() {
@@ -76,7 +76,8 @@ record PeerCheck(Config config, List<PeerAddress> others, PeerGreeting greeting)
             case OLDER_RELEASE -> "upgrade the node at " + address + ", as docs/upgrade.md describes";
             case NEEDS_TLS -> peersWith(address, address.replaceFirst("^http:", "https:"));
             case SPEAKS_NO_TLS -> peersWith(address, address.replaceFirst("^https:", "http:"));
-            case CONNECT_TIMEOUT, ANSWER_TIMEOUT, SAME_NAME, OTHER -> peersWith(address, address);
+            case REFUSED, UNKNOWN_HOST, CONNECT_TIMEOUT, ANSWER_TIMEOUT, SAME_NAME, OTHER ->
+                peersWith(address, address);
         };
     }
 

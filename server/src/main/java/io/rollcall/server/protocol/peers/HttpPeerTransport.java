@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.peers;
 
-import io.rollcall.client.internal.http.HttpFailure;
 import io.rollcall.replication.PeerReplicator;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.peer.PeerReply;
@@ -151,8 +150,7 @@ public final class HttpPeerTransport implements PeerTransport {
 
     private PeerReply reply(OutgoingSession.Open open, long number, PeerHttpClient.Result result) {
         if (result instanceof PeerHttpClient.Failed failed) {
-            HttpFailure failure = failed.failure();
-            return new PeerReply.Failed(failure.why(), PeerErrors.cause(failure), loss(failure.cause()));
+            return PeerErrors.reply(failed.failure());
         }
         PeerHttpClient.Answer answer = (PeerHttpClient.Answer) result;
         PackedBody body = answer.body();
@@ -170,13 +168,5 @@ public final class HttpPeerTransport implements PeerTransport {
         } catch (IOException broken) {
             return new PeerReply.Failed("its answer cannot be read: " + broken.getMessage());
         }
-    }
-
-    private static PeerReply.Loss loss(HttpFailure.Cause cause) {
-        return switch (cause) {
-            case ANSWER_TIMEOUT, CONNECT_TIMEOUT -> PeerReply.Loss.SILENT;
-            case REFUSED, UNKNOWN_HOST, TLS, TOO_LARGE, OTHER -> PeerReply.Loss.REFUSED;
-            case LOCAL -> PeerReply.Loss.UNCLEAR;
-        };
     }
 }

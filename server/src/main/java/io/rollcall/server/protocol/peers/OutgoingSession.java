@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.peers;
 
-import io.rollcall.client.internal.http.HttpFailure;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
@@ -21,8 +20,7 @@ final class OutgoingSession {
     static final PeerReply.Failed OLDER_RELEASE = new PeerReply.Failed(
             "it runs a release older than 82508503: upgrade all nodes to 82508503 first, or stop all nodes and"
                     + " start them with this release",
-            PeerReply.Cause.OLDER_RELEASE,
-            PeerReply.Loss.UNCLEAR);
+            PeerReply.Cause.OLDER_RELEASE);
 
     private static final Duration HELLO_TIMEOUT = Duration.ofSeconds(2);
 
@@ -110,8 +108,7 @@ final class OutgoingSession {
 
     private static State state(PeerHttpClient.Result result, byte[] signing, NodeId sender, String nonce) {
         if (result instanceof PeerHttpClient.Failed failed) {
-            HttpFailure failure = failed.failure();
-            return new Closed(new PeerReply.Failed(failure.why(), PeerErrors.cause(failure), PeerReply.Loss.UNCLEAR));
+            return new Closed(PeerErrors.reply(failed.failure()));
         }
         PeerHttpClient.Answer answer = (PeerHttpClient.Answer) result;
         if (answer.status() != 204) {

@@ -43,10 +43,14 @@ final class PeerErrors {
     }
 
     private static PeerReply.Failed failed(Cause cause, String why) {
-        return new PeerReply.Failed(why, cause, PeerReply.Loss.UNCLEAR);
+        return new PeerReply.Failed(why, cause);
     }
 
-    static Cause cause(HttpFailure failure) {
+    static PeerReply.Failed reply(HttpFailure failure) {
+        return failed(cause(failure), failure.why());
+    }
+
+    private static Cause cause(HttpFailure failure) {
         TlsFailure.Cause tls = failure.tls();
         if (tls != null) {
             return switch (tls) {
@@ -57,6 +61,8 @@ final class PeerErrors {
             };
         }
         return switch (failure.cause()) {
+            case REFUSED -> Cause.REFUSED;
+            case UNKNOWN_HOST -> Cause.UNKNOWN_HOST;
             case CONNECT_TIMEOUT -> Cause.CONNECT_TIMEOUT;
             case ANSWER_TIMEOUT -> Cause.ANSWER_TIMEOUT;
             default -> Cause.OTHER;

@@ -39,6 +39,7 @@ public final class ClusterReports {
                 link,
                 detail,
                 PeerReply.Cause.OTHER,
+                ClusterView.Life.UNKNOWN,
                 known ? 2 : 0,
                 new ClusterView.Backlog(known ? 2 : 0, Duration.ZERO),
                 known ? Optional.of(Duration.ofSeconds(3)) : Optional.empty(),

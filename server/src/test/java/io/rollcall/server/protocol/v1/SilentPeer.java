@@ -8,6 +8,7 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.Version;
 import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.replication.wire.Silence;
 import io.rollcall.server.node.LocalNode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +18,8 @@ import java.util.TreeMap;
 /** A peer of a {@link LocalNode} that registers instances with one message and then never answers. */
 public final class SilentPeer {
     static final NodeId ID = new NodeId("silent", LocalNode.START.toEpochMilli());
+
+    private static final Duration NOTICED_AFTER = Duration.ofSeconds(5);
 
     private SilentPeer() {}
 
@@ -36,8 +39,8 @@ public final class SilentPeer {
                 new OutboxItem.Push(0, ids.length, writes),
                 new OutboxItem.Summary(List.of(alive), new TreeMap<>(), List.of())));
         node.replica.peering().runLocked(parts -> parts.streams.receive(ID, batch));
-        node.pass(Duration.ofSeconds(2));
-        node.replica.peering().runLocked(parts -> parts.silentHomes.unresponsive(ID));
-        node.pass(time);
+        node.pass(NOTICED_AFTER);
+        node.replica.peering().runLocked(parts -> parts.silentHomes.reported(ID, Silence.HELD, alive.beat()));
+        node.pass(time.minus(NOTICED_AFTER));
     }
 }

@@ -1,0 +1,24 @@
+package io.rollcall.replication.replica.state;
+
+import io.rollcall.replication.record.NodeId;
+import java.util.Set;
+
+/**
+ * The nodes at the addresses of the peers.
+ *
+ * @param known the node that answered last at each address
+ * @param answering those of them that answered the last request
+ * @param complete whether a node has answered at every address
+ */
+public record LinkedNodes(Set<NodeId> known, Set<NodeId> answering, boolean complete) {
+    static final LinkedNodes NONE = new LinkedNodes(Set.of(), Set.of(), true);
+
+    public LinkedNodes {
+        known = Set.copyOf(known);
+        answering = Set.copyOf(answering);
+    }
+
+    boolean mayInclude(String name) {
+        return !complete || known.stream().anyMatch(node -> node.name().equals(name));
+    }
+}
