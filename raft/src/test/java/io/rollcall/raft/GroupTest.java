@@ -121,7 +121,8 @@ class GroupTest {
                 .forEach(stores::stop);
 
         ManualLoop loop = new ManualLoop();
-        Proposals proposals = new Proposals(loop, RaftEnvironment.of(loop, new SecureRandom()), last.supervisor);
+        Proposals proposals =
+                new Proposals(loop, RaftEnvironment.of(loop, new SecureRandom(), Stores.hosts()), last.supervisor);
         for (int i = 0; i < 3; i++) {
             CompletableFuture<ProposeResult> read = proposals.barrier(RaftSettings.TIME_LIMIT);
             CompletableFuture<ProposeResult> write =

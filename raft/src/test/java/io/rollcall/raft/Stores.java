@@ -2,6 +2,7 @@ package io.rollcall.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.internal.net.KnownHosts;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Port;
@@ -62,7 +63,7 @@ public final class Stores implements AutoCloseable {
     private Limits limits = LIMITS;
     private @Nullable String bind;
     private String cluster = "test";
-    private RaftEnvironment environment = RaftEnvironment.of(InstantSource.system(), new SecureRandom());
+    private RaftEnvironment environment = RaftEnvironment.of(InstantSource.system(), new SecureRandom(), hosts());
 
     public Stores(Path directory, int members) {
         this(directory, freeMembers(members));
@@ -107,8 +108,29 @@ public final class Stores implements AutoCloseable {
     /** Sets what the members read as their free disk space. */
     public Stores withDisk(RaftEnvironment.DiskSpace disk) {
         environment = new RaftEnvironment(
-                environment.clock(), disk, environment.random(), environment.nodes(), environment.heap());
+                environment.clock(),
+                disk,
+                environment.random(),
+                environment.hosts(),
+                environment.nodes(),
+                environment.heap());
         return this;
+    }
+
+    /** Sets what the members know of host names from their next start on. */
+    public Stores withHosts(KnownHosts hosts) {
+        environment = new RaftEnvironment(
+                environment.clock(),
+                environment.disk(),
+                environment.random(),
+                hosts,
+                environment.nodes(),
+                environment.heap());
+        return this;
+    }
+
+    public static KnownHosts hosts() {
+        return new KnownHosts(KnownHosts.Resolver.SYSTEM, Runnable::run, System::nanoTime);
     }
 
     public Stores bind(@Nullable String address) {

@@ -1,11 +1,14 @@
 package io.rollcall.raft.engine;
 
+import io.rollcall.client.internal.net.KnownHosts;
 import io.rollcall.raft.disk.Failures;
 import io.rollcall.raft.disk.MemberFile.Bootstrap;
 import io.rollcall.raft.log.VoteFile;
+import io.rollcall.raft.model.LinkState;
 import io.rollcall.raft.model.MemberCertificates;
 import io.rollcall.raft.model.PeerSecurity.MutualTls;
 import io.rollcall.raft.model.RaftSettings;
+import io.rollcall.raft.transport.Fitness;
 import io.rollcall.raft.transport.MemberRpc;
 import io.rollcall.raft.transport.MemberTls;
 import io.rollcall.raft.transport.RaftPeers;
@@ -68,6 +71,7 @@ public final class Engine {
      */
     public static Engine start(
             RaftSettings settings,
+            KnownHosts hosts,
             HistoryGuard guard,
             Consumer<String> disconnected,
             Optional<Bootstrap> bootstrap,
@@ -79,7 +83,7 @@ public final class Engine {
         }
         Optional<MemberTls> tls =
                 settings.security() instanceof MutualTls files ? Optional.of(MemberTls.open(files)) : Optional.empty();
-        Parameters parameters = new TransportFactory(settings, tls, disconnected, guard).install(properties);
+        Parameters parameters = new TransportFactory(settings, hosts, tls, disconnected, guard).install(properties);
         RaftServer.Builder builder = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(settings.self()))
                 .setProperties(properties)
@@ -135,6 +139,10 @@ public final class Engine {
 
     public MemberWatch members() {
         return members;
+    }
+
+    public Fitness fitness() {
+        return new Fitness(machine.hasRoom(), 1 + members.count(LinkState.UP));
     }
 
     public EntryMachine machine() {

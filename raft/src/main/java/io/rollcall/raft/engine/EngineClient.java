@@ -2,6 +2,7 @@ package io.rollcall.raft.engine;
 
 import io.rollcall.raft.agreement.Fingerprint;
 import io.rollcall.raft.model.RaftSettings;
+import io.rollcall.raft.transport.Fitness;
 import io.rollcall.raft.transport.MemberAnswers;
 import io.rollcall.raft.transport.MemberAnswers.Decoder;
 import io.rollcall.raft.transport.MemberCall;
@@ -145,10 +146,9 @@ public final class EngineClient {
         return call(follower, MemberCall.LEADER_LOST, leader.getRaftPeerIdProto(), agrees);
     }
 
-    /** Asks another member whether its disk has room for writes. */
-    public CompletableFuture<Boolean> hasRoom(RaftPeerId member) {
-        Decoder<Boolean> hasRoom = bytes -> RaftRpcReplyProto.parseFrom(bytes).getSuccess();
-        return call(member, MemberCall.HAS_ROOM, Empty.getDefaultInstance(), hasRoom);
+    /** Asks another member how well it could lead. */
+    public CompletableFuture<Fitness> fitness(RaftPeerId member) {
+        return call(member, MemberCall.FITNESS, Empty.getDefaultInstance(), Fitness::read);
     }
 
     /** Makes this follower ask for votes now. Its leader would send the same request to hand over. */

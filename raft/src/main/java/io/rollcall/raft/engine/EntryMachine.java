@@ -243,7 +243,7 @@ public final class EntryMachine extends BaseStateMachine {
     }
 
     boolean hasRoom() {
-        return !disk.disk().isNearlyFull() && logFailure == null;
+        return !disk.disk().isNearlyFull() && !disk.disk().isStalled() && logFailure == null;
     }
 
     Optional<String> logFailure() {

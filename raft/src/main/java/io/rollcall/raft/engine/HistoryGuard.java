@@ -1,11 +1,13 @@
 package io.rollcall.raft.engine;
 
 import io.rollcall.raft.agreement.Fingerprint;
+import io.rollcall.raft.transport.Fitness;
 import io.rollcall.raft.transport.MemberRpc;
 import io.rollcall.raft.transport.RequestGuard;
 import io.rollcall.raft.transport.link.Reception.Refusal;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -20,15 +22,16 @@ import org.apache.ratis.statemachine.SnapshotInfo;
  * a restart it does not know which entries were applied here. It would overwrite them, or append to them. Any thread may
  * call.
  */
-public record HistoryGuard(String self, EntryMachine machine, Divergence divergence) implements RequestGuard {
+public record HistoryGuard(String self, EntryMachine machine, Divergence divergence, Supplier<Optional<Engine>> engine)
+        implements RequestGuard {
     @Override
     public byte[] fingerprint() {
         return machine.comparisons().own().toBytes();
     }
 
     @Override
-    public boolean hasRoom() {
-        return machine.hasRoom();
+    public Fitness fitness() {
+        return engine.get().map(Engine::fitness).orElse(new Fitness(false, 1));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.rollcall.raft.engine;
 import io.rollcall.raft.agreement.Agreement;
 import io.rollcall.raft.agreement.Comparisons;
 import io.rollcall.raft.model.GroupView.MemberView;
+import io.rollcall.raft.model.LinkState;
 import io.rollcall.raft.model.StoreStatus.Role;
 import io.rollcall.raft.transport.MemberAnswers;
 import io.rollcall.raft.transport.MemberRpc;
@@ -66,6 +67,8 @@ public final class MemberWatch {
     private static final class Watched {
         private volatile @Nullable Answer answer;
         private volatile boolean reachable;
+        private volatile @Nullable IOException failure;
+        private final LinkHistory link = new LinkHistory();
         /** Why it refused the last connection; empty if it did not. */
         private volatile String refusal = "";
 
@@ -79,6 +82,8 @@ public final class MemberWatch {
         overdue = committedEarlier;
         committedEarlier = committedBefore;
         committedBefore = committedIndex();
+        watched.forEach(
+                (id, member) -> member.link.check(rpc.takeCall(id), member.reachable || follows(id), member.failure));
         ask(nowNanos);
     }
 
@@ -117,6 +122,7 @@ public final class MemberWatch {
         return client.groupInfoAsync(id).whenComplete((info, failed) -> {
             member.answer = info != null ? answer(info, committed) : withoutRole(member.answer);
             IOException failure = info != null ? null : MemberAnswers.failure(failed);
+            member.failure = failure;
             member.reachable = failure == null || isAnswer(failure);
             String refusal = failure instanceof RefusedGreetingException || failure instanceof OlderMemberException
                     ? String.valueOf(failure.getMessage())
@@ -171,6 +177,7 @@ public final class MemberWatch {
                             ? new MemberView(
                                     group.role(),
                                     true,
+                                    LinkState.UP,
                                     OptionalLong.of(Math.max(0, committed - applied)),
                                     Agreement.SAME)
                             : other(peer.getId(), committed));
@@ -178,23 +185,35 @@ public final class MemberWatch {
         return members;
     }
 
+    /** The number of other members whose link has this state. */
+    public long count(LinkState state) {
+        return watched.values().stream()
+                .filter(member -> member.link.state() == state)
+                .count();
+    }
+
+    /** On a slow link, the question may wait behind a snapshot whose parts the follower confirms. */
+    private boolean follows(RaftPeerId id) {
+        return group.role() == Role.LEADER
+                && rpc.isReached(id)
+                && !group.silentFor(SILENCE).contains(id);
+    }
+
     private MemberView other(RaftPeerId id, long committed) {
         Watched member = watched.get(id);
         Answer answer = member == null ? null : member.answer;
         boolean answers = member != null && member.reachable;
-        // On a slow link, the question may wait behind a snapshot whose parts the follower confirms.
-        boolean follows = group.role() == Role.LEADER
-                && rpc.isReached(id)
-                && !group.silentFor(SILENCE).contains(id);
-        boolean reachable = answers || follows;
+        boolean reachable = answers || follows(id);
+        LinkState link = member == null ? LinkState.UNKNOWN : member.link.state();
         Agreement entries = comparisons.verdict(id.toString());
         if (answer == null) {
-            return new MemberView(Role.NONE, reachable, OptionalLong.empty(), entries);
+            return new MemberView(Role.NONE, reachable, link, OptionalLong.empty(), entries);
         }
         boolean isCurrent = answers && answer.role != Role.NONE;
         return new MemberView(
                 reachable ? answer.role : Role.NONE,
                 reachable,
+                link,
                 OptionalLong.of(isCurrent ? answer.lag : Math.max(0, committed - answer.applied)),
                 entries);
     }

@@ -1,5 +1,6 @@
 package io.rollcall.raft.engine;
 
+import io.rollcall.client.internal.net.KnownHosts;
 import io.rollcall.raft.disk.AppliedMark;
 import io.rollcall.raft.disk.DataDirectory;
 import io.rollcall.raft.disk.EngineFiles;
@@ -8,8 +9,10 @@ import io.rollcall.raft.log.DamagedStoreException;
 import io.rollcall.raft.log.LogCheck;
 import io.rollcall.raft.model.Member;
 import io.rollcall.raft.model.RaftSettings;
+import io.rollcall.raft.transport.MemberRpc;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -29,28 +32,33 @@ public final class StartCheck {
 
     private StartCheck() {}
 
-    public static void requireEnvironment(RaftSettings settings) throws ObstacleException {
+    public static void requireEnvironment(RaftSettings settings, KnownHosts hosts) throws ObstacleException {
         DataDirectory.require(settings.dataDir());
         DataDirectory.require(settings.engineDirectory());
-        requirePort(settings);
+        requirePort(settings, hosts);
     }
 
     /** The engine itself would only report that it does not start, with six stack traces at each attempt. */
-    private static void requirePort(RaftSettings settings) throws ObstacleException {
+    private static void requirePort(RaftSettings settings, KnownHosts hosts) throws ObstacleException {
         Member self = settings.selfMember().orElse(null);
         if (self == null) {
             return; // The system picks a port.
         }
         String host = settings.listeningHost();
-        if (new InetSocketAddress(host, 0).isUnresolved()) {
-            throw new ObstacleException("the Raft port cannot be opened: no address is known for the host name " + host
-                    + " of " + where(settings, self));
+        InetAddress address;
+        try {
+            address = MemberRpc.listeningAddress(settings, hosts);
+        } catch (IOException unknown) {
+            throw new ObstacleException(
+                    "the Raft port cannot be opened: DNS does not resolve the host name " + host + " of "
+                            + where(settings, self),
+                    unknown);
         }
         try {
-            listen(host, self.port());
+            listen(address, self.port());
         } catch (IOException failed) {
             throw new ObstacleException(
-                    isOfThisMachine(host)
+                    isOfThisMachine(address)
                             ? "the Raft port " + self.port() + " on " + host + " cannot be opened: "
                                     + failed.getMessage() + ". Stop the process that uses it, or give "
                                     + where(settings, self) + " another port"
@@ -72,7 +80,7 @@ public final class StartCheck {
         return settings.bind() == null ? "member " + self.id() + " in raft.members" : "raft.bind";
     }
 
-    private static boolean isOfThisMachine(String host) {
+    private static boolean isOfThisMachine(InetAddress host) {
         try {
             listen(host, 0);
             return true;
@@ -81,7 +89,7 @@ public final class StartCheck {
         }
     }
 
-    private static void listen(String host, int port) throws IOException {
+    private static void listen(InetAddress host, int port) throws IOException {
         try (ServerSocket socket = new ServerSocket()) {
             // Like the engine, so that recently closed connections do not block the port.
             socket.setReuseAddress(true);

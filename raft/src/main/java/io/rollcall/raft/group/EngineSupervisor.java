@@ -1,5 +1,6 @@
 package io.rollcall.raft.group;
 
+import io.rollcall.client.internal.net.KnownHosts;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.raft.disk.AppliedMark;
@@ -59,6 +60,7 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
     private static final Duration RESTART_DELAY = Duration.ofSeconds(3);
 
     private final RaftSettings settings;
+    private final KnownHosts hosts;
     private final EntryTable table;
     private final ThreadLoop loop = new ThreadLoop("raft-engine");
     /** For requests to other members that block. */
@@ -78,7 +80,7 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
     final LostLeader lostLeader;
     private final SilentLeader silentLeader;
     public final MembershipChanges membershipChanges;
-    private final FullLeader fullLeader;
+    private final UnfitLeader unfitLeader;
     private final InvitedMembers invited;
     private final Divergence divergence;
     private final ChecksumRound checksums;
@@ -99,6 +101,7 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
 
     public EngineSupervisor(RaftSettings settings, RaftEnvironment environment, EntryTable table, Loop proposals) {
         this.settings = settings;
+        this.hosts = environment.hosts();
         this.table = table;
         this.mark = new AppliedMark(settings.dataDir());
         this.disk =
@@ -112,7 +115,7 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
         this.lostLeader = new LostLeader(requests, this::engine);
         this.silentLeader = new SilentLeader(requests, this::engine, settings.election());
         this.membershipChanges = new MembershipChanges(settings, lifecycle, this::engine, requests, proposals);
-        this.fullLeader = new FullLeader(disk, membershipChanges, loop);
+        this.unfitLeader = new UnfitLeader(membershipChanges, loop);
         this.invited = new InvitedMembers(settings.dataDir(), membershipChanges, loop, requests);
         this.divergence = new Divergence(settings, lifecycle, environment.nodes(), this::appliedIndex);
         this.checksums =
@@ -201,7 +204,7 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
             if (bootstrap.isPresent() && restoredIndex < 0) {
                 restoredIndex = LogReplay.into(table, settings.groupDirectory(), positions);
             }
-            StartCheck.requireEnvironment(settings);
+            StartCheck.requireEnvironment(settings, hosts);
             if (lock == null) {
                 lock = DirectoryLock.acquire(settings.dataDir());
             }
@@ -221,8 +224,8 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
                 StartCheck.requireLog(settings, lastVotedTerm, positions);
             }
             EntryMachine machine = new EntryMachine(table, restoredIndex, settings.groupId(), disk, this);
-            HistoryGuard guard = new HistoryGuard(settings.self(), machine, divergence);
-            Engine started = Engine.start(settings, guard, lostLeader::disconnected, bootstrap, removed);
+            HistoryGuard guard = new HistoryGuard(settings.self(), machine, divergence, this::engine);
+            Engine started = Engine.start(settings, hosts, guard, lostLeader::disconnected, bootstrap, removed);
             engine.set(started);
             joiner.join(started, bootstrap);
             loop.after(CHECK_INTERVAL, this::check);
@@ -302,7 +305,7 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
         running.members().check(loop.nanos());
         checksums.check(running);
         leaderWatch.check(running);
-        fullLeader.check(running);
+        unfitLeader.check(running);
         silentLeader.watch();
         joiner.requireMembership(running);
         invited.check(running);

@@ -144,19 +144,22 @@ public record GroupSurvey(
                                 + " of " + (others + 1) + " can be reached: " + String.join(", ", reasons));
     }
 
-    /** Why no leader can be elected; empty if a majority can vote. */
-    String whyNoMajority() {
+    /** Why this member has no leader; empty if a majority can elect one. Members that it cannot reach may have one. */
+    String whyNoLeader() {
+        if (leader.isPresent()) {
+            return "the leader, " + leader.get().id() + ", does not reach this member";
+        }
         int all = others + 1;
         int majority = all / 2 + 1;
         if (!elsewhere.isEmpty()) {
-            return "there is no leader: " + String.join(", ", elsewhere)
+            return "no leader is known: " + String.join(", ", elsewhere)
                     + " belongs to a group of another name now. If that group was recovered without this member, set"
                     + " raft.cluster as it is there, and start this node without its old data";
         }
         if (!refusing.isEmpty()) {
-            return "there is no leader, and this member is refused by " + String.join(", ", refusing);
+            return "no leader is known, and this member is refused by " + String.join(", ", refusing);
         }
-        String needed = "there is no leader: " + majority + " of " + all + " members have to run";
+        String needed = "no leader is known: " + majority + " of " + all + " members have to run";
         String unanswered = sentence(silent.keySet(), "does not answer", "do not answer");
         int running = all - silent.size();
         if (running < majority) {

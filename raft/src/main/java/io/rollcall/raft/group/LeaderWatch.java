@@ -66,6 +66,6 @@ final class LeaderWatch {
         survey.leaderWithout(settings.self())
                 .ifPresentOrElse(
                         leader -> joiner.removed(running, leader.id()),
-                        () -> lifecycle.become(State.RUNNING, survey.whyNoMajority()));
+                        () -> lifecycle.become(State.RUNNING, survey.whyNoLeader()));
     }
 }

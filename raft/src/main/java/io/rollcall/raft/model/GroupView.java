@@ -40,7 +40,8 @@ public record GroupView(
      * @param lag number of committed log entries that the member has not applied; empty if unknown
      * @param entries whether its entries are those of this member
      */
-    public record MemberView(Role role, boolean reachable, OptionalLong lag, Agreement entries) {
-        static final MemberView UNKNOWN = new MemberView(Role.NONE, false, OptionalLong.empty(), Agreement.UNKNOWN);
+    public record MemberView(Role role, boolean reachable, LinkState link, OptionalLong lag, Agreement entries) {
+        static final MemberView UNKNOWN =
+                new MemberView(Role.NONE, false, LinkState.UNKNOWN, OptionalLong.empty(), Agreement.UNKNOWN);
     }
 }

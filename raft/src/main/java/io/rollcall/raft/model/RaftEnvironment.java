@@ -1,5 +1,6 @@
 package io.rollcall.raft.model;
 
+import io.rollcall.client.internal.net.KnownHosts;
 import io.rollcall.raft.entry.HeapLimit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,26 +15,28 @@ import java.util.random.RandomGenerator;
  *
  * @param clock for the timestamps of entries; no decision depends on it
  * @param random two runs of any members must not draw the same number, so the seed must not be fixed
+ * @param hosts outlives each engine, so that an engine starts again while DNS fails
  * @param nodes returns the URL of a member's node, if known, for the commands that messages recommend
  */
 public record RaftEnvironment(
         InstantSource clock,
         DiskSpace disk,
         RandomGenerator random,
+        KnownHosts hosts,
         Function<String, Optional<String>> nodes,
         HeapLimit heap) {
     /** An environment with the real disk. */
-    public static RaftEnvironment of(InstantSource clock, RandomGenerator random) {
+    public static RaftEnvironment of(InstantSource clock, RandomGenerator random, KnownHosts hosts) {
         DiskSpace disk = directory -> Files.getFileStore(directory).getUsableSpace();
-        return new RaftEnvironment(clock, disk, random, member -> Optional.empty(), HeapLimit.NONE);
+        return new RaftEnvironment(clock, disk, random, hosts, member -> Optional.empty(), HeapLimit.NONE);
     }
 
     public RaftEnvironment withNodes(Function<String, Optional<String>> urls) {
-        return new RaftEnvironment(clock, disk, random, urls, heap);
+        return new RaftEnvironment(clock, disk, random, hosts, urls, heap);
     }
 
     public RaftEnvironment withHeap(HeapLimit limit) {
-        return new RaftEnvironment(clock, disk, random, nodes, limit);
+        return new RaftEnvironment(clock, disk, random, hosts, nodes, limit);
     }
 
     @FunctionalInterface

@@ -19,8 +19,8 @@ public enum MemberCall {
     LEADER_LOST(10),
     /** Asks for the summary of the member's entries. */
     FINGERPRINT(11),
-    /** Asks whether the member's disk has room for writes. */
-    HAS_ROOM(12);
+    /** Asks for the member's {@link Fitness}. */
+    FITNESS(12);
 
     private static final MemberCall[] ALL = values();
 

@@ -69,6 +69,7 @@ final class MemberRequests implements LinkPort.Requests {
 
     @Override
     public void handle(String from, int kind, byte[] body, Answer answer) {
+        rpc.calledBy(from);
         if (kind < 0) {
             notice(body);
             return;
@@ -83,6 +84,7 @@ final class MemberRequests implements LinkPort.Requests {
     /** Repeats the leader's heartbeat for the engine, because the real ones wait behind this request. */
     @Override
     public void arriving(String from, int kind) {
+        rpc.calledBy(from);
         Sender last = lastSender;
         boolean isLog = kind == MemberCall.APPEND.kind() || kind == MemberCall.INSTALL_SNAPSHOT.kind();
         if (isLog && last != null && last.leader.getRequestorId().toStringUtf8().equals(from)) {
@@ -112,13 +114,9 @@ final class MemberRequests implements LinkPort.Requests {
                 Empty.parseFrom(body);
                 answer.send(guard.fingerprint());
             }
-            case HAS_ROOM -> {
+            case FITNESS -> {
                 Empty.parseFrom(body);
-                send(
-                        answer,
-                        RaftRpcReplyProto.newBuilder()
-                                .setSuccess(guard.hasRoom())
-                                .build());
+                answer.send(guard.fitness().toBytes());
             }
             case APPEND -> append(AppendEntriesRequestProto.parseFrom(body), answer);
             case VOTE -> send(answer, durable.vote(RequestVoteRequestProto.parseFrom(body)));

@@ -1,5 +1,6 @@
 package io.rollcall.raft.transport;
 
+import io.rollcall.client.internal.net.KnownHosts;
 import io.rollcall.raft.model.Member;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.transport.MemberAnswers.Decoder;
@@ -8,6 +9,7 @@ import io.rollcall.raft.transport.link.LinkThreads;
 import io.rollcall.raft.transport.link.MemberLink;
 import io.rollcall.raft.transport.link.Wire;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -49,11 +52,17 @@ import org.jspecify.annotations.Nullable;
  * may call.
  */
 public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
+    private static final Duration FIRST_LOOK_UP = Duration.ofSeconds(5);
+
     private final RaftServer server;
     private final RaftSettings settings;
+    private final KnownHosts hosts;
     private final Wire wire;
     private final RequestGuard guard;
     private final Map<RaftPeerId, MemberLink> links = new ConcurrentHashMap<>();
+    /** Whether a request has arrived from each known member since the last {@link #takeCall}. */
+    private final Map<String, AtomicBoolean> calls = new ConcurrentHashMap<>();
+
     /** The senders of the log to the followers; empty unless this member leads. */
     private final Map<RaftPeerId, EntryAppender> appenders = new ConcurrentHashMap<>();
 
@@ -65,6 +74,7 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
     MemberRpc(RaftServer server, TransportFactory factory) {
         this.server = server;
         this.settings = factory.settings();
+        this.hosts = factory.hosts();
         this.wire = factory.wire();
         this.guard = factory.guard();
         this.durable = new DurableAnswers(server, settings.groupDirectory());
@@ -88,9 +98,15 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
     @Override
     public void start() throws IOException {
         int number = settings.selfMember().map(Member::port).orElse(0);
-        port = LinkPort.open(new InetSocketAddress(settings.listeningHost(), number), wire, requests);
+        port = LinkPort.open(new InetSocketAddress(listeningAddress(settings, hosts), number), wire, requests);
     }
 
+    /** Blocks for seconds if DNS hangs and has never answered. */
+    public static InetAddress listeningAddress(RaftSettings settings, KnownHosts hosts) throws IOException {
+        return hosts.addresses(settings.listeningHost(), FIRST_LOOK_UP).get(0);
+    }
+
+    /** The wildcard address, because the engine would ask DNS for the name of any other. */
     @Override
     public InetSocketAddress getInetSocketAddress() {
         LinkPort open = port;
@@ -108,6 +124,8 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
                 .toList();
         for (RaftPeer peer : others) {
             Member member = RaftPeers.member(peer);
+            hosts.prepare(member.host());
+            calls.putIfAbsent(member.id(), new AtomicBoolean());
             links.computeIfAbsent(peer.getId(), id -> link(member)).moveTo(member.host(), member.port());
         }
     }
@@ -118,6 +136,7 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
                 member.id(),
                 member.host(),
                 member.port(),
+                hosts,
                 wire,
                 writers,
                 requests::notice,
@@ -148,6 +167,19 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
     public boolean isCalledBy(String member) {
         LinkPort open = port;
         return open != null && open.isCalledBy(member);
+    }
+
+    void calledBy(String member) {
+        AtomicBoolean called = calls.get(member);
+        if (called != null) {
+            called.set(true);
+        }
+    }
+
+    /** Whether the member has sent a request since the last call. An open connection proves nothing: it may be dead. */
+    public boolean takeCall(RaftPeerId member) {
+        AtomicBoolean called = calls.get(member.toString());
+        return called != null && called.getAndSet(false);
     }
 
     /** The index after the last entry of this member's log; 0 if it has no group yet. */

@@ -10,8 +10,7 @@ public interface RequestGuard extends Reception {
     /** The summary of this member's entries, which it sends with each greeting. */
     byte[] fingerprint();
 
-    /** Whether this member's disk has room for writes. */
-    boolean hasRoom();
+    Fitness fitness();
 
     /** Throws if this member must refuse all requests. */
     void requireNoDivergence() throws IOException;

@@ -1,5 +1,6 @@
 package io.rollcall.raft.transport;
 
+import io.rollcall.client.internal.net.KnownHosts;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.transport.link.PlainWire;
 import io.rollcall.raft.transport.link.TlsWire;
@@ -23,7 +24,11 @@ import org.apache.ratis.server.leader.LogAppender;
  * @param disconnected receives the id of a member whose connection has ended
  */
 public record TransportFactory(
-        RaftSettings settings, Optional<MemberTls> tls, Consumer<String> disconnected, RequestGuard guard)
+        RaftSettings settings,
+        KnownHosts hosts,
+        Optional<MemberTls> tls,
+        Consumer<String> disconnected,
+        RequestGuard guard)
         implements ServerFactory {
     private static final Wire.Timing TIMING = new Wire.Timing(2_000, 5_000, 100);
 

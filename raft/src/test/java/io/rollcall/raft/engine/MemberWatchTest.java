@@ -10,6 +10,7 @@ import io.rollcall.raft.entry.AppliedListener;
 import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.raft.entry.StoreCopy;
 import io.rollcall.raft.model.GroupView.MemberView;
+import io.rollcall.raft.model.LinkState;
 import io.rollcall.raft.model.StoreStatus.Role;
 import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
@@ -92,6 +93,6 @@ class MemberWatchTest {
     }
 
     private static MemberView current(Role role) {
-        return new MemberView(role, true, OptionalLong.of(0), Agreement.SAME);
+        return new MemberView(role, true, LinkState.UP, OptionalLong.of(0), Agreement.SAME);
     }
 }

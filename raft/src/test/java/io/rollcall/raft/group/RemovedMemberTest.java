@@ -146,7 +146,7 @@ class RemovedMemberTest {
         RaftStore left = stores.get("n1");
 
         await(() ->
-                left.status().why().equals("there is no leader: 2 of 3 members have to run, and n0, n2 do not answer"));
+                left.status().why().equals("no leader is known: 2 of 3 members have to run, and n0, n2 do not answer"));
         assertThat(left.status().state()).isEqualTo(State.RUNNING);
         assertThat(propose(left, register("lost")))
                 .isInstanceOfSatisfying(ProposeResult.NoQuorum.class, none -> assertThat(none.why())
@@ -170,7 +170,7 @@ class RemovedMemberTest {
 
         RaftStore empty = stores.start("n0");
 
-        String why = "there is no leader: 2 of 3 members have to run with their data, but n0 has none and n2 does not"
+        String why = "no leader is known: 2 of 3 members have to run with their data, but n0 has none and n2 does not"
                 + " answer";
         Eventually.asserted(() -> assertThat(stores.all())
                 .extracting(store -> store.status().why())

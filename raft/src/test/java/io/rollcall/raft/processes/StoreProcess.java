@@ -4,6 +4,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Port;
 import io.rollcall.raft.RaftStore;
+import io.rollcall.raft.Stores;
 import io.rollcall.raft.entry.Command;
 import io.rollcall.raft.entry.Expected;
 import io.rollcall.raft.entry.PersistentEntry;
@@ -76,7 +77,8 @@ final class StoreProcess {
                 Duration.ofMillis(300),
                 new RaftSettings.Limits(16L << 20, 1_000_000, 300, 50),
                 null);
-        RaftStore store = RaftStore.open(settings, RaftEnvironment.of(InstantSource.system(), new SecureRandom()));
+        RaftStore store = RaftStore.open(
+                settings, RaftEnvironment.of(InstantSource.system(), new SecureRandom(), Stores.hosts()));
         new StoreProcess(store, Reads.valueOf(args[3]), answers).serve();
         // The test that started this process has ended.
         Runtime.getRuntime().halt(0);

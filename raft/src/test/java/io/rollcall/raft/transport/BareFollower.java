@@ -58,7 +58,7 @@ final class BareFollower implements AutoCloseable {
         EngineSafeguards.install();
         group = settings.groupDirectory();
         RaftProperties properties = EngineProperties.of(settings);
-        var transport = new TransportFactory(settings, Optional.empty(), member -> {}, new NoGuard());
+        var transport = new TransportFactory(settings, Stores.hosts(), Optional.empty(), member -> {}, new NoGuard());
         server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf("n0"))
                 .setParameters(transport.install(properties))
@@ -79,8 +79,8 @@ final class BareFollower implements AutoCloseable {
         }
 
         @Override
-        public boolean hasRoom() {
-            return true;
+        public Fitness fitness() {
+            return new Fitness(true, 1);
         }
 
         @Override

@@ -1,12 +1,13 @@
 package io.rollcall.raft.transport.link;
 
+import io.rollcall.client.internal.net.KnownHosts;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,16 +23,17 @@ import org.jspecify.annotations.Nullable;
  * lost connection fails its requests; the next request opens another one.
  */
 public final class MemberLink implements Closeable {
-    private static final int PROBE_MILLIS = 200;
+    private static final Duration PROBE = Duration.ofMillis(200);
 
     private final String self;
     private final String name;
+    private final KnownHosts hosts;
     private final Wire wire;
     private final Executor writers;
     private final Consumer<byte[]> notices;
     private final Supplier<byte[]> payload;
 
-    /** Not resolved: it is looked up at each attempt, because a member may have moved. */
+    /** Not resolved: each attempt asks {@link #hosts}, because a member may have moved. */
     private volatile InetSocketAddress address;
 
     private final AtomicLong progress = new AtomicLong();
@@ -56,6 +58,7 @@ public final class MemberLink implements Closeable {
             String name,
             String host,
             int port,
+            KnownHosts hosts,
             Wire wire,
             Executor writers,
             Consumer<byte[]> notices,
@@ -63,6 +66,7 @@ public final class MemberLink implements Closeable {
         this.self = self;
         this.name = name;
         this.address = InetSocketAddress.createUnresolved(host, port);
+        this.hosts = hosts;
         this.wire = wire;
         this.writers = writers;
         this.notices = notices;
@@ -160,10 +164,6 @@ public final class MemberLink implements Closeable {
         }
     }
 
-    private static InetSocketAddress resolved(InetSocketAddress named) {
-        return new InetSocketAddress(named.getHostString(), named.getPort());
-    }
-
     public boolean isOpen() {
         return open != null;
     }
@@ -183,8 +183,9 @@ public final class MemberLink implements Closeable {
 
     /** Whether the member's port refuses connections, because its process has ended. Blocks for a moment. */
     public boolean isGone() {
-        try (Socket probe = new Socket()) {
-            probe.connect(resolved(address), PROBE_MILLIS);
+        InetSocketAddress to = address;
+        try {
+            hosts.connect(to.getHostString(), to.getPort(), PROBE).close();
             return false;
         } catch (ConnectException refused) {
             return true;
@@ -255,11 +256,13 @@ public final class MemberLink implements Closeable {
     private LinkConnection greet(InetSocketAddress to) throws IOException {
         // The socket of a channel blocks in one system call again after the time limits of the greeting. Another one
         // would need three for each read.
-        Socket socket = SocketChannel.open().socket();
+        Socket socket = hosts.connect(
+                        to.getHostString(),
+                        to.getPort(),
+                        Duration.ofMillis(wire.timing().connectMillis()))
+                .socket();
         try {
-            socket.setTcpNoDelay(true);
             socket.setKeepAlive(true);
-            socket.connect(resolved(to), wire.timing().connectMillis());
             socket.setSoTimeout(wire.timing().greetingMillis());
             Socket called = wire.call(socket, to.getHostString(), to.getPort());
             Greeting.call(called.getInputStream(), called.getOutputStream(), self, name, payload.get());

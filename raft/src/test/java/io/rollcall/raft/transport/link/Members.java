@@ -1,5 +1,6 @@
 package io.rollcall.raft.transport.link;
 
+import io.rollcall.raft.Stores;
 import io.rollcall.raft.transport.link.LinkPort.Requests;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
@@ -49,7 +50,8 @@ public final class Members implements AutoCloseable {
     }
 
     MemberLink link(Wire wire, int port) {
-        return closing(new MemberLink("n1", "n2", "127.0.0.1", port, wire, writers, notices::add, () -> new byte[0]));
+        return closing(new MemberLink(
+                "n1", "n2", "127.0.0.1", port, Stores.hosts(), wire, writers, notices::add, () -> new byte[0]));
     }
 
     MemberLink link(int port) {
@@ -88,7 +90,8 @@ public final class Members implements AutoCloseable {
 
     /** A link from n1 to the member n0 of a real store. */
     public static MemberLink linkToStore(int port, byte[] payload) {
-        return new MemberLink("n1", "n0", "127.0.0.1", port, PLAIN, Runnable::run, notice -> {}, () -> payload);
+        return new MemberLink(
+                "n1", "n0", "127.0.0.1", port, Stores.hosts(), PLAIN, Runnable::run, notice -> {}, () -> payload);
     }
 
     public static <T> T answer(Future<T> request) throws Exception {

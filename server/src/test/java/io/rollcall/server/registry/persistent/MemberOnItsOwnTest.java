@@ -3,6 +3,7 @@ package io.rollcall.server.registry.persistent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.client.internal.net.KnownHosts;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Port;
 import io.rollcall.raft.RaftStore;
@@ -49,7 +50,10 @@ class MemberOnItsOwnTest {
                         Duration.ofMillis(300),
                         new RaftSettings.Limits(0, 1_000, 20_000, 1_000),
                         null),
-                RaftEnvironment.of(InstantSource.system(), new SecureRandom()));
+                RaftEnvironment.of(
+                        InstantSource.system(),
+                        new SecureRandom(),
+                        new KnownHosts(KnownHosts.Resolver.SYSTEM, Runnable::run, System::nanoTime)));
     }
 
     private List<Member> commitInAGroupOfTwo() throws IOException {

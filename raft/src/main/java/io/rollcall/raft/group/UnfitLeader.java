@@ -2,29 +2,31 @@ package io.rollcall.raft.group;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.raft.agreement.Agreement;
-import io.rollcall.raft.disk.DiskWatch;
 import io.rollcall.raft.engine.Engine;
 import io.rollcall.raft.model.GroupView.MemberView;
+import io.rollcall.raft.model.LinkState;
 import io.rollcall.raft.model.MembershipResult;
 import io.rollcall.raft.model.StoreStatus.Role;
+import io.rollcall.raft.transport.Fitness;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands the leadership over while this member's disk is nearly full, because a full leader refuses the writes of all
- * members. Only a follower that says it has room gets it, so a group of full members keeps its leader. Belongs to the
- * loop of the {@link EngineSupervisor}.
+ * Hands the leadership over while other members cannot write through this one: its disk is nearly full, or a follower
+ * cannot call it. The engine would keep such a leader, because its heartbeats arrive. Only a follower with a better
+ * {@link Fitness} gets the leadership. Belongs to the loop of the {@link EngineSupervisor}.
  */
-final class FullLeader {
-    private static final Logger log = LoggerFactory.getLogger(FullLeader.class);
+final class UnfitLeader {
+    private static final Logger log = LoggerFactory.getLogger(UnfitLeader.class);
 
-    /** Checks between two searches, and before the first: members that share the disk have noticed it by then. */
+    /** Checks between two searches, and before the first: members that share the fault have noticed it by then. */
     private static final int PATIENCE = 3;
 
     /** Checks to wait after a failed hand-over, because consistent reads wait during each one. */
@@ -32,26 +34,37 @@ final class FullLeader {
 
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
 
-    private final DiskWatch disk;
     private final MembershipChanges changes;
     private final Loop loop;
     private int checksLeft = PATIENCE;
     private boolean isSearching;
 
-    FullLeader(DiskWatch disk, MembershipChanges changes, Loop loop) {
-        this.disk = disk;
+    UnfitLeader(MembershipChanges changes, Loop loop) {
         this.changes = changes;
         this.loop = loop;
     }
 
     /** Called once a second. Never blocks. */
     void check(Engine running) {
-        if (!disk.disk().isNearlyFull() || !running.group().leads()) {
+        if (whyUnfit(running).isEmpty()) {
             checksLeft = PATIENCE;
         } else if (!isSearching && --checksLeft <= 0) {
             isSearching = true;
             offer(running, candidates(running));
         }
+    }
+
+    /** Empty if this member leads well, or does not lead. */
+    private static Optional<String> whyUnfit(Engine running) {
+        if (!running.group().leads()) {
+            return Optional.empty();
+        }
+        if (!running.fitness().hasRoom()) {
+            return Optional.of("the disk of this member is nearly full");
+        }
+        return running.members().count(LinkState.ONLY_OUTGOING) > 0
+                ? Optional.of("not all members can call the Raft port of this member")
+                : Optional.empty();
     }
 
     /** The followers that answer and have this member's entries, the most current first. */
@@ -72,21 +85,27 @@ final class FullLeader {
             return;
         }
         String member = candidates.get(0);
-        CompletableFuture<Boolean> answer = running.client().hasRoom(RaftPeerId.valueOf(member));
+        CompletableFuture<Boolean> answer = running.client()
+                .fitness(RaftPeerId.valueOf(member))
+                .thenApply(fitness -> fitness.isBetterThan(
+                        running.fitness(), running.group().members().size()));
         loop.after(ANSWER_LIMIT, () -> answer.complete(false));
-        CompletableFuture<?> unused = answer.whenComplete((hasRoom, failed) -> loop.execute(() -> {
-            if (failed == null && hasRoom && running.group().leads()) {
-                handOver(member);
+        CompletableFuture<?> unused = answer.whenComplete((isBetter, failed) -> loop.execute(() -> {
+            Optional<String> why = whyUnfit(running);
+            if (failed == null && isBetter && why.isPresent()) {
+                handOver(running, member, why.get());
             } else {
                 offer(running, candidates.subList(1, candidates.size()));
             }
         }));
     }
 
-    private void handOver(String member) {
-        log.info("the disk of this member is nearly full, so it hands the leadership over to {}", member);
+    private void handOver(Engine running, String member, String why) {
+        log.info("{}, so it hands the leadership over to {}", why, member);
         CompletableFuture<?> unused = changes.transfer(member).whenComplete((result, failed) -> {
-            if (result instanceof MembershipResult.Refused refused) {
+            // A member that the new leader cannot call never learns of the success.
+            if (result instanceof MembershipResult.Refused refused
+                    && running.group().leads()) {
                 log.warn(
                         "{} did not take over the leadership; the next try is in {} s: {}",
                         member,

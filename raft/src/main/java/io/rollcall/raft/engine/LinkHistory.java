@@ -1,0 +1,62 @@
+package io.rollcall.raft.engine;
+
+import io.rollcall.raft.model.LinkState;
+import java.io.IOException;
+import java.net.UnknownHostException;
+import javax.net.ssl.SSLHandshakeException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the {@link LinkState} of another member. Each member calls each other one once a second, so missing calls show a
+ * broken direction. It counts checks instead of time, so that a pause of this process does not count. One thread calls
+ * {@link #check}; any thread may read.
+ */
+final class LinkHistory {
+    /** Longer than a member takes to replace a dead connection. */
+    static final int PATIENCE = 6;
+
+    private long checksWithoutCall = PATIENCE;
+    private long checksWithAnswer;
+    private long callsWithoutAnswer;
+    private volatile LinkState state = LinkState.UNKNOWN;
+
+    /**
+     * Called once a second.
+     *
+     * @param hasCalled whether a request of the member has arrived since the last check
+     * @param failure of the last request to the member, if it failed
+     */
+    void check(boolean hasCalled, boolean isReachable, @Nullable IOException failure) {
+        checksWithoutCall = hasCalled ? 0 : checksWithoutCall + 1;
+        boolean calls = checksWithoutCall < PATIENCE;
+        // A member that is starting answers with a failure, and calls nobody yet.
+        checksWithAnswer = isReachable && failure == null ? checksWithAnswer + 1 : 0;
+        if (isReachable || !calls) {
+            callsWithoutAnswer = 0;
+        } else if (hasCalled) {
+            callsWithoutAnswer++;
+        }
+        if (!isReachable) {
+            state = whyUnreachable(failure);
+        } else if (calls) {
+            state = LinkState.UP;
+        } else {
+            state = checksWithAnswer >= PATIENCE ? LinkState.ONLY_OUTGOING : LinkState.UNKNOWN;
+        }
+    }
+
+    private LinkState whyUnreachable(@Nullable IOException failure) {
+        if (failure instanceof UnknownHostException) {
+            return LinkState.UNRESOLVED;
+        }
+        // A member that stops during the handshake causes the same exception.
+        if (failure instanceof SSLHandshakeException && !(failure.getCause() instanceof IOException)) {
+            return LinkState.TLS_FAILED;
+        }
+        return callsWithoutAnswer >= PATIENCE / 2 ? LinkState.ONLY_INCOMING : LinkState.DOWN;
+    }
+
+    LinkState state() {
+        return state;
+    }
+}

@@ -1,0 +1,19 @@
+package io.rollcall.raft.model;
+
+/** The connections between this member and another one. Each opens its own. The names are part of the HTTP API. */
+public enum LinkState {
+    /** Each member calls the other one. */
+    UP,
+    /** The other member answers, but has not called this one for seconds. */
+    ONLY_OUTGOING,
+    /** The other member calls this one, but has not answered for seconds. */
+    ONLY_INCOMING,
+    /** DNS has never resolved the name of the other member. */
+    UNRESOLVED,
+    /** The TLS handshake fails. */
+    TLS_FAILED,
+    /** The other member does not answer. */
+    DOWN,
+    /** It is too early to say. */
+    UNKNOWN
+}
