@@ -52,7 +52,7 @@ record EntryHealthChecks(CheckScheduler scheduler, NetworkDialer dialer) {
                 loop,
                 new SplittableRandom(environment.random().nextLong()),
                 dialer,
-                new HostLookup(environment.dns(), threads),
+                new HostLookup(environment.dns(), environment.threads("health-lookup-io", parallel)),
                 settings,
                 config.get(Keys.NAME),
                 () -> checkingNodes(readyNodes(peers.view()), store.status().members()),

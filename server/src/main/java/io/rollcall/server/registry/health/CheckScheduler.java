@@ -65,6 +65,9 @@ public final class CheckScheduler {
     /** Checks that are due and wait because {@code health.parallel} dials are running. */
     private final Queue<ScheduledDial> waiting = new ArrayDeque<>();
 
+    /** Checks that wait for a look-up. Look-ups have their own limit, so a DNS that hangs delays no check of an IP address. */
+    private final Queue<ScheduledDial> unresolved = new ArrayDeque<>();
+
     private final Set<EntryCheck> awaitingFirstDial = new HashSet<>();
 
     /** Changes of entries from other threads, in order. Every task that uses the entries applies them first. */
@@ -78,11 +81,13 @@ public final class CheckScheduler {
 
     private long lastDialNumber;
     private int running;
+    private int lookingUp;
     private long ticks;
 
     private final Map<String, Long> counters = new ConcurrentHashMap<>();
 
-    private record ScheduledDial(EntryCheck entry, long number) {}
+    /** @param found the result of the look-up; null before it */
+    private record ScheduledDial(EntryCheck entry, long number, @Nullable List<InetAddress> found) {}
 
     /** @param readyNodes names of the nodes that share the checks; called before each dial, so it must not block */
     public CheckScheduler(
@@ -224,7 +229,7 @@ public final class CheckScheduler {
     }
 
     private void schedule(EntryCheck entry, Duration delay) {
-        ScheduledDial dial = new ScheduledDial(entry, ++lastDialNumber);
+        ScheduledDial dial = new ScheduledDial(entry, ++lastDialNumber, null);
         entry.schedule(dial.number, loop.after(delay, () -> due(dial)));
     }
 
@@ -246,6 +251,21 @@ public final class CheckScheduler {
                 run(dial);
             }
         }
+        while (lookingUp < settings.parallel() && !unresolved.isEmpty()) {
+            lookUp(unresolved.remove());
+        }
+    }
+
+    private void lookUp(ScheduledDial dial) {
+        if (dial.entry.isCurrentDial(dial.number) && dial.entry.plan() instanceof CheckPlan.Checked checked) {
+            lookingUp++;
+            lookup.resolve(
+                    checked.host(),
+                    found -> loop.execute(() -> {
+                        lookingUp--;
+                        due(new ScheduledDial(dial.entry, dial.number, found));
+                    }));
+        }
     }
 
     private void run(ScheduledDial dial) {
@@ -255,9 +275,10 @@ public final class CheckScheduler {
         }
         awaitingFirstDial.remove(entry);
         InetAddress address = checked.address();
-        if (address == null) {
-            running++;
-            lookup.resolve(checked.host(), found -> loop.execute(() -> resolved(dial, checked, found)));
+        if (dial.found != null) {
+            resolved(dial, checked, dial.found);
+        } else if (address == null) {
+            unresolved.add(dial);
         } else if (entry.isRefused()) {
             refuse(entry);
         } else {
@@ -267,24 +288,14 @@ public final class CheckScheduler {
 
     /** Dials exactly the address that the allow list has permitted, so a second answer of DNS cannot redirect it. */
     private void resolved(ScheduledDial dial, CheckPlan.Checked checked, List<InetAddress> found) {
-        running--;
-        try {
-            applyChanges();
-            refreshNodes();
-            if (!dial.entry.isCurrentDial(dial.number)) {
-                return;
-            }
-            Optional<InetAddress> address = dial.entry.choose(checked, found, settings.allowed());
-            if (address.isPresent()) {
-                connect(dial, checked.targetAt(address.get()));
-            } else if (dial.entry.isRefused()) {
-                refuse(dial.entry);
-            } else {
-                // This node's resolver may be at fault, which must not take all such entries down.
-                judge(dial.entry, CheckResult.untried("its host had no address"));
-            }
-        } finally {
-            advance();
+        Optional<InetAddress> address = dial.entry.choose(checked, found, settings.allowed());
+        if (address.isPresent()) {
+            connect(dial, checked.targetAt(address.get()));
+        } else if (dial.entry.isRefused()) {
+            refuse(dial.entry);
+        } else {
+            // This node's resolver may be at fault, which must not take all such entries down.
+            judge(dial.entry, CheckResult.untried("its host had no address"));
         }
     }
 

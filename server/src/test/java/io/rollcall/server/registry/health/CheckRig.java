@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.concurrent.Executor;
 
 /** Health checks under test control: time, targets, ready nodes and stored verdicts. */
 final class CheckRig {
@@ -21,6 +22,7 @@ final class CheckRig {
     final ScriptedDns dns = new ScriptedDns();
     final SharedVerdicts notes = new SharedVerdicts();
     final Set<String> ready = new TreeSet<>(Set.of("a"));
+    Executor lookUps = loop::execute;
 
     /** Creates the health checks of one node. */
     CheckScheduler node(String name, CheckSettings settings) {
@@ -28,7 +30,7 @@ final class CheckRig {
                 loop,
                 new SplittableRandom(name.hashCode()),
                 dialer.of(name),
-                new HostLookup(dns, loop::execute),
+                new HostLookup(dns, lookUp -> lookUps.execute(lookUp)),
                 settings,
                 name,
                 () -> ready,

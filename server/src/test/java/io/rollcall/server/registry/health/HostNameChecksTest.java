@@ -48,6 +48,17 @@ class HostNameChecksTest {
     }
 
     @Test
+    void a_look_up_that_hangs_delays_no_check_of_an_ip_address() {
+        rig.lookUps = lookUp -> {};
+        rig.passSeconds(300);
+
+        CheckRig.put(checks, CheckRig.entry(7));
+        rig.passSeconds(60);
+
+        assertThat(rig.notes.get(CheckRig.key(7))).isEqualTo(InstanceStatus.UP);
+    }
+
+    @Test
     void only_permitted_addresses_are_dialled() {
         moveTo("10.0.1.1");
         assertThat(checks.problems().get(DB.key())).contains("10.0.1.1:5432 is not in health.allow");
