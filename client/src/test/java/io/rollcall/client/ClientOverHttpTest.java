@@ -195,7 +195,7 @@ class ClientOverHttpTest {
     void close_ends_every_thread_and_is_idempotent() {
         List<Thread> before = threads();
         RegistryClient client = ready().client;
-        assertThat(selectorSince(before).isAlive()).isTrue();
+        assertThat(threads()).anyMatch(thread -> !before.contains(thread));
 
         client.close();
         client.close();
@@ -220,30 +220,9 @@ class ClientOverHttpTest {
         server.verify(deleteRequestedFor(urlEqualTo("/eureka/apps/SHOP/shop-1")));
     }
 
-    @Test
-    void requests_go_on_after_the_selector_thread_has_died() {
-        List<Thread> before = threads();
-        try (HttpRig rig = ready()) {
-            Thread selector = selectorSince(before);
-            selector.interrupt();
-            Eventually.until(() -> !selector.isAlive());
-
-            rig.advance(INTERVAL);
-
-            Eventually.until(() -> rig.client.counts().renewals() == 1);
-        }
-    }
-
-    private static Thread selectorSince(List<Thread> before) {
-        return threads().stream()
-                .filter(thread -> !before.contains(thread) && thread.getName().endsWith("SelectorManager"))
-                .findFirst()
-                .orElseThrow();
-    }
-
     private static List<Thread> threads() {
         return Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().matches("rollcall-client.*|HttpClient-.*-SelectorManager"))
+                .filter(thread -> thread.getName().startsWith("rollcall-client"))
                 .toList();
     }
 }

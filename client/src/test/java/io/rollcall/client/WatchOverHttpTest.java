@@ -15,9 +15,9 @@ import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.JdkServer;
 import io.rollcall.testkit.ManualLoop;
 import io.rollcall.testkit.Ports;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,10 +25,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Flow;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -238,31 +239,20 @@ class WatchOverHttpTest {
     @Test
     void a_server_that_is_faster_than_the_loop_has_to_wait() {
         ManualLoop loop = new ManualLoop();
-        int[] requests = {0};
-        int[] signalled = {0};
-        HttpWatch watch = new HttpWatch(loop, Runnable::run, MAX_BODY, FailureListener.NONE, signal -> signalled[0]++);
-        watch.onSubscribe(new Flow.Subscription() {
-            @Override
-            public void request(long count) {
-                requests[0] += (int) count;
-            }
+        AtomicInteger signalled = new AtomicInteger();
+        HttpWatch watch = new HttpWatch(loop, MAX_BODY, FailureListener.NONE, signal -> signalled.incrementAndGet());
+        String piece = ":" + " ".repeat((16 << 10) - 2) + "\n";
+        Thread reader = new Thread(new FutureTask<>(() -> {
+            watch.read(new ByteArrayInputStream(piece.repeat(6).getBytes(StandardCharsets.UTF_8)));
+            return null;
+        }));
+        reader.start();
 
-            @Override
-            public void cancel() {
-                requests[0] = -1;
-            }
-        });
-        int ahead = requests[0];
-        assertThat(ahead).isPositive();
-        for (int i = 0; i < ahead; i++) {
-            watch.onNext(List.of(ByteBuffer.wrap(": beat\n".getBytes(StandardCharsets.UTF_8))));
-        }
-        assertThat(signalled[0]).isEqualTo(ahead);
-        assertThat(requests[0]).isEqualTo(ahead);
+        Eventually.until(() -> reader.getState() == Thread.State.WAITING && signalled.get() == 4);
         loop.settle();
-        assertThat(requests[0]).isEqualTo(2 * ahead);
-        watch.close();
-        assertThat(requests[0]).isEqualTo(-1);
+
+        Eventually.until(() -> !reader.isAlive());
+        assertThat(signalled).hasValue(6);
     }
 
     @Test

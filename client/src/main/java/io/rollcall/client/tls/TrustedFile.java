@@ -131,7 +131,11 @@ public final class TrustedFile {
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
                 throws CertificateException {
-            files.value().checkServerTrusted(chain, type, socket);
+            if (anywhere.test(chain[0])) {
+                files.value().checkServerTrusted(chain, type);
+            } else {
+                files.value().checkServerTrusted(chain, type, socket);
+            }
         }
 
         @Override

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the body of an HTTP response up to a size limit, and cancels a longer one. It never blocks, so a slow server
- * occupies no thread.
+ * occupies no thread. Rollcall does not use this class; it stays for programs that do.
  */
 public final class LimitedBody implements HttpResponse.BodySubscriber<byte[]> {
     private final HttpResponse.BodySubscriber<byte[]> whole = HttpResponse.BodySubscribers.ofByteArray();

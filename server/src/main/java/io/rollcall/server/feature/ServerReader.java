@@ -1,9 +1,9 @@
 package io.rollcall.server.feature;
 
+import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.client.model.Application;
 import io.rollcall.client.wire.UnusableInstance;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -28,7 +28,7 @@ public interface ServerReader {
     @FunctionalInterface
     interface Http {
         /** Returns at once. The result waits for the answer. */
-        Supplier<Answer> start(HttpRequest.Builder request);
+        Supplier<Answer> start(OutgoingRequest request);
     }
 
     @SuppressWarnings("ArrayRecordComponent") // never changed, never compared

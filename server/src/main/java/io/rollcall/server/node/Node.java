@@ -182,9 +182,9 @@ public final class Node implements NodeContext, AutoCloseable {
             throw failed;
         }
         recompressor.start();
-        Loop files = environment.loop("certificates");
-        tls.watch(files);
-        certificates.start(files);
+        tls.watch(environment.loop("certificates"));
+        // This check may wait for DNS.
+        certificates.start(environment.loop("certificate-warnings"));
         readiness.started();
     }
 
@@ -236,7 +236,7 @@ public final class Node implements NodeContext, AutoCloseable {
 
     /** The hosts by which the key {@code peers} calls this node. Blocks. */
     private Set<String> ownHosts() {
-        return PeerHosts.ownHosts(report().sources(), config.get(Keys.BIND), port());
+        return PeerHosts.ownHosts(environment.hosts(), report().sources(), config.bindAddress(), port());
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.rollcall.server.platform;
 
 import io.rollcall.client.RegistryTransport;
+import io.rollcall.client.internal.net.BlockingHttp;
+import io.rollcall.client.internal.net.KnownHosts;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.replication.eureka.EurekaTransport;
@@ -8,9 +10,11 @@ import io.rollcall.replication.peer.PeerTransport;
 import io.rollcall.server.platform.discovery.Dns;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import javax.net.ssl.SSLContext;
 
 /**
  * All that a node takes from the world around it: clocks, random numbers, threads, memory, a resolver, the way to its peers
@@ -58,6 +62,15 @@ public interface Environment extends AutoCloseable {
 
     /** Creates a pool for I/O that ends with the node. Its queue has no limit. */
     ExecutorService threads(String name, int count);
+
+    /** Creates a pool with a thread for each task, so the caller limits the tasks. The node's end interrupts them. */
+    ExecutorService threadPerTask(String name);
+
+    /** The addresses of the servers that this node calls. */
+    KnownHosts hosts();
+
+    /** Creates an HTTP client that ends with the node. See {@link BlockingHttp.Options} for the parameters. */
+    BlockingHttp http(Loop loop, Duration connectTimeout, Duration requestTimeout, Optional<SSLContext> tls);
 
     /** The resolver for the host names that clients register. */
     Dns dns();

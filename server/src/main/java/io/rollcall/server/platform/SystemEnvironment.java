@@ -1,19 +1,26 @@
 package io.rollcall.server.platform;
 
+import io.rollcall.client.internal.net.BlockingHttp;
+import io.rollcall.client.internal.net.KnownHosts;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.server.platform.discovery.Dns;
 import io.rollcall.server.platform.discovery.JdkDns;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
+import javax.net.ssl.SSLContext;
 
 /** The real clocks, random numbers, threads and heap of this process. */
 public class SystemEnvironment implements Environment {
@@ -21,6 +28,8 @@ public class SystemEnvironment implements Environment {
 
     private final SecureRandom random = new SecureRandom();
     private final Queue<Runnable> endings = new ConcurrentLinkedQueue<>();
+    private final KnownHosts hosts =
+            new KnownHosts(KnownHosts.Resolver.SYSTEM, threadPerTask("host-lookup"), System::nanoTime);
 
     @Override
     public InstantSource wall() {
@@ -51,16 +60,40 @@ public class SystemEnvironment implements Environment {
 
     @Override
     public ExecutorService threads(String name, int count) {
-        AtomicInteger number = new AtomicInteger();
         ThreadPoolExecutor threads = new ThreadPoolExecutor(
-                count, count, IDLE_THREAD_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                    Thread thread = new Thread(task, name + "-" + number.incrementAndGet());
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                count, count, IDLE_THREAD_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemons(name));
         threads.allowCoreThreadTimeOut(true);
         endings.add(threads::shutdown);
         return threads;
+    }
+
+    @Override
+    public final ExecutorService threadPerTask(String name) {
+        ExecutorService threads = Executors.newCachedThreadPool(daemons(name));
+        endings.add(threads::shutdownNow);
+        return threads;
+    }
+
+    private static ThreadFactory daemons(String name) {
+        AtomicInteger number = new AtomicInteger();
+        return task -> {
+            Thread thread = new Thread(task, name + "-" + number.incrementAndGet());
+            thread.setDaemon(true);
+            return thread;
+        };
+    }
+
+    @Override
+    public KnownHosts hosts() {
+        return hosts;
+    }
+
+    @Override
+    public BlockingHttp http(Loop loop, Duration connectTimeout, Duration requestTimeout, Optional<SSLContext> tls) {
+        BlockingHttp http = new BlockingHttp(
+                BlockingHttp.Options.direct(realLimit(connectTimeout), realLimit(requestTimeout), tls), hosts(), loop);
+        endings.add(http::close);
+        return http;
     }
 
     @Override

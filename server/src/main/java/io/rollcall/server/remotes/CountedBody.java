@@ -1,56 +1,22 @@
 package io.rollcall.server.remotes;
 
 import io.rollcall.client.wire.TooLargeException;
-import java.net.http.HttpResponse;
-import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Flow;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** One of several bodies that arrive at the same time, and share a limit in bytes. */
-final class CountedBody implements HttpResponse.BodySubscriber<byte[]> {
-    private final HttpResponse.BodySubscriber<byte[]> body;
-    private final AtomicLong totalBytes;
-    private final long maxBytes;
-    private Runnable cancel = () -> {};
-
-    CountedBody(HttpResponse.BodySubscriber<byte[]> body, AtomicLong totalBytes, long maxBytes) {
-        this.body = body;
-        this.totalBytes = totalBytes;
-        this.maxBytes = maxBytes;
-    }
-
-    @Override
-    public CompletionStage<byte[]> getBody() {
-        return body.getBody();
-    }
-
-    @Override
-    public void onSubscribe(Flow.Subscription subscription) {
-        cancel = subscription::cancel;
-        body.onSubscribe(subscription);
-    }
-
-    @Override
-    public void onNext(List<ByteBuffer> buffers) {
-        if (totalBytes.addAndGet(
-                        buffers.stream().mapToLong(ByteBuffer::remaining).sum())
-                > maxBytes) {
-            body.onError(new TooLargeException("its list", maxBytes));
-            cancel.run();
-        } else {
-            body.onNext(buffers);
+record CountedBody(InputStream body, AtomicLong totalBytes, long maxBytes) {
+    byte[] read() throws IOException {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        byte[] piece = new byte[8_192];
+        for (int length = body.read(piece); length >= 0; length = body.read(piece)) {
+            if (totalBytes.addAndGet(length) > maxBytes) {
+                throw new TooLargeException("its list", maxBytes);
+            }
+            all.write(piece, 0, length);
         }
-    }
-
-    @Override
-    public void onError(Throwable failure) {
-        body.onError(failure);
-    }
-
-    @Override
-    public void onComplete() {
-        body.onComplete();
+        return all.toByteArray();
     }
 }

@@ -6,19 +6,18 @@ import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.internal.http.FailureListener;
 import io.rollcall.client.internal.http.HttpFailure;
+import io.rollcall.client.internal.net.BlockingHttp;
+import io.rollcall.client.internal.net.OpenAnswer;
+import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.client.model.Applications;
-import io.rollcall.client.wire.LimitedBody;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.platform.Environment;
-import io.rollcall.server.platform.http.outgoing.Received;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ReceivedProblem;
 import io.rollcall.server.platform.logging.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,9 +26,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -43,7 +43,8 @@ final class NacosTransport implements RegistryTransport {
     private static final Duration READING = Duration.ofMinutes(2);
 
     private final RemoteAccess access;
-    private final HttpClient http;
+    private final BlockingHttp http;
+    private final Executor requests;
     private final Executor thread;
     private final Environment environment;
     private final long maxBytes;
@@ -53,15 +54,16 @@ final class NacosTransport implements RegistryTransport {
     /** Each reader keeps the token of its login. */
     private final Map<ServerAddress, ServerReader> readers = new HashMap<>();
 
-    private final List<CompletableFuture<?>> open = new ArrayList<>();
+    private final List<Future<?>> open = new ArrayList<>();
     private long startNanos;
 
-    /** Of the current reading. The HTTP client's threads add to it. */
+    /** Of the current reading. The threads of its requests add to it. */
     private AtomicLong bytesRead = new AtomicLong();
 
     NacosTransport(
             RemoteAccess access,
-            HttpClient http,
+            BlockingHttp http,
+            Executor requests,
             Executor thread,
             Environment environment,
             long maxBytes,
@@ -69,6 +71,7 @@ final class NacosTransport implements RegistryTransport {
             FailureListener failures) {
         this.access = access;
         this.http = http;
+        this.requests = requests;
         this.thread = thread;
         this.environment = environment;
         this.maxBytes = maxBytes;
@@ -138,26 +141,31 @@ final class NacosTransport implements RegistryTransport {
         return access.nacos().open(source, this::start);
     }
 
-    private Supplier<ServerReader.Answer> start(HttpRequest.Builder request) {
+    private Supplier<ServerReader.Answer> start(OutgoingRequest request) {
         if (environment.nanos() - startNanos > READING.toNanos()) {
             throw failure("its services cannot be read within " + READING.toSeconds() + " s");
         }
         AtomicLong total = bytesRead;
-        CompletableFuture<Received<byte[]>> exchange = Received.from(
-                http, request.build(), head -> new CountedBody(new LimitedBody(head, maxBytes), total, maxBytes));
+        FutureTask<ServerReader.Answer> exchange = new FutureTask<>(() -> {
+            try (OpenAnswer answer = http.open(request)) {
+                return new ServerReader.Answer(
+                        answer.head().status(), new CountedBody(answer.body(), total, maxBytes).read());
+            }
+        });
+        requests.execute(exchange);
         open.add(exchange);
         return () -> await(exchange);
     }
 
-    private ServerReader.Answer await(CompletableFuture<Received<byte[]>> exchange) {
+    private ServerReader.Answer await(Future<ServerReader.Answer> exchange) {
         Duration limit = environment.realLimit(RemoteAccess.CALLS.requestTimeout());
         try {
-            Received<byte[]> response = exchange.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-            open.removeIf(CompletableFuture::isDone);
-            if (response.statusCode() == 403 && ReceivedProblem.codeOf(response.body()) == ProblemCode.TLS_REQUIRED) {
+            ServerReader.Answer response = exchange.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            open.removeIf(Future::isDone);
+            if (response.status() == 403 && ReceivedProblem.codeOf(response.body()) == ProblemCode.TLS_REQUIRED) {
                 throw failure(RemoteAccess.NEEDS_HTTPS);
             }
-            return new ServerReader.Answer(response.statusCode(), response.body());
+            return response;
         } catch (ExecutionException failed) {
             throw failure(failures.failed(HttpFailure.of(failed)));
         } catch (TimeoutException late) {

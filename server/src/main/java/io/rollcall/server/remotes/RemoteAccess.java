@@ -8,6 +8,7 @@ import io.rollcall.client.ServerAddress;
 import io.rollcall.client.internal.http.FailureListener;
 import io.rollcall.client.internal.http.HttpFailure;
 import io.rollcall.client.internal.http.HttpTransport;
+import io.rollcall.client.internal.net.BlockingHttp;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.tls.TlsFailure;
 import io.rollcall.client.tls.TrustedFile;
@@ -17,11 +18,9 @@ import io.rollcall.server.feature.http.RelayHeader;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.config.CredentialsFile;
 import io.rollcall.server.platform.config.InvalidConfigException;
-import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ReceivedProblem;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,9 +58,6 @@ record RemoteAccess(
 
     /** Asked for a region that it does not know, a Eureka server leaves out its copies of other regions. */
     private static final String OWN_INSTANCES = "?regions=no-region";
-
-    /** For a watch and a poll, and for those of a client that is being replaced. */
-    private static final int REQUEST_THREADS = 4;
 
     /** Throws {@link InvalidConfigException} if a file cannot be used. */
     static RemoteAccess open(Remote remote, ServerReader.Factory nacos) {
@@ -107,20 +103,16 @@ record RemoteAccess(
     RegistryTransport transport(
             Environment environment, Loop loop, long maxBytes, Consumer<String> notes, Consumer<HttpFailure> listener) {
         FailureListener failures = new Remedies(listener);
-        Executor io = environment.threads("remote-" + remote.name() + "-io", 2);
-        HttpClient.Builder http =
-                PeerHttpClient.settings(io).connectTimeout(environment.realLimit(CALLS.connectTimeout()));
-        trusted.ifPresent(file -> {
-            http.sslContext(file.context());
-            file.watch(loop, io);
-        });
+        Executor requests = environment.threadPerTask("remote-" + remote.name() + "-request");
+        BlockingHttp http = environment.http(
+                loop, CALLS.connectTimeout(), CALLS.requestTimeout(), trusted.map(TrustedFile::context));
+        http.keepResolved(servers.stream().map(ServerAddress::base).toList());
+        trusted.ifPresent(file -> file.watch(loop, environment.threads("remote-" + remote.name() + "-io", 1)));
         if (remote.isNacos()) {
             Executor reading = environment.threads("remote-" + remote.name() + "-nacos", 1);
-            return new NacosTransport(this, http.build(), reading, environment, maxBytes, notes, failures);
+            return new NacosTransport(this, http, requests, reading, environment, maxBytes, notes, failures);
         }
-        HttpClient built = http.build();
-        Executor requests = environment.threads("remote-" + remote.name() + "-request", REQUEST_THREADS);
-        return new HttpTransport(() -> built, requests, loop, CALLS, maxBytes, OWN_INSTANCES, headers.get(), failures);
+        return new HttpTransport(http, requests, loop, CALLS, maxBytes, OWN_INSTANCES, headers.get(), failures);
     }
 
     /** Tells the operator how to correct a failure. */

@@ -173,10 +173,7 @@ final class TestEnvironment extends PatientEnvironment {
         return pool;
     }
 
-    /**
-     * Reports failed tasks, and forgets its environment when it ends. The thread of an HTTP client refers to the pool, and
-     * runs until nothing refers to that client. A path from the pool to the node would keep both in the heap.
-     */
+    /** Reports failed tasks, and forgets its environment when it ends. */
     private static final class Pool extends ThreadPoolExecutor {
         private final String name;
         private final boolean stopsClock;
@@ -212,7 +209,7 @@ final class TestEnvironment extends PatientEnvironment {
             try {
                 task.run();
             } catch (RuntimeException | Error failure) {
-                // After the node's stop, the JDK's HTTP client still tries to submit further tasks.
+                // After the node's stop, a task may still try to submit further tasks.
                 if (!(isShutdown() && failure instanceof RejectedExecutionException)) {
                     time.taskFailed(name, failure);
                 }

@@ -3,12 +3,12 @@ package io.rollcall.server.remotes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.protocol.nacos.servers.NacosReader;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -36,9 +36,9 @@ class NacosReadingTest {
     private int open;
     private int mostOpen;
 
-    private Supplier<ServerReader.Answer> start(HttpRequest.Builder request) {
+    private Supplier<ServerReader.Answer> start(OutgoingRequest request) {
         mostOpen = Math.max(mostOpen, ++open);
-        ServerReader.Answer answer = answer(request.build().uri());
+        ServerReader.Answer answer = answer(request.uri());
         return () -> {
             open--;
             return answer;
@@ -120,16 +120,12 @@ class NacosReadingTest {
     }
 
     @Test
-    void bodies_that_arrive_together_share_their_limit() {
+    void bodies_that_arrive_together_share_their_limit() throws IOException {
         AtomicLong total = new AtomicLong();
-        CountedBody first = new CountedBody(HttpResponse.BodySubscribers.ofByteArray(), total, 100);
-        CountedBody second = new CountedBody(HttpResponse.BodySubscribers.ofByteArray(), total, 100);
+        CountedBody first = new CountedBody(new ByteArrayInputStream(new byte[60]), total, 100);
+        CountedBody second = new CountedBody(new ByteArrayInputStream(new byte[41]), total, 100);
 
-        first.onNext(List.of(ByteBuffer.allocate(60)));
-        second.onNext(List.of(ByteBuffer.allocate(41)));
-        first.onComplete();
-
-        assertThat(first.getBody()).isCompletedWithValueMatching(body -> body.length == 60);
-        assertThat(second.getBody()).isCompletedExceptionally();
+        assertThat(first.read()).hasSize(60);
+        assertThatThrownBy(second::read).hasMessage("its list has more than 100 bytes");
     }
 }

@@ -5,13 +5,14 @@ import io.rollcall.client.wire.TooLargeException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
+import java.net.ProtocolException;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
-import java.nio.channels.UnresolvedAddressException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,25 +41,27 @@ public record HttpFailure(Cause cause, TlsFailure.@Nullable Cause tls, String wh
         this(cause, null, why);
     }
 
-    /** Searches the whole chain of causes, because the JDK's client wraps failures in ways that differ between versions. */
+    /** Searches the whole chain of causes, because parsers, futures and TLS wrap a failure. */
     public static HttpFailure of(Throwable failure) {
         SSLException tls = TlsFailure.find(failure);
-        if (tls != null) {
+        if (tls != null && !isLostConnection(tls)) {
             return new HttpFailure(Cause.TLS, TlsFailure.cause(tls), TlsFailure.explain(tls));
         }
-        boolean isRefused = false;
         for (Throwable each = failure; each != null; each = each.getCause()) {
-            if (each instanceof UnresolvedAddressException || each instanceof UnknownHostException) {
+            if (each instanceof UnknownHostException) {
                 return new HttpFailure(
                         Cause.UNKNOWN_HOST, "cannot connect, because its host name is unknown; check its URL and DNS");
             }
-            if (each instanceof HttpConnectTimeoutException || each instanceof NoRouteToHostException) {
+            if (each instanceof ConnectException) {
+                return new HttpFailure(Cause.REFUSED, "cannot connect; check its URL, and that it runs");
+            }
+            if (each instanceof SocketTimeoutException || each instanceof NoRouteToHostException) {
                 return new HttpFailure(
                         Cause.CONNECT_TIMEOUT,
                         "cannot connect in time; check that its host is up, and that no firewall blocks it");
             }
             if (each instanceof HttpTimeoutException) {
-                return new HttpFailure(Cause.ANSWER_TIMEOUT, "no answer in time");
+                return new HttpFailure(Cause.ANSWER_TIMEOUT, String.valueOf(each.getMessage()));
             }
             if (each instanceof TooLargeException) {
                 return new HttpFailure(Cause.TOO_LARGE, String.valueOf(each.getMessage()));
@@ -66,15 +69,17 @@ public record HttpFailure(Cause cause, TlsFailure.@Nullable Cause tls, String wh
             if (each instanceof Error) {
                 return new HttpFailure(Cause.LOCAL, "the request failed in this process: " + each);
             }
-            // The JDK also wraps an unknown host and a missing route in this type.
-            isRefused |= each instanceof ConnectException;
         }
-        return isRefused
-                ? new HttpFailure(Cause.REFUSED, "cannot connect; check its URL, and that it runs")
-                : new HttpFailure(Cause.OTHER, describe(failure));
+        return new HttpFailure(Cause.OTHER, describe(failure));
     }
 
-    /** The JDK has no exception types for these cases, so its messages choose the hint. */
+    /** After the handshake, TLS wraps the failures of its socket. */
+    private static boolean isLostConnection(SSLException failure) {
+        return !(failure instanceof SSLHandshakeException)
+                && failure.getCause() instanceof IOException cause
+                && !(cause instanceof SSLException);
+    }
+
     private static String describe(Throwable failure) {
         Throwable wrapped = failure.getCause();
         if (wrapped != null && (failure instanceof CompletionException || failure instanceof ExecutionException)) {
@@ -84,11 +89,6 @@ public record HttpFailure(Cause cause, TlsFailure.@Nullable Cause tls, String wh
         if (message == null || !(failure instanceof IOException)) {
             return "no answer: " + failure;
         }
-        if (message.startsWith("parsing HTTP")) {
-            return "no answer in HTTP: is it the Raft port, or one for https?";
-        }
-        return message.contains("received no bytes")
-                ? "no answer before it closed the connection: did it stop, or is it a port for https?"
-                : "no answer: " + message;
+        return failure instanceof ProtocolException ? message : "no answer: " + message;
     }
 }

@@ -7,6 +7,10 @@ import io.rollcall.client.RegistryRequest;
 import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.WatchSignal;
+import io.rollcall.client.internal.net.BlockingHttp;
+import io.rollcall.client.internal.net.OpenAnswer;
+import io.rollcall.client.internal.net.OutgoingRequest;
+import io.rollcall.client.internal.net.WholeAnswer;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
@@ -15,7 +19,6 @@ import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.GzipInput;
-import io.rollcall.client.wire.LimitedBody;
 import io.rollcall.client.wire.LimitedInputStream;
 import io.rollcall.client.wire.MalformedDocumentException;
 import java.io.ByteArrayInputStream;
@@ -23,24 +26,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The Eureka protocol over HTTP/1.1. Redirects are not followed: an answer with status 3xx counts as refused. An answer
  * counts only if it arrives completely, in time and within its size limit.
  *
- * <p>Each request blocks a thread of the executor. {@link HttpClient#sendAsync} would deliver its result on the common
- * pool, which the application may occupy.
+ * <p>Each request and each watch blocks a thread of the executor.
  */
 public final class HttpTransport implements RegistryTransport {
     /** Names the application of a reader, URL-encoded in UTF-8. */
@@ -52,7 +50,7 @@ public final class HttpTransport implements RegistryTransport {
     /** In characters. */
     private static final int LONGEST_EXPLANATION = 300;
 
-    private final Supplier<HttpClient> http;
+    private final BlockingHttp http;
     private final Executor executor;
     private final Loop loop;
     private final ClientSettings.Calls calls;
@@ -65,7 +63,6 @@ public final class HttpTransport implements RegistryTransport {
     /**
      * Creates a transport.
      *
-     * @param http must not follow redirects, and must have another executor
      * @param executor sends requests and decodes answers; needs a thread for each running request and watch
      * @param loop runs the timeouts
      * @param maxBodyBytes largest accepted list of instances, compressed or not
@@ -73,7 +70,7 @@ public final class HttpTransport implements RegistryTransport {
      * @param headers added to each read and watch
      */
     public HttpTransport(
-            Supplier<HttpClient> http,
+            BlockingHttp http,
             Executor executor,
             Loop loop,
             ClientSettings.Calls calls,
@@ -110,30 +107,28 @@ public final class HttpTransport implements RegistryTransport {
     /** Returns null if the server cannot select, so that the client has to read its full list. */
     private @Nullable Answer selectAtNode(ServerAddress server, Interest interest) {
         try {
-            HttpResponse<byte[]> response =
+            WholeAnswer response =
                     call(server, toRead(root(server) + FollowRequest.path(interest, null)), maxBodyBytes);
-            return response.statusCode() == 200 ? new Answer(RollcallJson.readSelected(response.body()), "") : null;
+            return response.status() == 200 ? new Answer(RollcallJson.readSelected(response.body()), "") : null;
         } catch (MalformedDocumentException otherDocument) {
             return null;
-        } catch (IOException | InterruptedException failure) {
+        } catch (IOException failure) {
             return TimedRequest.unreachable(reasonOf(failure));
         }
     }
 
-    private HttpResponse<byte[]> call(ServerAddress server, HttpRequest.Builder request, long limit)
-            throws IOException, InterruptedException {
-        return http.get()
-                .send(
-                        authorized(server, request, "application/json"),
-                        head -> new LimitedBody(head, head.statusCode() == 200 ? limit : MAX_SMALL_BODY));
+    private WholeAnswer call(ServerAddress server, OutgoingRequest request, long limit) throws IOException {
+        try (OpenAnswer answer = http.open(authorized(server, request, "application/json"))) {
+            return answer.whole(answer.head().status() == 200 ? limit : MAX_SMALL_BODY);
+        }
     }
 
     private Answer sendNow(ServerAddress server, URI base, RegistryRequest request) {
         long limit = isFetch(request) ? maxBodyBytes : MAX_SMALL_BODY;
         try {
-            HttpResponse<byte[]> response = call(server, httpRequest(server, base, request), limit);
+            WholeAnswer response = call(server, httpRequest(server, base, request), limit);
             return new Answer(reply(request, response), explanation(response));
-        } catch (IOException | InterruptedException failure) {
+        } catch (IOException failure) {
             return TimedRequest.unreachable(reasonOf(failure));
         }
     }
@@ -157,11 +152,11 @@ public final class HttpTransport implements RegistryTransport {
     }
 
     private Stream open(ServerAddress server, String path, Consumer<WatchSignal> signals) {
-        HttpWatch watch = new HttpWatch(loop, executor, maxBodyBytes, failures, signals);
+        HttpWatch watch = new HttpWatch(loop, maxBodyBytes, failures, signals);
         String url = root(server) + path;
-        // No request timeout: some JDK versions would apply it to the body, which never ends.
         watch.start(
-                () -> http.get().send(authorized(server, toRead(url), "text/event-stream"), watch),
+                () -> http.open(authorized(server, toRead(url), "text/event-stream")),
+                executor,
                 calls.requestTimeout());
         return watch;
     }
@@ -176,57 +171,49 @@ public final class HttpTransport implements RegistryTransport {
         return failures.failed(HttpFailure.of(failure));
     }
 
-    private HttpRequest.Builder httpRequest(ServerAddress server, URI base, RegistryRequest request) {
+    private OutgoingRequest httpRequest(ServerAddress server, URI base, RegistryRequest request) {
         if (request instanceof RegistryRequest.Register register) {
             Instance instance = register.instance();
-            return to(base + "apps/" + encode(instance.app()))
-                    .header("Content-Type", "application/json")
-                    .POST(HttpRequest.BodyPublishers.ofByteArray(EurekaJson.registration(instance)));
+            return OutgoingRequest.of("POST", base + "apps/" + encode(instance.app()))
+                    .withBody("application/json", EurekaJson.registration(instance));
         }
         if (request instanceof RegistryRequest.Renew renew) {
             String version = "?status=" + renew.status() + "&lastDirtyTimestamp=" + renew.lastDirtyTimestamp();
-            return to(base + "apps/" + path(renew.key()) + version).PUT(HttpRequest.BodyPublishers.noBody());
+            return OutgoingRequest.of("PUT", base + "apps/" + path(renew.key()) + version);
         }
         if (request instanceof RegistryRequest.Cancel cancel) {
-            return to(base + "apps/" + path(cancel.key())).DELETE();
+            return OutgoingRequest.of("DELETE", base + "apps/" + path(cancel.key()));
         }
         if (request instanceof RegistryRequest.Drain drain) {
             String url = root(server) + "api/v1/instances/" + path(drain.key()) + "/drain?wait="
                     + drain.limit().toMillis() + "ms";
-            return to(url).POST(HttpRequest.BodyPublishers.noBody());
+            return OutgoingRequest.of("POST", url);
         }
         if (request instanceof RegistryRequest.Undrain undrain) {
-            return status(base, undrain.key(), InstanceStatus.UP).DELETE();
+            return OutgoingRequest.of("DELETE", status(base, undrain.key(), InstanceStatus.UP));
         }
         if (request instanceof RegistryRequest.SetOverride set) {
-            return status(base, set.key(), set.status()).PUT(HttpRequest.BodyPublishers.noBody());
+            return OutgoingRequest.of("PUT", status(base, set.key(), set.status()));
         }
         if (request instanceof RegistryRequest.RemoveOverride remove) {
-            return status(base, remove.key(), remove.own()).DELETE();
+            return OutgoingRequest.of("DELETE", status(base, remove.key(), remove.own()));
         }
         return toRead(base + (request instanceof RegistryRequest.FetchDelta ? "apps/delta" : "apps") + listQuery)
-                .header("Accept-Encoding", "gzip");
+                .with("Accept-Encoding", "gzip");
     }
 
-    private static HttpRequest.Builder status(URI base, InstanceKey key, InstanceStatus value) {
-        return to(base + "apps/" + path(key) + "/status?value=" + value);
+    private static String status(URI base, InstanceKey key, InstanceStatus value) {
+        return base + "apps/" + path(key) + "/status?value=" + value;
     }
 
-    private HttpRequest.Builder toRead(String url) {
-        HttpRequest.Builder request = to(url);
-        headers.forEach(request::header);
-        return request;
+    private OutgoingRequest toRead(String url) {
+        return OutgoingRequest.of("GET", url).with(headers);
     }
 
-    private static HttpRequest.Builder to(String url) {
-        return HttpRequest.newBuilder(URI.create(url));
-    }
-
-    private static HttpRequest authorized(ServerAddress server, HttpRequest.Builder request, String accept) {
-        if (server.authorization() != null) {
-            request.header("Authorization", server.authorization());
-        }
-        return request.header("Accept", accept).build();
+    private static OutgoingRequest authorized(ServerAddress server, OutgoingRequest request, String accept) {
+        String login = server.authorization();
+        return request.with(
+                login == null ? Map.of("Accept", accept) : Map.of("Accept", accept, "Authorization", login));
     }
 
     private static String path(InstanceKey key) {
@@ -240,8 +227,8 @@ public final class HttpTransport implements RegistryTransport {
                 .replace("%3A", ":");
     }
 
-    private RegistryReply reply(RegistryRequest request, HttpResponse<byte[]> response) {
-        int status = response.statusCode();
+    private RegistryReply reply(RegistryRequest request, WholeAnswer response) {
+        int status = response.status();
         // A registry answers a registration with 204 only. Any other success comes from a proxy or another server.
         int expected = request instanceof RegistryRequest.Register ? 204 : 200;
         boolean newer = status == 409 && request instanceof RegistryRequest.Renew;
@@ -279,8 +266,8 @@ public final class HttpTransport implements RegistryTransport {
     }
 
     /** Reads a problem document, or the plain text with which an older node refuses a list and Eureka a registration. */
-    private static String explanation(HttpResponse<byte[]> response) {
-        if (response.statusCode() < 400) {
+    private static String explanation(WholeAnswer response) {
+        if (response.status() < 400) {
             return "";
         }
         String text;
@@ -288,7 +275,7 @@ public final class HttpTransport implements RegistryTransport {
             text = RollcallJson.readDetail(response.body());
         } catch (MalformedDocumentException noJson) {
             String type = header(response, "Content-Type");
-            boolean isPlain = type.startsWith("text/plain") || (response.statusCode() == 400 && !type.contains("html"));
+            boolean isPlain = type.startsWith("text/plain") || (response.status() == 400 && !type.contains("html"));
             text = isPlain ? new String(response.body(), StandardCharsets.UTF_8) : "";
         }
         return Excerpt.of(text.strip(), LONGEST_EXPLANATION);
@@ -298,11 +285,11 @@ public final class HttpTransport implements RegistryTransport {
         return broken.getMessage() == null ? broken.toString() : broken.getMessage();
     }
 
-    private static String header(HttpResponse<?> response, String name) {
-        return response.headers().firstValue(name).orElse("").toLowerCase(Locale.ROOT);
+    private static String header(WholeAnswer response, String name) {
+        return response.head().header(name).toLowerCase(Locale.ROOT);
     }
 
-    private InputStream unpacked(HttpResponse<byte[]> response) throws IOException {
+    private InputStream unpacked(WholeAnswer response) throws IOException {
         InputStream body = new ByteArrayInputStream(response.body());
         if (response.body().length == 0) {
             throw new IOException("the answer has no body");

@@ -2,68 +2,57 @@ package io.rollcall.client.internal.http;
 
 import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.WatchSignal;
+import io.rollcall.client.internal.net.AnswerHead;
+import io.rollcall.client.internal.net.OpenAnswer;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.client.wire.TooLargeException;
 import java.io.IOException;
-import java.net.http.HttpResponse;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One watch over HTTP. Bytes are split into events and decoded on the network's threads as they arrive. A few pieces are
- * requested in advance, and each further one only after the loop has processed a previous one, so a server that is
- * faster than the client has to wait.
+ * One watch over HTTP. Its thread splits the bytes into events and decodes them. It reads only a few pieces ahead of the
+ * loop, so a server that is faster than the client has to wait.
  */
-public final class HttpWatch
-        implements RegistryTransport.Stream, HttpResponse.BodyHandler<Void>, HttpResponse.BodySubscriber<Void> {
+public final class HttpWatch implements RegistryTransport.Stream {
     /** Largest event: a part of a snapshot, or a batch of changes. */
     static final long MAX_EVENT_BYTES = 16L << 20;
 
-    /** Number of pieces, of about 16 KiB each, between the connection and the loop. */
+    private static final int PIECE_BYTES = 16 << 10;
+
+    /** Number of pieces between the connection and the loop. */
     private static final int PREFETCHED_PIECES = 4;
 
     private static final long MAX_RETRY_AFTER_SECONDS = 3_600;
 
     private final Loop loop;
-    private final Executor executor;
     private final long maxSnapshotBytes;
     private final FailureListener failures;
     private final Consumer<WatchSignal> signals;
     private final EventStream events;
     private final AtomicBoolean ended = new AtomicBoolean();
-    private volatile Flow.@Nullable Subscription subscription;
     private volatile @Nullable Future<?> exchange;
     private volatile Loop.Timer headTimer = () -> {};
-    /** Size of the current snapshot. Used only by the thread that delivers bytes, like {@link #emitted}. */
+    /** Size of the current snapshot. Used only by the thread that reads, like {@link #emitted}. */
     private long snapshotBytes;
 
     private boolean emitted;
-    /** Whether an event was lost. No later event may follow, even if a full heap has no room for the last signal. */
-    private boolean damaged;
 
-    public HttpWatch(
-            Loop loop,
-            Executor executor,
-            long maxSnapshotBytes,
-            FailureListener failures,
-            Consumer<WatchSignal> signals) {
+    public HttpWatch(Loop loop, long maxSnapshotBytes, FailureListener failures, Consumer<WatchSignal> signals) {
         this.loop = loop;
-        this.executor = executor;
         this.maxSnapshotBytes = maxSnapshotBytes;
         this.failures = failures;
         this.signals = signals;
@@ -75,7 +64,7 @@ public final class HttpWatch
      *
      * @param request blocks until the head of the answer; {@link #close} interrupts it
      */
-    void start(Callable<?> request, Duration headTimeout) {
+    void start(Callable<OpenAnswer> request, Executor executor, Duration headTimeout) {
         FutureTask<?> running = new FutureTask<>(() -> send(request), null);
         exchange = running;
         // The timer repeats, because a full heap may have no room for the signal.
@@ -84,15 +73,23 @@ public final class HttpWatch
         try {
             executor.execute(running);
         } catch (RejectedExecutionException closed) {
-            onError(closed);
+            fail(closed);
         }
     }
 
-    private void send(Callable<?> request) {
-        try {
-            request.call();
+    private void send(Callable<OpenAnswer> request) {
+        try (OpenAnswer answer = request.call()) {
+            AnswerHead head = answer.head();
+            if (!isEventStream(head)) {
+                end(new WatchSignal.Refused(head.status(), retryAfter(head)));
+                return;
+            }
+            emit(new WatchSignal.Opened());
+            headTimer.cancel();
+            read(answer.body());
+            end(new WatchSignal.Broken("the server closed the stream"));
         } catch (Exception | Error failure) {
-            onError(failure);
+            fail(failure);
         }
     }
 
@@ -105,15 +102,7 @@ public final class HttpWatch
         if (ended.compareAndSet(false, true) && last != null) {
             signals.accept(last);
         }
-        cancelExchange();
-    }
-
-    private void cancelExchange() {
         headTimer.cancel();
-        Flow.Subscription bytes = subscription;
-        if (bytes != null) {
-            bytes.cancel();
-        }
         Future<?> request = exchange;
         if (request != null) {
             request.cancel(true);
@@ -127,83 +116,53 @@ public final class HttpWatch
         }
     }
 
-    @Override
-    public HttpResponse.BodySubscriber<Void> apply(HttpResponse.ResponseInfo head) {
-        String type = head.headers().firstValue("Content-Type").orElse("").toLowerCase(Locale.ROOT);
-        String encoding = head.headers().firstValue("Content-Encoding").orElse("identity");
-        if (head.statusCode() == 200 && type.startsWith("text/event-stream") && encoding.equalsIgnoreCase("identity")) {
-            emit(new WatchSignal.Opened());
-            headTimer.cancel();
-        } else {
-            end(new WatchSignal.Refused(head.statusCode(), retryAfter(head)));
-        }
-        return this;
+    private static boolean isEventStream(AnswerHead head) {
+        String encoding = head.header("Content-Encoding");
+        return head.status() == 200
+                && head.header("Content-Type").toLowerCase(Locale.ROOT).startsWith("text/event-stream")
+                && (encoding.isEmpty() || encoding.equalsIgnoreCase("identity"));
     }
 
-    private static @Nullable Duration retryAfter(HttpResponse.ResponseInfo head) {
-        String value = head.headers().firstValue("Retry-After").orElse("").trim();
+    private static @Nullable Duration retryAfter(AnswerHead head) {
+        String value = head.header("Retry-After");
         return value.matches("\\d{1,9}")
                 ? Duration.ofSeconds(Math.min(Long.parseLong(value), MAX_RETRY_AFTER_SECONDS))
                 : null;
     }
 
-    @Override
-    public CompletionStage<Void> getBody() {
-        return CompletableFuture.completedFuture(null);
-    }
-
-    @Override
-    public void onSubscribe(Flow.Subscription given) {
-        subscription = given;
-        if (ended.get()) {
-            // Refused or closed: cancel, because the body is not needed.
-            given.cancel();
-        } else {
-            given.request(PREFETCHED_PIECES);
+    /** Blocks until the body or the watch ends. */
+    public void read(InputStream body) throws IOException, InterruptedException {
+        Semaphore room = new Semaphore(PREFETCHED_PIECES);
+        byte[] piece = new byte[PIECE_BYTES];
+        while (!ended.get()) {
+            room.acquire();
+            int length = body.read(piece);
+            if (length < 0) {
+                return;
+            }
+            decode(ByteBuffer.wrap(piece, 0, length));
+            // Runs after the signals of this piece, so the loop has processed them by then.
+            loop.execute(room::release);
         }
     }
 
-    @Override
-    public void onNext(List<ByteBuffer> piece) {
-        if (ended.get() || damaged) {
-            return;
-        }
+    /** Signals the events that the next piece of the body completes. */
+    public void decode(ByteBuffer piece) {
         emitted = false;
         try {
-            for (ByteBuffer bytes : piece) {
-                events.feed(bytes);
-            }
+            events.feed(piece);
         } catch (IOException | MalformedDocumentException | InvalidInstanceException broken) {
             end(new WatchSignal.Unreadable(HttpTransport.messageOf(broken)));
-            return;
-        } catch (RuntimeException | Error failure) {
-            damaged = true;
-            onError(failure);
-            return;
         }
         if (!emitted) {
             emit(new WatchSignal.Heard());
         }
-        // Runs after the signals above, so the loop has processed them by then.
-        loop.execute(this::requestMore);
     }
 
-    private void requestMore() {
-        Flow.Subscription bytes = subscription;
-        if (bytes != null && !ended.get()) {
-            // On another thread: a request may deliver bytes at once, and the loop must not decode them.
-            executor.execute(() -> bytes.request(1));
+    private void fail(Throwable failure) {
+        if (!ended.get()) {
+            end(new WatchSignal.Broken(failures.failed(HttpFailure.of(failure))));
         }
-    }
-
-    @Override
-    public void onError(Throwable failure) {
-        end(new WatchSignal.Broken(failures.failed(HttpFailure.of(failure))));
-    }
-
-    @Override
-    public void onComplete() {
-        end(new WatchSignal.Broken("the server closed the stream"));
     }
 
     /** Converts events to signals. Unknown types are skipped. */

@@ -4,11 +4,14 @@ import com.fasterxml.jackson.core.Version;
 import com.fasterxml.jackson.core.json.PackageVersion;
 import io.rollcall.client.ClientEnvironment;
 import io.rollcall.client.ClientSettings;
+import io.rollcall.client.ServerAddress;
 import io.rollcall.client.internal.EventLoops;
+import io.rollcall.client.internal.net.BlockingHttp;
+import io.rollcall.client.internal.net.KnownHosts;
 import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.client.tls.UnusableFileException;
-import java.net.http.HttpClient;
+import java.net.ProxySelector;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -39,10 +42,10 @@ public final class RealEnvironment {
     private final ThreadLoop loop = new ThreadLoop(named(EventLoops.CLIENT_LOOP));
     private final ThreadLoop callbacks = new ThreadLoop(named("rollcall-client-callbacks"));
 
-    /** A thread for each running request, so that no slow server or large list delays a renewal. */
+    /** A thread for each request, watch and look-up, so that no slow server or large list delays a renewal. */
     private final ExecutorService requests = Executors.newCachedThreadPool(named("rollcall-client-request"));
 
-    /** For sockets and files. It drops tasks after its end: the JDK would move a rejected task to the common pool. */
+    /** For files. It drops tasks after its end. */
     private final ExecutorService io = new ThreadPoolExecutor(
             2,
             2,
@@ -74,18 +77,18 @@ public final class RealEnvironment {
     }
 
     private ClientEnvironment start(ClientSettings settings) {
-        HttpClient.Builder builder = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(settings.calls().connectTimeout())
-                .executor(io);
-        Optional.ofNullable(settings.calls().trusted())
-                .map(RealEnvironment::trusted)
-                .ifPresent(file -> {
-                    builder.sslContext(file.context());
-                    file.watch(loop, io);
-                });
-        OwnHttpClient http = OwnHttpClient.open(builder);
+        ClientSettings.Calls calls = settings.calls();
+        Optional<TrustedFile> trusted = Optional.ofNullable(calls.trusted()).map(RealEnvironment::trusted);
+        trusted.ifPresent(file -> file.watch(loop, io));
+        BlockingHttp http = new BlockingHttp(
+                new BlockingHttp.Options(
+                        calls.connectTimeout(),
+                        calls.requestTimeout(),
+                        trusted.map(TrustedFile::context),
+                        ProxySelector.getDefault()),
+                new KnownHosts(KnownHosts.Resolver.SYSTEM, requests, loop::nanos),
+                loop);
+        http.keepResolved(settings.servers().stream().map(ServerAddress::base).toList());
         String caller = settings.lookUp().scope().caller();
         return new ClientEnvironment(
                 loop,
@@ -96,7 +99,7 @@ public final class RealEnvironment {
                         http,
                         requests,
                         loop,
-                        settings.calls(),
+                        calls,
                         settings.lookUp().maxBodyBytes(),
                         "",
                         caller.isEmpty()
@@ -117,15 +120,15 @@ public final class RealEnvironment {
         };
     }
 
-    private void close(OwnHttpClient http) {
+    private void close(BlockingHttp http) {
         long deadline = System.nanoTime() + THREADS_END.toNanos();
         loop.close();
         requests.shutdownNow();
         io.shutdown();
         // After all pending callbacks.
         callbacks.execute(callbacks::close);
+        http.close();
         try {
-            http.close(THREADS_END);
             for (Thread thread : List.copyOf(threads)) {
                 if (thread != Thread.currentThread()) {
                     TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());

@@ -10,10 +10,9 @@ import io.rollcall.client.wire.TooLargeException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
-import java.nio.channels.UnresolvedAddressException;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
@@ -25,13 +24,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class HttpFailureTest {
     static Stream<Arguments> failures() {
         return Stream.of(
-                arguments(new ConnectException().initCause(new UnresolvedAddressException()), Cause.UNKNOWN_HOST),
                 arguments(new UnknownHostException("a"), Cause.UNKNOWN_HOST),
                 arguments(new ConnectException("Connection refused"), Cause.REFUSED),
-                arguments(
-                        new HttpConnectTimeoutException("late").initCause(new ConnectException()),
-                        Cause.CONNECT_TIMEOUT),
-                arguments(new ConnectException().initCause(new NoRouteToHostException()), Cause.CONNECT_TIMEOUT),
+                arguments(new SocketTimeoutException(), Cause.CONNECT_TIMEOUT),
+                arguments(new NoRouteToHostException(), Cause.CONNECT_TIMEOUT),
+                arguments(new SSLException("Broken pipe", new IOException()), Cause.OTHER),
                 arguments(new HttpTimeoutException("late"), Cause.ANSWER_TIMEOUT),
                 arguments(Json.malformed(new TooLargeException("it", 5)), Cause.TOO_LARGE),
                 arguments(new IOException(new OutOfMemoryError()), Cause.LOCAL),
@@ -46,10 +43,8 @@ class HttpFailureTest {
     }
 
     @Test
-    void a_failure_of_tls_is_explained_also_when_the_jdk_wraps_it() {
-        IOException wrapped = new IOException(
-                "HTTP/1.1 header parser received no bytes",
-                new SSLException("Unrecognized SSL message, plaintext connection?"));
+    void a_wrapped_failure_of_tls_is_explained() {
+        IOException wrapped = new IOException(new SSLException("Unrecognized SSL message, plaintext connection?"));
 
         assertThat(HttpFailure.of(wrapped))
                 .isEqualTo(new HttpFailure(

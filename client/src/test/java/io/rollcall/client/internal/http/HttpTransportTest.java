@@ -29,6 +29,8 @@ import io.rollcall.client.HttpRig;
 import io.rollcall.client.RegistryReply;
 import io.rollcall.client.RegistryRequest;
 import io.rollcall.client.ServerAddress;
+import io.rollcall.client.internal.net.BlockingHttp;
+import io.rollcall.client.internal.net.KnownHosts;
 import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
@@ -44,11 +46,11 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -349,7 +351,10 @@ class HttpTransportTest {
             listening.setSoTimeout((int) PATIENCE.toMillis());
             ClientSettings.Calls calls = settings().build().calls();
             new HttpTransport(
-                            HttpClient::newHttpClient,
+                            new BlockingHttp(
+                                    BlockingHttp.Options.direct(PATIENCE, PATIENCE, Optional.empty()),
+                                    new KnownHosts(KnownHosts.Resolver.SYSTEM, Runnable::run, loop::nanos),
+                                    loop),
                             environment.background(),
                             loop,
                             calls,

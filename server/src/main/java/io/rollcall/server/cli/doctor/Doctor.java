@@ -29,7 +29,6 @@ import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -108,9 +107,8 @@ public record Doctor(Config config, InstantSource wall, RandomGenerator random) 
     }
 
     private List<PeerAddress> selves(Set<PeerAddress> peers) {
-        try {
-            PeerHosts hosts = new PeerHosts(InetAddress.getByName(config.get(Keys.BIND)));
-            hosts.lookUp(peers);
+        try (Environment environment = new SystemEnvironment()) {
+            PeerHosts hosts = new PeerHosts(environment.hosts(), peers, InetAddress.getByName(config.get(Keys.BIND)));
             return peers.stream()
                     .filter(peer -> hosts.isSelf(peer, config.get(Keys.PORT)))
                     .toList();
@@ -152,9 +150,7 @@ public record Doctor(Config config, InstantSource wall, RandomGenerator random) 
         List<Finding> found = new ArrayList<>();
         try (Environment environment = new SystemEnvironment()) {
             Executor io = environment.threads("greetings-io", 1);
-            HttpClient.Builder settings = PeerHttpClient.settings(io);
-            tls.outgoing().ifPresent(settings::sslContext);
-            PeerHttpClient http = new PeerHttpClient(settings.build(), io, environment.loop("greetings"));
+            PeerHttpClient http = new PeerHttpClient(environment, io, environment.loop("greetings"), tls.outgoing());
             PeerGreeting greeting = new PeerGreeting(http, secret.get(), config.get(Keys.NAME), random);
             found.addAll(new PeerCheck(config, List.copyOf(others), greeting).run());
         }

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.migration;
 
+import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.Instance;
@@ -16,7 +17,6 @@ import io.rollcall.server.registry.compose.Origin;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -71,8 +71,10 @@ record ListingReader(RegistryHttp http) {
                 + "; give the URL that Eureka clients are given");
     }
 
-    private HttpRequest.Builder request(RegistryAddress address, URI list) {
-        return http.request(address, list).header("Accept", "application/json").header("Accept-Encoding", "gzip");
+    private static OutgoingRequest request(RegistryAddress address, URI list) {
+        return RegistryHttp.request(address, "GET", list)
+                .with("Accept", "application/json")
+                .with("Accept-Encoding", "gzip");
     }
 
     /** A Rollcall that lists borrowed instances is read again, because they may hide some of its own. */

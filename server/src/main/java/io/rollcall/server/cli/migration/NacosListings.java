@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.migration;
 
+import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.client.model.Application;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.server.cli.console.CommandFailedException;
@@ -9,7 +10,6 @@ import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.protocol.nacos.mapping.ServiceName;
 import io.rollcall.server.protocol.nacos.servers.NacosReader;
-import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -33,8 +33,8 @@ final class NacosListings implements Supplier<Listing> {
     }
 
     private static Supplier<ServerReader.Answer> start(
-            RegistryHttp http, RegistryAddress address, HttpRequest.Builder request) {
-        var exchange = http.start(request.build(), MAX_ANSWER_BYTES);
+            RegistryHttp http, RegistryAddress address, OutgoingRequest request) {
+        var exchange = http.start(request, MAX_ANSWER_BYTES);
         return () -> {
             RegistryHttp.Answer answer = http.await(address, exchange);
             if (answer.problem() == ProblemCode.TLS_REQUIRED) {

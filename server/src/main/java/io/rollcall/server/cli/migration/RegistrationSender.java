@@ -1,5 +1,7 @@
 package io.rollcall.server.cli.migration;
 
+import io.rollcall.client.internal.net.OutgoingRequest;
+import io.rollcall.client.internal.net.WholeAnswer;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
@@ -11,15 +13,13 @@ import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 
 /** Registers instances as their clients would, which works with every Eureka-compatible registry. */
 final class RegistrationSender {
@@ -46,7 +46,7 @@ final class RegistrationSender {
         this.console = console;
     }
 
-    private record InFlight(RegisteredInstance instance, CompletableFuture<HttpResponse<byte[]>> exchange) {}
+    private record InFlight(RegisteredInstance instance, Future<WholeAnswer> exchange) {}
 
     Map<InstanceKey, String> all(List<RegisteredInstance> instances) {
         Queue<InFlight> inFlight = new ArrayDeque<>();
@@ -73,17 +73,16 @@ final class RegistrationSender {
         }
     }
 
-    private HttpRequest request(RegisteredInstance instance) {
-        return http.request(
+    private OutgoingRequest request(RegisteredInstance instance) {
+        return RegistryHttp.request(
                         address,
+                        "POST",
                         base.resolve("apps/" + NodeClient.path(instance.key().app())))
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(EurekaJson.registration(ImportMark.addTo(instance))))
-                .build();
+                .withBody("application/json", EurekaJson.registration(ImportMark.addTo(instance)));
     }
 
     private void complete(InFlight flight) {
-        CompletableFuture<HttpResponse<byte[]>> exchange = flight.exchange;
+        Future<WholeAnswer> exchange = flight.exchange;
         for (int attempt = 1; ; attempt++) {
             CommandFailedException trouble;
             try {

@@ -2,6 +2,7 @@ package io.rollcall.server.cli.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.ClientSettings;
+import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cli.console.CommandFailedException;
@@ -14,8 +15,6 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -154,17 +153,14 @@ public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddr
 
     /** Same as {@link #ask} with a JSON document as the body. */
     public JsonNode ask(String method, String path, byte[] document) {
-        return orRefused(first(address -> answer(
-                address,
-                request(address, API + path)
-                        .header("Content-Type", "application/json")
-                        .method(method, BodyPublishers.ofByteArray(document)))));
+        return orRefused(first(address ->
+                answer(address, request(address, method, API + path).withBody("application/json", document))));
     }
 
     /** Returns a file that the node creates. Throws like {@link #ask}. */
     public byte[] download(String path) {
         return first(address -> {
-            RegistryHttp.Answer answer = http.send(address, request(address, API + path), MAX_ANSWER_BYTES);
+            RegistryHttp.Answer answer = http.send(address, request(address, "GET", API + path), MAX_ANSWER_BYTES);
             if (answer.status() != 200) {
                 orRefused(accepted(address, read(address, answer)));
             }
@@ -173,11 +169,7 @@ public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddr
     }
 
     private Answer send(String method, String path) {
-        if (method.equals("GET")) {
-            return first(address -> accepted(
-                    address, read(address, http.get(address, URI.create(address.root() + path), MAX_ANSWER_BYTES))));
-        }
-        return first(address -> answer(address, request(address, path).method(method, BodyPublishers.noBody())));
+        return first(address -> answer(address, request(address, method, path)));
     }
 
     /** Returns the answer of the first node that gives one. */
@@ -196,11 +188,11 @@ public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddr
         throw new CommandFailedException(String.join("; ", failures));
     }
 
-    private HttpRequest.Builder request(RegistryAddress address, String path) {
-        return http.request(address, URI.create(address.root() + path));
+    private static OutgoingRequest request(RegistryAddress address, String method, String path) {
+        return RegistryHttp.request(address, method, URI.create(address.root() + path));
     }
 
-    private Answer answer(RegistryAddress address, HttpRequest.Builder request) {
+    private Answer answer(RegistryAddress address, OutgoingRequest request) {
         return accepted(address, read(address, http.send(address, request, MAX_ANSWER_BYTES)));
     }
 

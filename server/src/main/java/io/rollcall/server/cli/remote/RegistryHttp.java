@@ -1,34 +1,33 @@
 package io.rollcall.server.cli.remote;
 
 import io.rollcall.client.internal.http.HttpFailure;
+import io.rollcall.client.internal.net.BlockingHttp;
+import io.rollcall.client.internal.net.OutgoingRequest;
+import io.rollcall.client.internal.net.WholeAnswer;
+import io.rollcall.client.loop.Loop;
 import io.rollcall.client.tls.TlsFailure;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.GzipInput;
-import io.rollcall.client.wire.LimitedBody;
 import io.rollcall.client.wire.LimitedInputStream;
 import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ReceivedProblem;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpHeaders;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
-import org.jspecify.annotations.Nullable;
 
 /** HTTP client of the commands. Limits time and size, and explains errors to the user. */
 public final class RegistryHttp {
@@ -40,10 +39,15 @@ public final class RegistryHttp {
 
     private static final int MAX_PROBE_BYTES = 1 << 16;
 
-    private final Optional<SSLContext> tls;
+    /** Ends with the process. Its threads are daemons. */
+    private static final Environment PROCESS = new SystemEnvironment();
+
+    private static final Loop TIMERS = PROCESS.loop("command-timers");
+    private static final ExecutorService REQUESTS = PROCESS.threadPerTask("command-request");
+
+    private final BlockingHttp http;
     private final Duration connect;
     private final Duration within;
-    private @Nullable HttpClient client;
 
     /**
      * @param connect timeout for a connection
@@ -53,29 +57,13 @@ public final class RegistryHttp {
     public RegistryHttp(Duration connect, Duration within, Optional<SSLContext> tls) {
         this.connect = connect;
         this.within = within;
-        this.tls = tls;
-    }
-
-    /** Creates the client at its first use, because most commands need only a {@link PlainGet}. */
-    private synchronized HttpClient client() {
-        if (client != null) {
-            return client;
-        }
-        HttpClient.Builder settings = HttpClient.newBuilder()
-                // The proxy of the JVM is meant for traffic that leaves the network.
-                .proxy(HttpClient.Builder.NO_PROXY)
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(connect);
-        tls.ifPresent(settings::sslContext);
-        client = settings.build();
-        return client;
+        this.http = new BlockingHttp(BlockingHttp.Options.direct(connect, within, tls), PROCESS.hosts(), TIMERS);
     }
 
     @SuppressWarnings("ArrayRecordComponent") // never changed, never compared
-    public record Answer(int status, HttpHeaders headers, byte[] body) {
+    public record Answer(int status, Map<String, String> headers, byte[] body) {
         public String header(String name) {
-            return headers.firstValue(name).orElse("");
+            return headers.getOrDefault(name, "");
         }
 
         /** Returns the start of the body, to end an error message with. HTML pages are left out. */
@@ -99,65 +87,25 @@ public final class RegistryHttp {
     }
 
     /** Begins a request with the credentials of the address. */
-    public HttpRequest.Builder request(RegistryAddress address, URI uri) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(within);
-        address.authorization().ifPresent(value -> request.header("Authorization", value));
-        return request;
+    public static OutgoingRequest request(RegistryAddress address, String method, URI uri) {
+        OutgoingRequest request = OutgoingRequest.of(method, uri.toString());
+        return address.authorization()
+                .map(value -> request.with("Authorization", value))
+                .orElse(request);
     }
 
     /** Sends a GET for a small answer to a path below the root of a node, and waits as {@link #await} does. */
     public Answer probe(RegistryAddress address, String path) {
-        return get(address, URI.create(address.root() + path), MAX_PROBE_BYTES);
-    }
-
-    /** Sends a GET with the credentials of the address, and waits as {@link #await} does. */
-    Answer get(RegistryAddress address, URI uri, int mostBytes) {
-        if (!"http".equals(uri.getScheme())) {
-            return send(address, request(address, uri), mostBytes);
-        }
-        // The wait below ends first. The longer limit only frees the thread.
-        Duration silence = within.plusSeconds(1);
-        FutureTask<Answer> exchange =
-                new FutureTask<>(new PlainGet(uri, address.authorization(), connect, silence, mostBytes));
-        // On another thread, so that the time limit covers the whole answer and an interruption ends the wait.
-        ForkJoinPool.commonPool().execute(new BlockingTask(exchange));
-        return result(address, exchange);
-    }
-
-    /**
-     * Makes the pool add a thread while the task blocks. The common pool may have only one, and on Java 25 each HttpClient
-     * of this process needs it for its answers.
-     */
-    private record BlockingTask(FutureTask<?> task) implements Runnable, ForkJoinPool.ManagedBlocker {
-        @Override
-        public void run() {
-            try {
-                ForkJoinPool.managedBlock(this);
-            } catch (InterruptedException stopped) {
-                task.cancel(false);
-                Thread.currentThread().interrupt();
-            }
-        }
-
-        @Override
-        public boolean block() {
-            task.run();
-            return true;
-        }
-
-        @Override
-        public boolean isReleasable() {
-            return task.isDone();
-        }
+        return send(address, request(address, "GET", URI.create(address.root() + path)), MAX_PROBE_BYTES);
     }
 
     /** Sends a request, and waits as {@link #await} does. */
-    public Answer send(RegistryAddress address, HttpRequest.Builder request, int mostBytes) {
-        return await(address, start(request.build(), mostBytes));
+    public Answer send(RegistryAddress address, OutgoingRequest request, int mostBytes) {
+        return await(address, start(request, mostBytes));
     }
 
-    public CompletableFuture<HttpResponse<byte[]>> start(HttpRequest request, int mostBytes) {
-        return client().sendAsync(request, head -> new LimitedBody(head, mostBytes));
+    public Future<WholeAnswer> start(OutgoingRequest request, int mostBytes) {
+        return REQUESTS.submit(() -> http.send(request, mostBytes));
     }
 
     /**
@@ -165,15 +113,10 @@ public final class RegistryHttp {
      *
      * @throws CommandFailedException if there is no complete answer in time; the message says what to do
      */
-    public Answer await(RegistryAddress address, CompletableFuture<HttpResponse<byte[]>> exchange) {
-        HttpResponse<byte[]> response = result(address, exchange);
-        return new Answer(response.statusCode(), response.headers(), response.body());
-    }
-
-    private <T> T result(RegistryAddress address, Future<T> exchange) {
+    public Answer await(RegistryAddress address, Future<WholeAnswer> exchange) {
         try {
-            // The timeout of the request covers only the response head; this one covers the body as well.
-            return exchange.get(within.toMillis(), TimeUnit.MILLISECONDS);
+            WholeAnswer whole = exchange.get(within.toMillis(), TimeUnit.MILLISECONDS);
+            return new Answer(whole.status(), whole.head().headers(), whole.body());
         } catch (TimeoutException late) {
             exchange.cancel(true);
             throw new CommandFailedException(
@@ -189,7 +132,7 @@ public final class RegistryHttp {
 
     private String unreachable(RegistryAddress address, HttpFailure failure) {
         return switch (failure.cause()) {
-            case UNKNOWN_HOST -> "the host of " + address + " is not known: is its name right?";
+            case UNKNOWN_HOST -> "the host of " + address + " is not known: is its name right? Does DNS work?";
             case CONNECT_TIMEOUT ->
                 "cannot connect to " + address + " within " + connect.toSeconds()
                         + " s: is its host up, and no firewall between?";

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +32,7 @@ public final class Config {
     private static final Pattern WORD = Pattern.compile("//[^\\s;]+");
 
     private final Map<Key<?>, Value> settings;
+    private @Nullable InetAddress bindAddress;
 
     /**
      * The value of one key.
@@ -122,9 +124,13 @@ public final class Config {
         return bindAddress().isLoopbackAddress();
     }
 
-    public InetAddress bindAddress() {
+    /** Resolves a name only once, so a running node needs no DNS for its own address. */
+    public synchronized InetAddress bindAddress() {
         try {
-            return InetAddress.getByName(get(Keys.BIND));
+            if (bindAddress == null) {
+                bindAddress = InetAddress.getByName(get(Keys.BIND));
+            }
+            return bindAddress;
         } catch (UnknownHostException unknown) {
             throw new InvalidConfigException("bind: '" + get(Keys.BIND) + "' (from "
                     + setting(Keys.BIND).source() + ") is not known as an address; use " + Keys.BIND.allowed());

@@ -5,14 +5,15 @@ import io.rollcall.replication.peer.PeerAddress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,8 +21,7 @@ import org.slf4j.LoggerFactory;
  * Finds the peers that the configured sources name, and notifies a listener when they change. While a source fails, its
  * last good answer stays in use: a DNS outage must not split the cluster.
  *
- * <p>All look-ups run on the loop and may block it, so nothing urgent may use the same loop. Any thread may
- * read the states of the sources.
+ * <p>Each source has its own loop, so a look-up that hangs delays no other source. Thread-safe.
  */
 public final class Discovery {
     private static final Logger log = LoggerFactory.getLogger(Discovery.class);
@@ -35,19 +35,20 @@ public final class Discovery {
     private final List<PeerSource> sources;
     private final String key;
     private final Lookup lookup;
-    private final Loop loop;
+    private final Supplier<Loop> loops;
     private final Consumer<Set<PeerAddress>> listener;
     private volatile List<SourceState> states;
     private volatile boolean stopped;
     private Set<PeerAddress> announced = Set.of();
     /** Changed contents of files that a second read has not yet confirmed, by index of the source. */
-    private final Map<Integer, List<PeerAddress>> unconfirmed = new HashMap<>();
+    private final Map<Integer, List<PeerAddress>> unconfirmed = new ConcurrentHashMap<>();
 
-    public Discovery(List<PeerSource> sources, Lookup lookup, Loop loop, Consumer<Set<PeerAddress>> listener) {
+    public Discovery(
+            List<PeerSource> sources, Lookup lookup, Supplier<Loop> loops, Consumer<Set<PeerAddress>> listener) {
         this.sources = List.copyOf(sources);
         this.key = lookup.form().key;
         this.lookup = lookup;
-        this.loop = loop;
+        this.loops = loops;
         this.listener = listener;
         this.states = sources.stream()
                 .map(source -> source instanceof PeerSource.Fixed fixed
@@ -63,7 +64,8 @@ public final class Discovery {
         for (int i = 0; i < sources.size(); i++) {
             int number = i;
             if (!(sources.get(i) instanceof PeerSource.Fixed)) {
-                loop.execute(() -> refresh(number));
+                Loop loop = loops.get();
+                loop.execute(() -> refresh(number, loop));
             }
         }
     }
@@ -87,20 +89,17 @@ public final class Discovery {
         return missing;
     }
 
-    private void refresh(int number) {
+    private void refresh(int number, Loop loop) {
         if (stopped) {
             return;
         }
         PeerSource source = sources.get(number);
         SourceState before = states.get(number);
         try {
-            SourceState now = lookUp(number, before);
-            List<SourceState> changed = new ArrayList<>(states);
-            changed.set(number, now);
-            states = List.copyOf(changed);
-            notifyOfChange();
+            update(number, lookUp(number, before));
         } finally {
-            loop.after(source instanceof PeerSource.Listed ? BETWEEN_READS : BETWEEN_LOOKUPS, () -> refresh(number));
+            loop.after(
+                    source instanceof PeerSource.Listed ? BETWEEN_READS : BETWEEN_LOOKUPS, () -> refresh(number, loop));
         }
     }
 
@@ -136,7 +135,10 @@ public final class Discovery {
                 && !found.equals(unconfirmed.put(number, found));
     }
 
-    private void notifyOfChange() {
+    private synchronized void update(int number, SourceState state) {
+        List<SourceState> changed = new ArrayList<>(states);
+        changed.set(number, state);
+        states = List.copyOf(changed);
         Set<PeerAddress> now = allPeers();
         if (!now.equals(announced)) {
             log.info("{}: now {}, before {}", key, now, announced);

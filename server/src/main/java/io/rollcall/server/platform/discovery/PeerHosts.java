@@ -1,15 +1,15 @@
 package io.rollcall.server.platform.discovery;
 
+import io.rollcall.client.internal.net.KnownHosts;
 import io.rollcall.replication.peer.PeerAddress;
+import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.URI;
-import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,27 +18,25 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Resolves the hosts of peers. If a look-up, which may block, fails, the last answer stays in use. */
+/** The addresses of a set of peers at one moment. A host that has never resolved has none. */
 public final class PeerHosts {
     private static final Logger log = LoggerFactory.getLogger(PeerHosts.class);
 
+    /** For the first answer about a host. The system asks its second name server after 5 s. */
+    private static final Duration WAIT = Duration.ofSeconds(6);
+
     private final InetAddress bind;
-    private final Map<String, List<InetAddress>> lastGood = new HashMap<>();
+    private final Map<String, List<InetAddress>> addresses = new HashMap<>();
 
-    /** Creates a resolver for a node that listens on the address {@code bind}. */
-    public PeerHosts(InetAddress bind) {
+    /** Resolves the peers of a node that listens on the address {@code bind}. Blocks for hosts that have never resolved. */
+    public PeerHosts(KnownHosts known, Set<PeerAddress> peers, InetAddress bind) {
         this.bind = bind;
-    }
-
-    /** Resolves the hosts of all given peers, and forgets all other hosts. */
-    public void lookUp(Set<PeerAddress> peers) {
-        Set<String> hosts = new LinkedHashSet<>();
-        peers.forEach(peer -> hosts.add(host(peer)));
-        lastGood.keySet().retainAll(hosts);
+        List<String> hosts = peers.stream().map(PeerHosts::host).distinct().toList();
+        hosts.forEach(known::prepare);
         for (String host : hosts) {
             try {
-                lastGood.put(host, List.of(InetAddress.getAllByName(host)));
-            } catch (UnknownHostException unknown) {
+                addresses.put(host, known.addresses(host, WAIT));
+            } catch (IOException unknown) {
                 log.debug("cannot resolve the host {} of a peer", host, unknown);
             }
         }
@@ -50,7 +48,7 @@ public final class PeerHosts {
 
     public List<InetAddress> of(Set<PeerAddress> peers) {
         List<InetAddress> all = new ArrayList<>();
-        peers.forEach(peer -> all.addAll(lastGood.getOrDefault(host(peer), List.of())));
+        peers.forEach(peer -> all.addAll(addresses.getOrDefault(host(peer), List.of())));
         return all;
     }
 
@@ -59,7 +57,7 @@ public final class PeerHosts {
         URI uri = URI.create(peer.address());
         int port = uri.getPort() >= 0 ? uri.getPort() : uri.getScheme().equals("https") ? 443 : 80;
         return port == ownPort
-                && lastGood.getOrDefault(host(peer), List.of()).stream()
+                && addresses.getOrDefault(host(peer), List.of()).stream()
                         .anyMatch(address -> bind.isAnyLocalAddress() ? isOwn(address) : address.equals(bind));
     }
 
@@ -73,11 +71,10 @@ public final class PeerHosts {
     }
 
     /** Returns the hosts by which the sources call the node that listens on the given address. Blocks. */
-    public static Set<String> ownHosts(List<SourceState> sources, String bind, int port) {
+    public static Set<String> ownHosts(KnownHosts known, List<SourceState> sources, InetAddress bind, int port) {
         Set<PeerAddress> peers = new TreeSet<>();
         sources.forEach(source -> peers.addAll(source.peers()));
-        PeerHosts hosts = new PeerHosts(new InetSocketAddress(bind, port).getAddress());
-        hosts.lookUp(peers);
+        PeerHosts hosts = new PeerHosts(known, peers, bind);
         return peers.stream()
                 .filter(peer -> hosts.isSelf(peer, port))
                 .map(peer -> URI.create(peer.address()).getHost().replaceAll("[\\[\\]]", ""))

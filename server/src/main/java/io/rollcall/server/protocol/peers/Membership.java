@@ -32,7 +32,6 @@ import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.platform.measurement.TimeHistogram;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.tls.TlsFiles;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -108,7 +107,8 @@ final class Membership implements Feature.Part, Peers {
         replicator.onInquiry(questions::dispatch);
         Lookup lookup =
                 new Lookup(new JdkDns(), AddressForm.NODE, tls.outgoing().isPresent() ? "https" : "http");
-        discovery = new Discovery(config.get(Keys.PEERS), lookup, environment.loop("peer-lookups"), this::peersChanged);
+        discovery = new Discovery(
+                config.get(Keys.PEERS), lookup, () -> environment.loop("peer-lookups"), this::peersChanged);
         gate = secret == null ? null : new PeerGate(secret, environment.random(), loop::nanos);
         if (!config.get(Keys.PEERS).isEmpty()) {
             replica.peering().synced(false);
@@ -127,11 +127,8 @@ final class Membership implements Feature.Part, Peers {
                     whenDone.accept(new PeerReply.Failed("this node has no --cluster-secret-file"));
         }
         Executor io = environment.threads("peer-io", 2);
-        HttpClient.Builder http =
-                PeerHttpClient.settings(io).connectTimeout(environment.realLimit(PeerHttpClient.CONNECT_TIMEOUT));
-        tls.outgoing().ifPresent(http::sslContext);
         HttpPeerTransport signed = new HttpPeerTransport(
-                new PeerHttpClient(http.build(), io, loop),
+                new PeerHttpClient(environment, io, loop, tls.outgoing()),
                 secret,
                 replica::self,
                 environment.random(),

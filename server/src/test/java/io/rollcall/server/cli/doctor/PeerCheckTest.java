@@ -8,22 +8,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.server.feature.Finding;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.PatientEnvironment;
 import io.rollcall.server.node.VirtualTime;
+import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import io.rollcall.server.protocol.peers.ClusterSecret;
 import io.rollcall.server.protocol.peers.PeerGreeting;
-import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,8 +34,8 @@ class PeerCheckTest {
     @AutoClose
     private final VirtualTime.VirtualLoop loop = new VirtualTime().loop("greetings");
 
-    @AutoClose("shutdown")
-    private final ExecutorService io = Executors.newCachedThreadPool();
+    @AutoClose
+    private final Environment environment = new PatientEnvironment(Environment.HttpTuning.DEFAULT);
 
     private final Path folder;
     private final Path secretFile;
@@ -51,13 +50,14 @@ class PeerCheckTest {
     }
 
     private PeerCheck check(String address, String secret) {
-        HttpClient http =
-                PeerHttpClient.settings(io).connectTimeout(Eventually.PATIENCE).build();
         return new PeerCheck(
                 config("peers=" + address, "cluster-secret-file=" + secretFile),
                 List.of(new PeerAddress(address)),
                 new PeerGreeting(
-                        new PeerHttpClient(http, io, loop), ClusterSecret.of(secret), "a", new SecureRandom()));
+                        new PeerHttpClient(environment, loop::execute, loop, Optional.empty()),
+                        ClusterSecret.of(secret),
+                        "a",
+                        new SecureRandom()));
     }
 
     @Test

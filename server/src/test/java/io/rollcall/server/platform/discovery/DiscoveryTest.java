@@ -2,6 +2,7 @@ package io.rollcall.server.platform.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.loop.Loop;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.testkit.ManualLoop;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -33,7 +35,10 @@ class DiscoveryTest {
 
     private Discovery started(String peers) {
         Discovery discovery = new Discovery(
-                PeerSource.parse(peers, AddressForm.NODE), new Lookup(dns, AddressForm.NODE, "http"), loop, told::add);
+                PeerSource.parse(peers, AddressForm.NODE),
+                new Lookup(dns, AddressForm.NODE, "http"),
+                () -> loop,
+                told::add);
         discovery.start();
         return discovery;
     }
@@ -58,6 +63,20 @@ class DiscoveryTest {
         pass(60);
         assertThat(told).hasSize(1);
         assertThat(loop.waiting()).isZero();
+    }
+
+    @Test
+    void a_look_up_that_hangs_delays_no_other_source() {
+        dns.hosts.put("second", List.of("10.0.0.2"));
+        Iterator<Loop> loops = List.<Loop>of(new ManualLoop(), loop).iterator();
+        new Discovery(
+                        PeerSource.parse("dns:first:1,dns:second:1", AddressForm.NODE),
+                        new Lookup(dns, AddressForm.NODE, "http"),
+                        loops::next,
+                        told::add)
+                .start();
+        pass(0);
+        assertThat(last()).isEqualTo(peers("http://10.0.0.2:1"));
     }
 
     @Test

@@ -23,7 +23,9 @@ import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerCodec;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.PatientEnvironment;
 import io.rollcall.server.node.VirtualTime;
+import io.rollcall.server.platform.Environment;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.Wiretap;
 import io.rollcall.testkit.Instances;
@@ -51,6 +53,7 @@ public final class OddCluster implements AutoCloseable {
     private final Wiretap fromOdd = new Wiretap(0);
     public final VirtualTime time = new VirtualTime();
     private final VirtualTime.VirtualLoop loop = time.loop("odd");
+    private final Environment environment = new PatientEnvironment(Environment.HttpTuning.DEFAULT);
     private final Wiretap toOdd = Misbehaviour.link(0);
     private final PeerReplicator oddReplicator;
     public final Replica odd;
@@ -71,7 +74,11 @@ public final class OddCluster implements AutoCloseable {
                 new DigestKey(3, 4),
                 change -> {});
         PeerTransport transport = new HttpPeerTransport(
-                Sender.client(loop), secret, odd::self, new SecureRandom(), HttpPeerTransport.MAX_ANSWER_BYTES);
+                Sender.client(environment, loop),
+                secret,
+                odd::self,
+                new SecureRandom(),
+                HttpPeerTransport.MAX_ANSWER_BYTES);
         oddReplicator = new PeerReplicator(
                 odd,
                 sending.apply(time.waitingFor(transport)),
@@ -241,6 +248,7 @@ public final class OddCluster implements AutoCloseable {
         node.close();
         healthy.close();
         mock.stop();
+        environment.close();
         loop.close();
         List.of(toNode, toHealthy, toOdd, fromOdd).forEach(Wiretap::close);
     }

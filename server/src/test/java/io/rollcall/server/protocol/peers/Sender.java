@@ -8,11 +8,13 @@ import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.node.PatientEnvironment;
 import io.rollcall.server.node.VirtualTime;
+import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import io.rollcall.testkit.Eventually;
-import java.net.http.HttpClient;
 import java.security.SecureRandom;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,6 +30,7 @@ public final class Sender implements AutoCloseable {
 
     private final VirtualTime.VirtualLoop loop = time.loop("sender");
 
+    private final Environment environment = new PatientEnvironment(Environment.HttpTuning.DEFAULT);
     private final HttpPeerTransport transport;
 
     /** Number of callbacks so far. */
@@ -38,13 +41,13 @@ public final class Sender implements AutoCloseable {
     }
 
     Sender(ClusterSecret secret) {
-        transport = new HttpPeerTransport(client(loop), secret, () -> SELF, new SecureRandom(), MOST_ANSWER_BYTES);
+        transport = new HttpPeerTransport(
+                client(environment, loop), secret, () -> SELF, new SecureRandom(), MOST_ANSWER_BYTES);
     }
 
     /** Returns a client that works on the loop, so that the clock waits until a request has its time-out. */
-    static PeerHttpClient client(Loop loop) {
-        HttpClient.Builder settings = PeerHttpClient.settings(loop::execute).connectTimeout(Eventually.PATIENCE);
-        return new PeerHttpClient(settings.build(), loop::execute, loop);
+    static PeerHttpClient client(Environment environment, Loop loop) {
+        return new PeerHttpClient(environment, loop::execute, loop, Optional.empty());
     }
 
     public static PeerAddress at(int port) {
@@ -80,6 +83,7 @@ public final class Sender implements AutoCloseable {
 
     @Override
     public void close() {
+        environment.close();
         loop.close();
     }
 }

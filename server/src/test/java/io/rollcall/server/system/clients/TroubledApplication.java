@@ -5,13 +5,8 @@ import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
-import io.rollcall.client.wire.LimitedBody;
-import io.rollcall.server.platform.http.outgoing.Received;
 import io.rollcall.testkit.Eventually;
 import java.io.PrintStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -40,12 +35,11 @@ final class TroubledApplication {
 
     /** Takes the trouble, the URL of a closed port and that of a node. */
     public static void main(String[] arguments) throws InterruptedException {
-        // A full heap ends threads of the JDK's HTTP client. Awaitility would rethrow a late error of theirs here.
+        // A full heap ends threads of the client. Awaitility would rethrow a late error of theirs here.
         Awaitility.doNotCatchUncaughtExceptionsByDefault();
         Trouble trouble = Trouble.valueOf(arguments[0]);
         if (trouble == Trouble.BUSY_COMMON_POOL) {
             occupyCommonPool();
-            requestAsANodeDoes(arguments[2]);
         } else if (trouble == Trouble.THROWING_LOGGER) {
             breakStandardError();
         }
@@ -85,13 +79,6 @@ final class TroubledApplication {
             });
         }
         occupied.await();
-    }
-
-    private static void requestAsANodeDoes(String url) {
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create(url + "/eureka/apps")).build();
-        var received = Received.from(HttpClient.newHttpClient(), request, head -> new LimitedBody(head, 1 << 20));
-        Eventually.until("the answer", () -> received.isDone() && received.get().statusCode() == 200);
     }
 
     /** The logger slf4j-simple writes there. */

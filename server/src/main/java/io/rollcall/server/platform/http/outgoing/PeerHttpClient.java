@@ -1,34 +1,52 @@
 package io.rollcall.server.platform.http.outgoing;
 
 import io.rollcall.client.internal.http.HttpFailure;
+import io.rollcall.client.internal.net.BlockingHttp;
+import io.rollcall.client.internal.net.OpenAnswer;
+import io.rollcall.client.internal.net.OutgoingRequest;
+import io.rollcall.client.internal.net.WholeAnswer;
 import io.rollcall.client.loop.Loop;
-import io.rollcall.client.wire.LimitedBody;
+import io.rollcall.server.platform.Environment;
+import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpHeaders;
-import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Sends POST requests to nodes and Eureka servers, with limits of time and size. Never blocks or throws. */
-public record PeerHttpClient(HttpClient http, Executor executor, Loop loop) {
-    public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+/** Sends requests to nodes and Eureka servers, with limits of time and size. Never blocks or throws. */
+public final class PeerHttpClient {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Returns the settings of every such client: HTTP/1.1, no redirects, no proxy. */
-    public static HttpClient.Builder settings(Executor executor) {
-        return HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                // The proxy of the JVM is meant for traffic that leaves the network.
-                .proxy(HttpClient.Builder.NO_PROXY)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .executor(executor);
+    /** The shortest time limit that callers set. */
+    private static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(2);
+
+    private final BlockingHttp http;
+    private final RequestLanes lanes;
+    private final Executor executor;
+    private final Loop loop;
+
+    /**
+     * Creates a client that ends with the environment.
+     *
+     * @param executor for the work before and after a request; it never waits for the network
+     * @param loop runs the timeouts
+     */
+    public PeerHttpClient(Environment environment, Executor executor, Loop loop, Optional<SSLContext> tls) {
+        this.http = environment.http(loop, CONNECT_TIMEOUT, SHORTEST_TIMEOUT, tls);
+        this.lanes = new RequestLanes(environment.threadPerTask("peer-request"));
+        this.executor = executor;
+        this.loop = loop;
+    }
+
+    public Executor executor() {
+        return executor;
     }
 
     /** Returns a consumer that passes on only its first value. Thread-safe. */
@@ -44,19 +62,28 @@ public record PeerHttpClient(HttpClient http, Executor executor, Loop loop) {
     public sealed interface Result {}
 
     /** A complete answer, which any program may have given. */
-    public record Answer(int status, HttpHeaders headers, PackedBody body) implements Result {
+    public record Answer(int status, Map<String, String> headers, PackedBody body) implements Result {
         public @Nullable String header(String name) {
-            return headers.firstValue(name).orElse(null);
+            return headers.get(name);
         }
     }
 
     public record Failed(HttpFailure failure) implements Result {}
 
+    /** The times from the call until the head of the answer, and until the end of its reading. */
+    public record Timeouts(Duration head, Duration whole) {}
+
+    /** Reads an answer on the thread of its request. */
+    @FunctionalInterface
+    public interface Reading<T> {
+        T read(OpenAnswer answer) throws IOException, InterruptedException;
+    }
+
     /**
-     * Sends a request.
+     * Sends a POST request.
      *
      * @param timeout the time until the last byte of the answer
-     * @param whenDone called once, on the executor or the loop
+     * @param whenDone called once, on any thread
      */
     public void send(
             URI to,
@@ -65,39 +92,112 @@ public record PeerHttpClient(HttpClient http, Executor executor, Loop loop) {
             Duration timeout,
             int maxBytes,
             Consumer<Result> whenDone) {
-        Consumer<Result> once = once(whenDone);
+        OutgoingRequest request;
         try {
-            HttpRequest.Builder request = HttpRequest.newBuilder(to)
-                    .POST(
-                            body.length == 0
-                                    ? HttpRequest.BodyPublishers.noBody()
-                                    : HttpRequest.BodyPublishers.ofByteArray(body));
-            headers.forEach(request::header);
-            CompletableFuture<Received<byte[]>> exchange =
-                    Received.from(http, request.build(), head -> new LimitedBody(head, maxBytes));
-            // The time-out of HttpRequest covers only the head of the answer.
-            Loop.Timer timer = loop.after(timeout, () -> {
-                // Reported first, because the cancelled exchange would report another cause.
-                once.accept(new Failed(new HttpFailure(
-                        HttpFailure.Cause.ANSWER_TIMEOUT, "no whole answer within " + timeout.toMillis() + " ms")));
-                exchange.cancel(true);
-            });
-            var unused = exchange.handleAsync(
-                    (response, failure) -> {
-                        timer.cancel();
-                        once.accept(response == null ? new Failed(HttpFailure.of(failure)) : answer(response));
-                        return null;
-                    },
-                    executor);
-        } catch (IllegalArgumentException | RejectedExecutionException | SecurityException unsendable) {
-            once.accept(
-                    new Failed(new HttpFailure(HttpFailure.Cause.LOCAL, "cannot be sent: " + unsendable.getMessage())));
+            request = new OutgoingRequest("POST", to, headers, body);
+        } catch (IllegalArgumentException unsendable) {
+            whenDone.accept(new Failed(local(unsendable.getMessage())));
+            return;
         }
+        send(
+                request,
+                new Timeouts(timeout, timeout),
+                answer -> answer(answer.whole(maxBytes)),
+                whenDone,
+                failure -> whenDone.accept(new Failed(failure)));
     }
 
-    private static Answer answer(Received<byte[]> response) {
-        HttpHeaders headers = response.headers();
-        String encoding = headers.firstValue("Content-Encoding").orElse("");
-        return new Answer(response.statusCode(), headers, new PackedBody(encoding, response.body()));
+    /** Sends a request, and calls one of the two consumers once, on any thread. */
+    public <T> void send(
+            OutgoingRequest request,
+            Timeouts timeouts,
+            Reading<T> reading,
+            Consumer<T> whenRead,
+            Consumer<HttpFailure> whenFailed) {
+        new Call<>(request, reading, whenRead, whenFailed).start(timeouts);
+    }
+
+    private static Answer answer(WholeAnswer whole) {
+        return new Answer(
+                whole.status(),
+                whole.head().headers(),
+                new PackedBody(whole.head().header("Content-Encoding"), whole.body()));
+    }
+
+    private static HttpFailure local(@Nullable String why) {
+        return new HttpFailure(HttpFailure.Cause.LOCAL, "cannot be sent: " + why);
+    }
+
+    private final class Call<T> {
+        private final OutgoingRequest request;
+        private final Reading<T> reading;
+        private final Consumer<T> whenRead;
+        private final Consumer<HttpFailure> whenFailed;
+        private final FutureTask<?> task = new FutureTask<>(this::run, null);
+        private final AtomicBoolean ended = new AtomicBoolean();
+        private volatile Loop.Timer timer = () -> {};
+        private volatile boolean hasHead;
+
+        Call(OutgoingRequest request, Reading<T> reading, Consumer<T> whenRead, Consumer<HttpFailure> whenFailed) {
+            this.request = request;
+            this.reading = reading;
+            this.whenRead = whenRead;
+            this.whenFailed = whenFailed;
+        }
+
+        void start(Timeouts timeouts) {
+            timer = loop.after(timeouts.head, () -> {
+                if (hasHead) {
+                    timer = loop.after(timeouts.whole.minus(timeouts.head), () -> expire(timeouts.whole));
+                } else {
+                    expire(timeouts.head);
+                }
+            });
+            try {
+                lanes.add(request.uri(), task);
+            } catch (RejectedExecutionException stopped) {
+                if (end()) {
+                    whenFailed.accept(local("this node stops"));
+                }
+            }
+        }
+
+        private void run() {
+            Runnable report = exchange();
+            executor.execute(() -> {
+                if (end()) {
+                    report.run();
+                }
+            });
+        }
+
+        private Runnable exchange() {
+            try (OpenAnswer answer = http.open(request)) {
+                hasHead = true;
+                T result = reading.read(answer);
+                return () -> whenRead.accept(result);
+            } catch (IOException | InterruptedException | RuntimeException | Error failure) {
+                return () -> whenFailed.accept(HttpFailure.of(failure));
+            }
+        }
+
+        private void expire(Duration timeout) {
+            if (end()) {
+                boolean wasWaiting = lanes.withdraw(request.uri(), task);
+                task.cancel(true);
+                whenFailed.accept(
+                        wasWaiting
+                                ? local("too many requests wait for this server")
+                                : new HttpFailure(
+                                        HttpFailure.Cause.ANSWER_TIMEOUT,
+                                        "no whole answer within " + timeout.toMillis() + " ms"));
+            }
+        }
+
+        /** Returns true only the first time. */
+        private boolean end() {
+            timer.cancel();
+            return ended.compareAndSet(false, true);
+        }
     }
 }

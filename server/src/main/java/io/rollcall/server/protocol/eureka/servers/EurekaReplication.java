@@ -56,7 +56,7 @@ public final class EurekaReplication implements Feature.Part {
     private final Optional<TrustedFile> trusted;
     private final EurekaPeers peers;
     private final Discovery discovery;
-    private final PeerHosts hosts;
+    private final InetAddress bind;
     private final EurekaTrust trust;
     /** All configured peers at the last look-up. Used only on the {@code lookups} loop. */
     private Set<PeerAddress> named = Set.of();
@@ -82,7 +82,7 @@ public final class EurekaReplication implements Feature.Part {
                 .map(file -> CredentialsFile.read(Keys.EUREKA_PEERS_CREDENTIALS.name(), file));
         this.trusted = TlsFiles.trusted(config, Keys.EUREKA_PEERS_CERTIFICATES);
         trusted.ifPresent(file -> node.certificates().follow(Keys.EUREKA_PEERS_CERTIFICATES, file::inUse));
-        InetAddress bind = config.bindAddress();
+        this.bind = config.bindAddress();
         this.peers = new EurekaPeers(
                 node.core().replica(),
                 environment.eurekaTransport(new HttpEurekaTransport(
@@ -91,7 +91,7 @@ public final class EurekaReplication implements Feature.Part {
                         trusted.map(TrustedFile::context),
                         node.reader().eureka()::entity,
                         credentials,
-                        ownAddress(bind))),
+                        isConfigured() ? ownAddress(bind) : "")),
                 loop,
                 new SplittableRandom(environment.random().nextLong()),
                 new EurekaPeerSettings(
@@ -99,12 +99,13 @@ public final class EurekaReplication implements Feature.Part {
                         EurekaPeerSettings.DEFAULT.bound(),
                         config.get(Keys.LIMIT_INSTANCES)));
         Lookup lookup = new Lookup(new JdkDns(), AddressForm.EUREKA, "http");
-        this.discovery = new Discovery(config.get(Keys.EUREKA_PEERS), lookup, lookups, this::named);
-        this.hosts = new PeerHosts(bind);
+        this.discovery = new Discovery(
+                config.get(Keys.EUREKA_PEERS), lookup, () -> environment.loop("eureka-source"), this::named);
         this.trust = new EurekaTrust(config.isLoopback());
         trust.update(List.of(), credentials.stream().toList());
     }
 
+    /** May wait for DNS. */
     private static String ownAddress(InetAddress bind) {
         try {
             return (bind.isAnyLocalAddress() ? InetAddress.getLocalHost() : bind).getHostAddress();
@@ -129,7 +130,7 @@ public final class EurekaReplication implements Feature.Part {
         }
         peers.start();
         discovery.start();
-        trusted.ifPresent(file -> file.watch(lookups, lookups::execute));
+        trusted.ifPresent(file -> file.watch(loop, node.environment().threads("eureka-files-io", 1)));
         lookups.after(BETWEEN_LOOKUPS, this::lookAgain);
         Duration patience = config.get(ReplicatorSettings.class).syncTimeout();
         loop.after(patience, () -> {
@@ -162,7 +163,7 @@ public final class EurekaReplication implements Feature.Part {
     }
 
     private void lookUp() {
-        hosts.lookUp(named);
+        PeerHosts hosts = new PeerHosts(node.environment().hosts(), named, bind);
         Set<PeerAddress> others = new TreeSet<>();
         Set<PeerAddress> own = new TreeSet<>();
         named.forEach(peer -> (hosts.isSelf(peer, node.port()) ? own : others).add(peer));

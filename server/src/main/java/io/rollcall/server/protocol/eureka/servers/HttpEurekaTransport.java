@@ -1,6 +1,7 @@
 package io.rollcall.server.protocol.eureka.servers;
 
 import io.rollcall.client.internal.http.HttpFailure;
+import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.MalformedDocumentException;
@@ -15,7 +16,6 @@ import io.rollcall.server.platform.http.outgoing.PackedBody;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -27,22 +27,18 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
-import org.jspecify.annotations.Nullable;
 
 /** Sends the same requests as another Eureka server. Limits the time and the size of answers. */
 final class HttpEurekaTransport implements EurekaTransport {
     private static final Duration WITHIN = Duration.ofSeconds(5);
     private static final int MAX_ANSWER_BYTES = 16 << 20;
 
-    private final Environment environment;
-    private final Loop loop;
     private final Executor io;
-    private final Executor reading;
-    private final HttpClient.Builder settings;
+    private final PeerHttpClient client;
+    private final RegistryDownload download;
     private final Function<LiveInstance, byte[]> entity;
     private final Optional<String> credentials;
     private final String ownAddress;
-    private @Nullable PeerHttpClient client;
 
     /** @param credentials {@code user:password} for servers whose address has none */
     HttpEurekaTransport(
@@ -52,24 +48,12 @@ final class HttpEurekaTransport implements EurekaTransport {
             Function<LiveInstance, byte[]> entity,
             Optional<String> credentials,
             String ownAddress) {
-        this.environment = environment;
-        this.loop = loop;
         this.io = environment.threads("eureka-io", 2);
-        this.reading = environment.threads("eureka-reading", 1);
-        this.settings =
-                PeerHttpClient.settings(io).connectTimeout(environment.realLimit(PeerHttpClient.CONNECT_TIMEOUT));
-        tls.ifPresent(settings::sslContext);
+        this.client = new PeerHttpClient(environment, io, loop, tls);
+        this.download = new RegistryDownload(client);
         this.entity = entity;
         this.credentials = credentials;
         this.ownAddress = ownAddress;
-    }
-
-    /** Builds the client with the first request. A node without servers starts faster, because TLS is slow to set up. */
-    private synchronized PeerHttpClient client() {
-        if (client == null) {
-            client = new PeerHttpClient(settings.build(), io, loop);
-        }
-        return client;
     }
 
     @Override
@@ -80,7 +64,7 @@ final class HttpEurekaTransport implements EurekaTransport {
                 Map<String, String> headers = headers(to);
                 headers.put("Content-Type", "application/json");
                 URI uri = URI.create(to.address() + "peerreplication/batch/");
-                client().send(uri, headers, body, WITHIN, MAX_ANSWER_BYTES, result -> {
+                client.send(uri, headers, body, WITHIN, MAX_ANSWER_BYTES, result -> {
                     long received = result instanceof PeerHttpClient.Answer answer
                             ? answer.body().bytes().length
                             : 0;
@@ -94,8 +78,7 @@ final class HttpEurekaTransport implements EurekaTransport {
 
     @Override
     public void read(PeerAddress from, Consumer<RegistryCopy> whenDone) {
-        new RegistryDownload(client(), reading, environment.realLimit(RegistryDownload.HEAD_WITHIN))
-                .start(URI.create(from.address() + "apps/"), headers(from), whenDone);
+        download.start(OutgoingRequest.of("GET", from.address() + "apps/").with(headers(from)), whenDone);
     }
 
     private Map<String, String> headers(PeerAddress to) {

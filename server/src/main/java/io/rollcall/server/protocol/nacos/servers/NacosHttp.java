@@ -1,10 +1,9 @@
 package io.rollcall.server.protocol.nacos.servers;
 
+import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -95,16 +94,15 @@ final class NacosHttp {
         if (!token.isEmpty()) {
             query.put("accessToken", token);
         }
-        return http.start(request(path + "?" + form(query)));
+        return http.start(request("GET", path + "?" + form(query)));
     }
 
     private String logIn(String credentials) {
         String[] user = credentials.split(":", 2);
         String form = form(new TreeMap<>(Map.of("username", user[0], "password", user.length == 2 ? user[1] : "")));
         for (String path : LOGINS) {
-            ServerReader.Answer answer = http.start(request(path)
-                            .header("Content-Type", "application/x-www-form-urlencoded")
-                            .POST(HttpRequest.BodyPublishers.ofString(form)))
+            ServerReader.Answer answer = http.start(request("POST", path)
+                            .withBody("application/x-www-form-urlencoded", form.getBytes(StandardCharsets.UTF_8)))
                     .get();
             if (answer.status() == 200) {
                 return Fields.parse(answer.body()).text("accessToken");
@@ -121,8 +119,8 @@ final class NacosHttp {
     }
 
     /** Begins a request without the Authorization header, in which Nacos expects a token. */
-    private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create(source.base() + path));
+    private OutgoingRequest request(String method, String path) {
+        return OutgoingRequest.of(method, source.base() + path);
     }
 
     private static String form(Map<String, String> parameters) {

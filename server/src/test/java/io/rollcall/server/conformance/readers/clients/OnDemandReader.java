@@ -94,8 +94,8 @@ final class OnDemandReader implements ListReader, RegistryTransport {
                         document.path("snapshot").asBoolean() ? "snapshot" : "changes",
                         ((ObjectNode) document).put("complete", true),
                         token);
-        new HttpWatch(loop, Runnable::run, Integer.MAX_VALUE, FailureListener.NONE, signals)
-                .onNext(List.of(ByteBuffer.wrap(EurekaJson.utf8(overview + event))));
+        new HttpWatch(loop, Integer.MAX_VALUE, FailureListener.NONE, signals)
+                .decode(ByteBuffer.wrap(EurekaJson.utf8(overview + event)));
     }
 
     private Map<String, Shown> orders() {

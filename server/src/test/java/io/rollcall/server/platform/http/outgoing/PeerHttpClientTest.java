@@ -7,6 +7,8 @@ import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.http.Fault;
 import io.rollcall.client.internal.http.HttpFailure;
 import io.rollcall.client.loop.ThreadLoop;
+import io.rollcall.server.node.PatientEnvironment;
+import io.rollcall.server.platform.Environment;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TlsMock;
@@ -20,6 +22,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,6 +35,7 @@ import org.junit.jupiter.api.Test;
 class PeerHttpClientTest {
     private static final Duration AMPLE = Eventually.PATIENCE;
 
+    private final Environment environment = new PatientEnvironment(Environment.HttpTuning.DEFAULT);
     private final ThreadLoop loop = new ThreadLoop("http-client");
     private final ExecutorService executor = Executors.newCachedThreadPool();
     private final WireMockServer server = new WireMockServer(TlsMock.options());
@@ -41,12 +45,12 @@ class PeerHttpClientTest {
         server.stop();
         executor.shutdownNow();
         loop.close();
+        environment.close();
     }
 
     private PeerHttpClient.Result post(int port, Duration within) {
         CompletableFuture<PeerHttpClient.Result> result = new CompletableFuture<>();
-        new PeerHttpClient(
-                        PeerHttpClient.settings(executor).connectTimeout(AMPLE).build(), executor, loop)
+        new PeerHttpClient(environment, executor, loop, Optional.empty())
                 .send(
                         URI.create("http://127.0.0.1:" + port + "/"),
                         Map.of(),

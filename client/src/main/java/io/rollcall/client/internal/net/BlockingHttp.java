@@ -1,0 +1,111 @@
+package io.rollcall.client.internal.net;
+
+import io.rollcall.client.loop.Loop;
+import java.io.IOException;
+import java.net.ProxySelector;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An HTTP/1.1 client that connects through {@link KnownHosts}. The JDK's client resolves the name for each request, and
+ * cannot send a name in {@code Host} to an IP address. A library with that ability would be a new dependency of each
+ * application.
+ *
+ * <p>A request blocks its thread until the server answers. The caller sets the time limit: an interrupt ends the request
+ * and closes its connection. Redirects are not followed. Thread-safe.
+ */
+public final class BlockingHttp implements AutoCloseable {
+    /**
+     * How to connect.
+     *
+     * @param connectTimeout for a connection, and for each step of its TLS handshake
+     * @param requestTimeout the caller's usual time limit
+     * @param tls empty to trust the CAs of the JVM
+     * @param proxies null to use no proxy
+     */
+    public record Options(
+            Duration connectTimeout,
+            Duration requestTimeout,
+            Optional<SSLContext> tls,
+            @Nullable ProxySelector proxies) {
+        /** For nodes and commands. The proxy of the JVM is meant for traffic that leaves the network. */
+        public static Options direct(Duration connectTimeout, Duration requestTimeout, Optional<SSLContext> tls) {
+            return new Options(connectTimeout, requestTimeout, tls, null);
+        }
+
+        /** Ends before the caller's limit, so that the failure names DNS. */
+        Duration firstLookUp() {
+            return requestTimeout.minus(requestTimeout.dividedBy(4));
+        }
+    }
+
+    private static final Duration STANDBY_REFRESH = Duration.ofMinutes(1);
+
+    private final Options options;
+    private final Duration firstLookUp;
+    private final KnownHosts hosts;
+    private final Loop loop;
+    private final IdleConnections idle;
+
+    /** Creates a client. The loop runs its timers. */
+    public BlockingHttp(Options options, KnownHosts hosts, Loop loop) {
+        this.options = options;
+        this.firstLookUp = options.firstLookUp();
+        this.hosts = hosts;
+        this.loop = loop;
+        this.idle = new IdleConnections(loop);
+    }
+
+    /** Looks up the hosts of these servers, or of their proxy, now and then regularly. So a failover needs no DNS. */
+    public void keepResolved(List<URI> servers) {
+        Runnable lookUp = () -> servers.forEach(
+                server -> hosts.prepare(ServerRoute.of(server, options.proxies).firstHost()));
+        loop.execute(lookUp);
+        loop.every(STANDBY_REFRESH, lookUp);
+    }
+
+    /** Sends a request, and reads an answer whose body has at most {@code maxBytes}. */
+    public WholeAnswer send(OutgoingRequest request, long maxBytes) throws IOException {
+        try (OpenAnswer answer = open(request)) {
+            return answer.whole(maxBytes);
+        }
+    }
+
+    /** Sends a request, and reads the head of the answer. */
+    public OpenAnswer open(OutgoingRequest request) throws IOException {
+        ServerRoute route = ServerRoute.of(request.uri(), options.proxies);
+        ServerConnection used = idle.take(route, hosts.addresses(route.firstHost(), firstLookUp));
+        if (used != null) {
+            try {
+                return exchange(used, request);
+            } catch (ServerConnection.UnansweredException closedMeanwhile) {
+                // A write is never repeated, because the server may have applied it.
+                if (!request.isRead()) {
+                    throw closedMeanwhile;
+                }
+            }
+        }
+        return exchange(ServerConnection.open(route, hosts, options), request);
+    }
+
+    private OpenAnswer exchange(ServerConnection connection, OutgoingRequest request) throws IOException {
+        try {
+            return new OpenAnswer(connection.exchange(request), connection, idle);
+        } catch (IOException | RuntimeException | Error failed) {
+            connection.close();
+            // If a firewall has forgotten this connection, each of the others would cost a timeout too.
+            idle.close(connection.route());
+            throw failed;
+        }
+    }
+
+    /** Closes the unused connections now, and the others after their requests. */
+    @Override
+    public void close() {
+        idle.close();
+    }
+}

@@ -1,0 +1,48 @@
+package io.rollcall.client.internal.net;
+
+import java.io.IOException;
+import java.io.InputStream;
+
+/** An HTTP answer whose body is still to be read. It occupies its connection until it is closed. For one thread. */
+public final class OpenAnswer implements AutoCloseable {
+    private final AnswerHead head;
+    private final AnswerBody body;
+    private final ServerConnection connection;
+    private final IdleConnections idle;
+    private boolean closed;
+
+    OpenAnswer(AnswerHead head, ServerConnection connection, IdleConnections idle) throws IOException {
+        this.head = head;
+        this.body = new AnswerBody(head, connection.input());
+        this.connection = connection;
+        this.idle = idle;
+    }
+
+    public AnswerHead head() {
+        return head;
+    }
+
+    /** Has no limit in bytes. */
+    public InputStream body() {
+        return body;
+    }
+
+    /** Reads the body, or throws {@link io.rollcall.client.wire.TooLargeException}. */
+    public WholeAnswer whole(long maxBytes) throws IOException {
+        return new WholeAnswer(head, body.readAll(maxBytes));
+    }
+
+    /** Never blocks. The connection stays open for another request only if the whole body was read. */
+    @Override
+    public void close() {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        if (body.isComplete() && head.keepsConnection()) {
+            idle.add(connection);
+        } else {
+            connection.close();
+        }
+    }
+}

@@ -1,0 +1,171 @@
+package io.rollcall.client.internal.net;
+
+import io.rollcall.client.model.HostAndPort;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ProtocolException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.http.HttpTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+
+/** One connection for HTTP/1.1. One thread uses it at a time, and an interrupt of that thread closes it. */
+final class ServerConnection {
+    /** The JDK keeps a buffer outside the heap for each thread, as large as its largest write. */
+    private static final int MAX_WRITE_BYTES = 16 << 10;
+
+    private final ServerRoute route;
+    private final SocketChannel channel;
+    private final InputStream in;
+    private final OutputStream out;
+
+    /** The server closed the connection before the first byte of an answer. */
+    static final class UnansweredException extends ProtocolException {
+        private static final long serialVersionUID = 1L;
+
+        UnansweredException() {
+            super("no answer before it closed the connection: did it stop, or is it a port for https?");
+        }
+    }
+
+    private ServerConnection(ServerRoute route, SocketChannel channel, Socket socket) throws IOException {
+        this.route = route;
+        this.channel = channel;
+        this.in = new BufferedInputStream(socket.getInputStream());
+        this.out = new BufferedOutputStream(socket.getOutputStream(), 2_048);
+    }
+
+    static ServerConnection open(ServerRoute route, KnownHosts hosts, BlockingHttp.Options options) throws IOException {
+        SocketChannel channel = hosts.connect(route.firstHost(), route.firstPort(), options.connectTimeout());
+        try {
+            return new ServerConnection(
+                    route, channel, route.isSecure() ? secure(route, channel.socket(), options) : channel.socket());
+        } catch (SocketTimeoutException late) {
+            channel.close();
+            throw new HttpTimeoutException(
+                    "it accepts the connection, but does not complete the TLS handshake in time");
+        } catch (IOException | RuntimeException | Error failed) {
+            channel.close();
+            throw failed;
+        }
+    }
+
+    private static Socket secure(ServerRoute route, Socket plain, BlockingHttp.Options options) throws IOException {
+        plain.setSoTimeout((int) Math.min(options.connectTimeout().toMillis(), Integer.MAX_VALUE));
+        if (route.proxy() != null) {
+            openTunnel(route, plain);
+        }
+        SSLSocketFactory factory = options.tls()
+                .map(SSLContext::getSocketFactory)
+                .orElseGet(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
+        String name = route.certifiedName();
+        SSLSocket socket = (SSLSocket) factory.createSocket(plain, name, route.port(), true);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm(checksNames() ? "HTTPS" : null);
+        if (HostAndPort.ipAddress(name).isEmpty()) {
+            // By itself, the JDK sends only names with a dot.
+            parameters.setServerNames(List.of(new SNIHostName(name)));
+        }
+        socket.setSSLParameters(parameters);
+        socket.startHandshake();
+        plain.setSoTimeout(0);
+        return socket;
+    }
+
+    /** Obeys the switch of the JDK's HTTP client, which applications of earlier releases may have set. */
+    private static boolean checksNames() {
+        String off = System.getProperty("jdk.internal.httpclient.disableHostnameVerification", "false");
+        return !off.isEmpty() && !Boolean.parseBoolean(off);
+    }
+
+    private static void openTunnel(ServerRoute route, Socket proxy) throws IOException {
+        String target = route.host() + ":" + route.port();
+        proxy.getOutputStream()
+                .write(("CONNECT " + target + " HTTP/1.1\r\nHost: " + target + "\r\n\r\n")
+                        .getBytes(StandardCharsets.ISO_8859_1));
+        int status = AnswerHead.read(proxy.getInputStream()).status();
+        if (status / 100 != 2) {
+            throw new ProtocolException("the proxy " + route.firstHost() + " refuses the connection with " + status
+                    + "; http.nonProxyHosts bypasses it");
+        }
+    }
+
+    ServerRoute route() {
+        return route;
+    }
+
+    InetAddress address() {
+        return channel.socket().getInetAddress();
+    }
+
+    InputStream input() {
+        return in;
+    }
+
+    /** Sends a request, and reads the head of its answer. */
+    AnswerHead exchange(OutgoingRequest request) throws IOException {
+        try {
+            write(request);
+        } catch (IOException closed) {
+            // A server may refuse a large body and close the connection. The read finds its answer, or fails too.
+        }
+        if (!answerBegins()) {
+            throw new UnansweredException();
+        }
+        return AnswerHead.read(in);
+    }
+
+    private void write(OutgoingRequest request) throws IOException {
+        out.write(request.head(route).getBytes(StandardCharsets.ISO_8859_1));
+        byte[] body = request.body();
+        for (int offset = 0; offset < body.length; offset += MAX_WRITE_BYTES) {
+            out.write(body, offset, Math.min(MAX_WRITE_BYTES, body.length - offset));
+        }
+        out.flush();
+    }
+
+    private boolean answerBegins() throws IOException {
+        try {
+            in.mark(1);
+            int first = in.read();
+            in.reset();
+            return first >= 0;
+        } catch (SocketException reset) {
+            return false;
+        }
+    }
+
+    /** Whether the server has neither closed the connection nor sent anything since its last answer. Never blocks. */
+    boolean isUsable() {
+        try {
+            channel.configureBlocking(false);
+            int read = channel.read(ByteBuffer.allocate(1));
+            channel.configureBlocking(true);
+            return read == 0 && in.available() == 0;
+        } catch (IOException broken) {
+            return false;
+        }
+    }
+
+    /** Sends no closing message of TLS, because that could block. */
+    void close() {
+        try {
+            channel.close();
+        } catch (IOException broken) {
+            // The socket is released in any case.
+        }
+    }
+}
