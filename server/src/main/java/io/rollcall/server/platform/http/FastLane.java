@@ -48,6 +48,7 @@ final class FastLane extends BaseFilter {
 
     private final RouteTable routes;
     private final NodeState state;
+    private final ReplySender sender;
     private final Workers workers;
     private final AsyncResponses later;
     private final InFlight inFlight;
@@ -57,6 +58,7 @@ final class FastLane extends BaseFilter {
     FastLane(RouteTable routes, NodeState state, ReplySender sender, AsyncResponses later, LongSupplier nanos) {
         this.routes = routes;
         this.state = state;
+        this.sender = sender;
         this.workers = sender.workers();
         this.later = later;
         this.inFlight = sender.inFlight();
@@ -137,7 +139,7 @@ final class FastLane extends BaseFilter {
 
     private NextAction send(
             FilterChainContext context, HttpRequestPacket request, Route route, Reply.Whole reply, long begin) {
-        ReplySender.sendFromFilter(context, request, reply);
+        sender.sendFromFilter(context, request, reply);
         // No fast path answers requests with a replication header.
         route.times().add(reply.status().getStatusCode(), false, nanos.getAsLong() - begin);
         request.getResponse().recycle();

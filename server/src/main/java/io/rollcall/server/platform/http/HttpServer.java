@@ -17,6 +17,7 @@ import io.rollcall.server.platform.http.guard.RequestLog;
 import io.rollcall.server.platform.http.jersey.CompletionStageWriter;
 import io.rollcall.server.platform.http.jersey.JerseyHandler;
 import io.rollcall.server.platform.http.reply.AsyncResponses;
+import io.rollcall.server.platform.http.reply.DateHeader;
 import io.rollcall.server.platform.http.reply.InFlight;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.ReplySender;
@@ -34,6 +35,7 @@ import io.rollcall.server.platform.http.workers.Workers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -89,7 +91,8 @@ public final class HttpServer implements AutoCloseable {
         access = shared.access();
         this.endStreams = endStreams;
         grace = config.get(Keys.SHUTDOWN_GRACE);
-        ReplySender sender = new ReplySender(workers, inFlight, tuning, RouteTable::isEurekaList);
+        ReplySender sender = new ReplySender(
+                workers, inFlight, tuning, new DateHeader(InstantSource.system()), RouteTable::isEurekaList);
         AsyncResponses later = new AsyncResponses(
                 workers.executor(WorkerPool.RESPONSES), config.get(Keys.LIMIT_QUEUE), times.refusals);
         JerseyHandler jersey = new JerseyHandler(resources(endpoints), later, sender);
@@ -102,7 +105,10 @@ public final class HttpServer implements AutoCloseable {
         listener.registerAddOn(new StrictCodec(
                 listener, config, tuning, plainPaths(routes, contextPath), this::provesLogin, times, requests));
         FilterRefusals refusals = new FilterRefusals(
-                routes, System::nanoTime, config.get(Keys.LIMIT_BODY_TIME).toMillis());
+                routes,
+                sender,
+                System::nanoTime,
+                config.get(Keys.LIMIT_BODY_TIME).toMillis());
         if (connections.hasTls() && config.get(Keys.TLS_REQUIRED)) {
             AuditLog audit = access == null ? new AuditLog(System::nanoTime) : access.audit();
             insertAfterCodec(new HttpsGate(audit, access, refusals));

@@ -107,7 +107,7 @@ final class RequestDispatcher extends HttpHandler {
     public void service(Request request, Response response) {
         Route route = routes.of(request.getRequest());
         measure(route, request);
-        ReplySender.date(response.getResponse());
+        sender.date(response.getResponse());
         if (closing) {
             response.setHeader("Connection", "close");
         }

@@ -17,14 +17,14 @@ import org.glassfish.grizzly.http.util.Header;
  *
  * @param bodyMillis how long the rest of a refused body may take: a browser that cannot send all of it shows no answer
  */
-public record FilterRefusals(RouteTable routes, LongSupplier nanos, long bodyMillis) {
+public record FilterRefusals(RouteTable routes, ReplySender sender, LongSupplier nanos, long bodyMillis) {
     /** @param began when the filter received the request */
     NextAction refuse(FilterChainContext context, HttpRequestPacket request, Reply.Whole reply, long began) {
         Route route = routes.of(request);
         boolean isFromPeer = route.isFromPeer(request);
         request.getResponse().setHeader(Header.Connection, "close");
         RequestDeadline.endWithin(context.getConnection(), bodyMillis);
-        ReplySender.sendFromFilter(context, request, route.eurekaList() ? ListRefusal.of(reply) : reply);
+        sender.sendFromFilter(context, request, route.eurekaList() ? ListRefusal.of(reply) : reply);
         route.times().add(reply.status().getStatusCode(), isFromPeer, nanos.getAsLong() - began);
         return context.getStopAction();
     }

@@ -22,7 +22,6 @@ import org.glassfish.grizzly.http.Method;
 import org.glassfish.grizzly.http.io.NIOOutputStream;
 import org.glassfish.grizzly.http.server.Request;
 import org.glassfish.grizzly.http.server.Response;
-import org.glassfish.grizzly.http.util.FastHttpDateFormat;
 import org.glassfish.grizzly.http.util.Header;
 import org.glassfish.grizzly.http.util.HttpStatus;
 import org.glassfish.grizzly.memory.Buffers;
@@ -33,7 +32,11 @@ import org.slf4j.LoggerFactory;
 
 /** Sends replies without blocking on slow clients: the unread part is queued as a reference to its bytes. */
 public record ReplySender(
-        Workers workers, InFlight inFlight, HttpTuning tuning, Predicate<HttpRequestPacket> isEurekaList) {
+        Workers workers,
+        InFlight inFlight,
+        HttpTuning tuning,
+        DateHeader dates,
+        Predicate<HttpRequestPacket> isEurekaList) {
     private static final Logger log = LoggerFactory.getLogger(ReplySender.class);
 
     /** Unread bytes of a connection that delay its next request. Smaller answers are never refused. */
@@ -46,8 +49,8 @@ public record ReplySender(
     private static final int LARGE_SEND_BUFFER = 524_288;
 
     /** Sets the {@code Date} header (RFC 9110). Grizzly sets it too late, and drops it as an invalid trailer. */
-    public static void date(HttpResponsePacket response) {
-        response.getHeaders().setValue(Header.Date).setBytes(FastHttpDateFormat.getCurrentDateBytes());
+    public void date(HttpResponsePacket response) {
+        response.getHeaders().setValue(Header.Date).setBytes(dates.now());
     }
 
     /** Sends a reply on any thread, and ends the request once the client has read enough of it. */
@@ -128,7 +131,7 @@ public record ReplySender(
     }
 
     /** Sends a reply from a filter. The codec then reads the rest of the request's body. */
-    public static void sendFromFilter(FilterChainContext context, HttpRequestPacket request, Reply.Whole reply) {
+    public void sendFromFilter(FilterChainContext context, HttpRequestPacket request, Reply.Whole reply) {
         HttpResponsePacket response = request.getResponse();
         response.setStatus(reply.status());
         date(response);
