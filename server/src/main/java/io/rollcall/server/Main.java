@@ -3,12 +3,15 @@ package io.rollcall.server;
 import io.rollcall.server.cli.Commands;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.platform.discovery.JdkDns;
+import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.time.InstantSource;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Entry point of the command line. */
 public final class Main {
@@ -19,8 +22,8 @@ public final class Main {
         enableCommonPool(System.getProperties(), Runtime.getRuntime().availableProcessors());
         Console console = new Console(
                 System.getenv(),
-                writer(System.out),
-                writer(System.err),
+                writer(() -> System.out),
+                writer(() -> System.err),
                 InstantSource.system(),
                 System::nanoTime,
                 duration -> TimeUnit.NANOSECONDS.sleep(duration.toNanos()),
@@ -38,7 +41,27 @@ public final class Main {
         }
     }
 
-    private static PrintWriter writer(OutputStream stream) {
-        return new PrintWriter(stream, true, Charset.defaultCharset());
+    /** Asks for the stream at each write, because a node replaces it. */
+    private static PrintWriter writer(Supplier<PrintStream> stream) {
+        OutputStream current = new OutputStream() {
+            @Override
+            public void write(int one) {
+                stream.get().write(one);
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) {
+                stream.get().write(bytes, offset, length);
+            }
+
+            @Override
+            public void flush() throws IOException {
+                // This call flushes. The exception lets a command see that its reader has ended.
+                if (stream.get().checkError()) {
+                    throw new IOException("the stream cannot be written");
+                }
+            }
+        };
+        return new PrintWriter(current, true, Charset.defaultCharset());
     }
 }

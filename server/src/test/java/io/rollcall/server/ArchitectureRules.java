@@ -248,6 +248,7 @@ final class ArchitectureRules {
             "io.rollcall.server.platform.http.HttpServer",
             "io.rollcall.server.platform.SystemEnvironment",
             "io.rollcall.server.platform.logging.Logging",
+            "io.rollcall.server.platform.logging.StandardStreams",
             "io.rollcall.server.cli.serve.NodeProcess",
             "io.rollcall.server.cli.setup.AccessCommand",
             "io.rollcall.server.cli.demo.DemoCommand",

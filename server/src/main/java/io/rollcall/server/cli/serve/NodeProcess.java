@@ -12,6 +12,7 @@ import io.rollcall.server.platform.config.Exposure;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.guard.RequestLog;
 import io.rollcall.server.platform.logging.Logging;
+import io.rollcall.server.platform.logging.StandardStreams;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -33,6 +34,7 @@ public final class NodeProcess {
      * @throws UncheckedIOException if the node cannot listen on an address now; the message says what to do
      */
     public static Node start(Config config, WarmUp warmUp) {
+        StandardStreams.queue();
         if (config.get(Keys.LOG_FORMAT).equals("json")) {
             Logging.writeJson();
         }
@@ -71,8 +73,16 @@ public final class NodeProcess {
 
     /** Runs {@code close} when the process is asked to stop or exits, which then ends with the returned exit code. */
     public static void exitWith(IntSupplier close) {
-        // Without halt, the JVM would report the signal as code 143.
-        Runnable exit = () -> Runtime.getRuntime().halt(close.getAsInt());
+        Runnable exit = () -> {
+            int code;
+            try {
+                code = close.getAsInt();
+            } finally {
+                StandardStreams.awaitWritten();
+            }
+            // Without halt, the JVM would report the signal as code 143.
+            Runtime.getRuntime().halt(code);
+        };
         try {
             Runtime.getRuntime().addShutdownHook(new Thread(exit, "shutdown"));
         } catch (IllegalStateException alreadyStopping) {
@@ -90,6 +100,8 @@ public final class NodeProcess {
     }
 
     public static void greet(Config config, int port, PrintWriter out) {
+        // On a terminal, the greeting follows the log lines of the start.
+        StandardStreams.awaitWritten();
         String page = HttpAddress.url(config, port) + config.get(Keys.CONTEXT_PATH) + "/";
         out.println("Rollcall page:   " + page);
         out.println("Eureka clients:  " + page + "eureka/");

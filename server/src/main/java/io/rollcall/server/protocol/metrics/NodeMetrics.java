@@ -5,6 +5,8 @@ import io.rollcall.server.platform.config.Commit;
 import io.rollcall.server.platform.config.Release;
 import io.rollcall.server.platform.http.route.RequestTimes;
 import io.rollcall.server.platform.http.route.RouteTimes;
+import io.rollcall.server.platform.logging.LogState;
+import io.rollcall.server.platform.logging.StandardStreams;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;
@@ -33,6 +35,7 @@ record NodeMetrics(NodeContext node) implements MetricGroup {
         readRequests(page, node.http().times());
         readCertificates(page, node.report().tls());
         readHeap(page, node.budget());
+        readLog(page, StandardStreams.state());
     }
 
     private static void readRequests(MetricPage page, RequestTimes times) {
@@ -84,5 +87,12 @@ record NodeMetrics(NodeContext node) implements MetricGroup {
             capacity.add(budget.capacity(share), share.label());
             refusals.add(budget.refusals(share), share.label());
         }
+    }
+
+    private static void readLog(MetricPage page, LogState log) {
+        page.gauge("registry_log_blocked", "1 if a write to standard error or standard output has waited for 5 s")
+                .add(log.blocked() ? 1 : 0);
+        page.counter("registry_log_dropped_lines_total", "Lines dropped because the log was not read in time")
+                .add(log.droppedLines());
     }
 }

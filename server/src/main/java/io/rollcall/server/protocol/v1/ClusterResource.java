@@ -20,6 +20,7 @@ import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.platform.logging.StandardStreams;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.platform.tls.CertificateNames;
@@ -80,6 +81,7 @@ public record ClusterResource(NodeContext node) {
                 access == null ? null : access(access, showsCallers),
                 report.tls().certificate().map(ClusterResource::tls).orElse(null),
                 heap(),
+                StandardStreams.state(),
                 Math.max(
                         0,
                         node.config().get(Keys.LIMIT_INSTANCES)

@@ -5,6 +5,7 @@ import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.server.cluster.ClusterReport;
 import io.rollcall.server.cluster.ConfigClient;
 import io.rollcall.server.cluster.RemoteReport;
+import io.rollcall.server.platform.logging.LogState;
 import io.rollcall.server.registry.compose.FailedOver;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ public record ClusterDocument(
         @Nullable Access access,
         @Nullable Tls tls,
         @Nullable Heap heap,
+        @Nullable LogState log,
         @Nullable Integer roomForInstances,
         List<String> warnings,
         List<ConfigClient> configClients,

@@ -6,6 +6,7 @@ import static io.rollcall.server.protocol.v1.findings.Sentences.lookAt;
 
 import io.rollcall.server.cluster.ClusterReport;
 import io.rollcall.server.feature.Finding;
+import io.rollcall.server.platform.logging.LogState;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import java.util.ArrayList;
@@ -33,6 +34,9 @@ public final class NodeRules {
         found.addAll(warnings(cluster));
         found.addAll(ConfigClientRules.of(cluster.node(), cluster.configClients()));
         fullRegistry(cluster).ifPresent(found::add);
+        Optional.ofNullable(cluster.log())
+                .flatMap(log -> log(cluster.node(), log))
+                .ifPresent(found::add);
         if (cluster.heap() != null) {
             found.addAll(HeapRules.of(cluster.node(), cluster.heap()));
             found.addAll(HeapRules.ofCopies(cluster.node(), cluster.heap(), cluster.remotes()));
@@ -104,6 +108,17 @@ public final class NodeRules {
                         ended("Node " + cluster.node() + " warns: " + warning),
                         lookAt("that file at node " + cluster.node())))
                 .toList();
+    }
+
+    private static Optional<Finding> log(String node, LogState log) {
+        String dropped = " Dropped lines since its start: " + log.droppedLines() + ".";
+        String reader = lookAt("the process or disk that takes the standard error and output of node " + node);
+        if (log.blocked()) {
+            return Optional.of(Finding.problem("The log of node " + node + " is blocked." + dropped, reader));
+        }
+        return log.droppedLines() == 0
+                ? Optional.empty()
+                : Optional.of(Finding.note("The log of node " + node + " has gaps." + dropped, reader));
     }
 
     private static Optional<Finding> fullRegistry(ClusterDocument cluster) {

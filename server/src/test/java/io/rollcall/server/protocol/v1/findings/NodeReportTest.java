@@ -79,6 +79,20 @@ class NodeReportTest {
                         "Persistent entries cannot be changed: there is no leader.", "Look at rollcall raft status."));
     }
 
+    @Test
+    void a_blocked_log_is_a_problem_and_its_gaps_stay_a_note() {
+        assertThat(lines("{'ready':true,'log':{'blocked':true,'droppedLines':7}}", "{}"))
+                .containsExactly("PROBLEM The log of node a is blocked. Dropped lines since its start: 7.");
+        assertThat(lines("{'ready':true,'log':{'droppedLines':7}}", "{}"))
+                .containsExactly("NOTE The log of node a has gaps. Dropped lines since its start: 7.");
+    }
+
+    private static List<String> lines(String cluster, String raft) {
+        return problems(cluster, raft).stream()
+                .map(found -> found.result() + " " + found.what())
+                .toList();
+    }
+
     private static String group(String reachable) {
         List<String> members = new ArrayList<>();
         for (String flag : reachable.split(" ", -1)) {
