@@ -140,6 +140,11 @@ public final class PeerReplicator {
         });
     }
 
+    /** See {@link Synchronizer#leaveClientsToCallers}. Only the loop may call it. */
+    public boolean leaveClientsToCallers() {
+        return synchronizer.leaveClientsToCallers();
+    }
+
     private void repeat(Duration interval, Runnable round) {
         if (!links.isStopped()) {
             loop.after(jittered(interval), () -> repeat(interval, round));

@@ -26,7 +26,7 @@ public final class Synchronizer {
     private static final Duration GRACE = Duration.ofSeconds(20);
 
     private static final Duration RETRY = Duration.ofMillis(200);
-    private static final Duration OLDER_PEER_PAUSE = Duration.ofSeconds(1);
+    private static final Duration WAITING_PAUSE = Duration.ofSeconds(1);
 
     /** Pause between the pulls of a node whose heap is too small: each of them repeats all that it lacks. */
     private static final Duration SHORTFALL_PAUSE = Duration.ofSeconds(10);
@@ -124,13 +124,35 @@ public final class Synchronizer {
         if (failed.runsOlderRelease() && !replica.isSynced()) {
             // The peers would never list an instance that registers here.
             replica.peering().refuseWritesUntilSynced("the peers of this node run an older release; ask one of them");
-            loop.after(OLDER_PEER_PAUSE, () -> {
-                extendDeadline();
-                sync();
-            });
+            waitOn();
+        } else if (leaveClientsToCallers()) {
+            waitOn();
         } else {
             loop.after(pause, this::sync);
         }
+    }
+
+    private void waitOn() {
+        loop.after(WAITING_PAUSE, () -> {
+            extendDeadline();
+            sync();
+        });
+    }
+
+    /**
+     * Refuses writes if peers call this starting node while it reaches none, as when DNS is down. One such peer is not
+     * enough: no node calls that one, so it is not ready either.
+     *
+     * @return whether the first sync must go on beyond its time-out
+     */
+    public boolean leaveClientsToCallers() {
+        if (replica.isSynced()
+                || !links.matching(PeerLink::isAnswering).isEmpty()
+                || replica.peering().livingPeers().size() < 2) {
+            return false;
+        }
+        replica.peering().refuseWritesUntilSynced("this node cannot call its peers, which run; ask one of them");
+        return true;
     }
 
     private void endWithoutPeers() {

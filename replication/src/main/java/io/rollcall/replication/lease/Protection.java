@@ -26,7 +26,7 @@ public record Protection(
         return homes.isEmpty() ? this : new Protection(active, sinceMillis, reason, held, homes);
     }
 
-    /** A silent node that refused no connection. Its {@code held} instances are hidden at {@code until}. */
+    /** A silent node that is not known to be dead. Its {@code held} instances are hidden at {@code until}. */
     public record SilentHome(String node, Instant since, Instant until, String reason, List<InstanceKey> held) {
         public SilentHome {
             held = List.copyOf(held);

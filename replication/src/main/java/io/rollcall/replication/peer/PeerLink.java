@@ -78,9 +78,12 @@ public final class PeerLink {
         return Duration.ofNanos(Math.max(notBefore - now, 0));
     }
 
-    /** Whether a stopping node waits for this peer: it has answered before, and has not been failing for long. */
+    /** Whether a stopping node waits for this peer: it has answered before, does not refuse, and has not failed for long. */
     public boolean isWorthWaitingFor(long now) {
-        return isPeer() && node != null && (failures == 0 || now - failingSince < LONGEST_BACKOFF.toNanos());
+        return isPeer()
+                && node != null
+                && !isRefusing()
+                && (failures == 0 || now - failingSince < LONGEST_BACKOFF.toNanos());
     }
 
     void sent(PeerRequest.Kind kind, int bytes) {

@@ -6,7 +6,9 @@ import io.rollcall.replication.peer.PeerTransport;
 import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.PeerRequest;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -21,6 +23,7 @@ public final class Network implements Cluster.Wires {
     private final Trace trace;
     private final Set<Link> cuts = new HashSet<>();
     private final Set<Link> lastingCuts = new HashSet<>();
+    private final Map<Link, CallFault> callFaults = new HashMap<>();
     private Weather weather = Weather.FAIR;
     private RequestObserver wiretap = new RequestObserver() {};
     private boolean narrow;
@@ -60,9 +63,15 @@ public final class Network implements Cluster.Wires {
         cuts.add(new Link(from, to));
     }
 
-    /** Ends all cuts except the lasting ones. */
+    public void failCalls(Machine from, Machine to, CallFault fault) {
+        trace.line(() -> "calls " + from + " -> " + to + " fail: " + fault);
+        callFaults.put(new Link(from, to), fault);
+    }
+
+    /** Ends all faults of links except the lasting cuts. */
     public void heal() {
         cuts.clear();
+        callFaults.clear();
     }
 
     /** Blocks all messages in this direction until the lasting cuts end. */
@@ -117,6 +126,11 @@ public final class Network implements Cluster.Wires {
         }
         wiretap.sent(sender, to, kind, request);
         Exchange exchange = new Exchange(sender, to, kind, request, whenDone);
+        CallFault fault = callFaults.get(new Link(sender.machine(), to));
+        if (fault != null) {
+            kernel.after(fault.delay, sender.machine(), () -> exchange.finish(fault.reply()));
+            return;
+        }
         kernel.after(
                 weather.timeout,
                 sender.machine(),

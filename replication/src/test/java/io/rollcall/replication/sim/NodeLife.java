@@ -136,6 +136,11 @@ public final class NodeLife {
         }
     }
 
+    /** Blocks the replicator's thread for ever. The node still answers clients and peers. */
+    public void blockLoop() {
+        loop.getStuck();
+    }
+
     void end() {
         over = true;
         cluster.ended(this);

@@ -12,10 +12,23 @@ final class SimLoop implements Loop {
     /** Tasks keep their order, whatever their delays are. */
     private long lastTaskAt;
 
+    private boolean isStuck;
+
     SimLoop(Kernel kernel, Machine machine, NodeLife life) {
         this.kernel = kernel;
         this.machine = machine;
         this.life = life;
+    }
+
+    /** Runs no more tasks. */
+    void getStuck() {
+        isStuck = true;
+    }
+
+    private void run(Runnable task) {
+        if (!isStuck) {
+            life.run(task);
+        }
     }
 
     @Override
@@ -26,7 +39,7 @@ final class SimLoop implements Loop {
     @Override
     public void execute(Runnable task) {
         lastTaskAt = Math.max(lastTaskAt, kernel.now() + machine.lateness());
-        kernel.at(lastTaskAt, machine, () -> life.run(task));
+        kernel.at(lastTaskAt, machine, () -> run(task));
     }
 
     @Override
@@ -35,7 +48,7 @@ final class SimLoop implements Loop {
         long due = kernel.now() + Math.max(delay.toNanos(), 0) + machine.lateness();
         kernel.at(due, machine, () -> {
             if (!cancelled.get()) {
-                life.run(task);
+                run(task);
             }
         });
         return () -> cancelled.set(true);

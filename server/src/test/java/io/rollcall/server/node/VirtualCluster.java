@@ -30,6 +30,9 @@ public final class VirtualCluster implements AutoCloseable {
 
     private static final PeerReply TIMED_OUT = new PeerReply.Failed("no answer", PeerReply.Cause.ANSWER_TIMEOUT);
 
+    private static final PeerReply NO_ADDRESS =
+            new PeerReply.Failed("DNS has no address", PeerReply.Cause.UNKNOWN_HOST);
+
     public final VirtualTime time;
 
     /** Stands in for the Raft log. */
@@ -40,7 +43,10 @@ public final class VirtualCluster implements AutoCloseable {
     private final Consumer<String> events;
     private final Set<VirtualNode> isolated = ConcurrentHashMap.newKeySet();
 
+    private final Set<Way> blocked = ConcurrentHashMap.newKeySet();
     private volatile BiConsumer<PeerRequest.Kind, byte[]> observer = (kind, request) -> {};
+
+    private record Way(VirtualNode caller, VirtualNode called) {}
 
     /** Creates nodes that have not started. */
     public VirtualCluster(Path folder, int size) {
@@ -116,9 +122,24 @@ public final class VirtualCluster implements AutoCloseable {
         isolated.remove(member);
     }
 
+    /** Drops the requests of one node to another until {@link #heal}. The other direction and Raft still work. */
+    public void blockCalls(VirtualNode caller, VirtualNode called) {
+        note(caller + " cannot call " + called);
+        blocked.add(new Way(caller, called));
+    }
+
+    public boolean callEachOther(VirtualNode one, VirtualNode other) {
+        return canCall(one, other) && canCall(other, one);
+    }
+
+    private boolean canCall(VirtualNode caller, VirtualNode called) {
+        return connects(caller, called) && !blocked.contains(new Way(caller, called));
+    }
+
     public void heal() {
         note("the split ends");
         isolated.clear();
+        blocked.clear();
     }
 
     /** Whether no split lies between two nodes. */
@@ -169,8 +190,10 @@ public final class VirtualCluster implements AutoCloseable {
     }
 
     private void send(VirtualNode sender, VirtualNode receiver, Consumer<PeerReply> reply, Runnable delivery) {
-        boolean isLinked = connects(sender, receiver);
-        if (sender.isDown() || (isLinked && receiver.isDown())) {
+        boolean isLinked = canCall(sender, receiver);
+        if (!sender.isDown() && !sender.dns.hasAddressOf(receiver)) {
+            network.after(sender.dns.hangs() ? PEER_TIMEOUT : Duration.ZERO, () -> reply.accept(NO_ADDRESS));
+        } else if (sender.isDown() || (isLinked && receiver.isDown())) {
             reply.accept(new PeerReply.Failed("the connection was refused", PeerReply.Cause.REFUSED));
         } else if (isLinked && receiver.isRunning()) {
             delivery.run();

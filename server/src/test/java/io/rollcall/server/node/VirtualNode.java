@@ -35,6 +35,7 @@ public final class VirtualNode {
     public final int dnsPort = Ports.free();
 
     final String name;
+    final VirtualDns dns;
 
     private final int raftPort = Ports.free();
     private final VirtualCluster cluster;
@@ -63,6 +64,7 @@ public final class VirtualNode {
     VirtualNode(VirtualCluster cluster, String name, Path folder, long seed) {
         this.cluster = cluster;
         this.name = name;
+        this.dns = new VirtualDns(cluster.time);
         this.folder = folder;
         this.seeds = new Random(seed);
     }
@@ -76,6 +78,12 @@ public final class VirtualNode {
     /** A node that starts after the first call polls its remotes, and the clock waits for each answer. */
     public void linkToRemotes(Link link) {
         remoteLink = link;
+    }
+
+    /** Sets how the look-ups of this node's peers end. */
+    public void setDns(VirtualDns.State state) {
+        cluster.note("DNS at " + name + ": " + state);
+        dns.set(state);
     }
 
     /** Sets the heap from which the next starts take their budget. */
@@ -120,6 +128,7 @@ public final class VirtualNode {
 
     private LocalNode start(MemoryStore store) {
         starts++;
+        dns.forgetAddresses();
         Map<String, String> settings = LocalNode.settings(
                 "name=" + name,
                 "port=" + port,

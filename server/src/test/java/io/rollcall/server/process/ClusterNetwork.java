@@ -25,6 +25,9 @@ public interface ClusterNetwork extends AutoCloseable {
     /** Ends the connections between two nodes, and refuses new ones. */
     void cut(String one, String other);
 
+    /** Lets peers see the refusals of a node that has ended for good. A proxy would go on accepting connections. */
+    default void passRefusalsOf(String node) {}
+
     /** Ends all connections between nodes once, with a reset. */
     void reset();
 

@@ -55,6 +55,12 @@ public final class ProxyNetwork implements ClusterNetwork {
     }
 
     @Override
+    public void passRefusalsOf(String node) {
+        NODES.stream().filter(from -> !from.equals(node)).forEach(from -> link(from, node)
+                .close());
+    }
+
+    @Override
     public void reset() {
         links.values().forEach(TcpProxy::reset);
     }

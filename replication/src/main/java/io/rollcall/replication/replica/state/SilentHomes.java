@@ -259,8 +259,8 @@ public final class SilentHomes {
     }
 
     private String reason(NodeId home) {
-        return "node " + home.name() + " has not answered since " + wall(vouches.vouchedAt(home))
-                + " and refused no connection, so its clients may still wait for it";
+        return "node " + home.name() + " has been silent since " + wall(vouches.vouchedAt(home))
+                + " and is not known to be dead, so its clients may still use it or wait for it";
     }
 
     private Instant wall(long nanos) {

@@ -3,6 +3,7 @@ package io.rollcall.replication.sim.histories;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.peer.PeerTransport;
+import io.rollcall.replication.sim.CallFault;
 import io.rollcall.replication.sim.Cluster;
 import io.rollcall.replication.sim.Kernel;
 import io.rollcall.replication.sim.Machine;
@@ -13,8 +14,10 @@ import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.PeerRequest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -32,6 +35,7 @@ final class HandNetwork implements Cluster.Wires {
     private Duration way = Duration.ofMillis(1);
     private final List<Hold> holds = new ArrayList<>();
     private final Set<Network.Link> cuts = new HashSet<>();
+    private final Map<Network.Link, CallFault> callFaults = new HashMap<>();
     private Consumer<Letter> observer = letter -> {};
 
     HandNetwork(Kernel kernel) {
@@ -64,7 +68,12 @@ final class HandNetwork implements Cluster.Wires {
         cut(other, one);
     }
 
+    void failCalls(Machine from, Machine to, CallFault fault) {
+        callFaults.put(new Network.Link(from, to), fault);
+    }
+
     void heal() {
+        callFaults.clear();
         cuts.clear();
     }
 
@@ -84,6 +93,11 @@ final class HandNetwork implements Cluster.Wires {
 
     private void send(Letter letter) {
         observer.accept(letter);
+        CallFault fault = callFaults.get(new Network.Link(letter.from(), letter.to));
+        if (fault != null) {
+            kernel.after(fault.delay, letter.from(), () -> letter.done(fault.reply()));
+            return;
+        }
         for (Hold hold : holds) {
             if (hold.what.test(letter)) {
                 hold.letters.add(letter);

@@ -201,6 +201,17 @@ class MembershipHistoriesTest {
         assertThat(end).isCompletedWithValue(0);
     }
 
+    @Test
+    void a_stopping_node_does_not_wait_for_a_peer_that_refuses_connections() {
+        Story story = Story.of(3);
+        story.machine(1).crash();
+        story.register(story.machine(0), "a", Story.START, "a");
+        CompletableFuture<Integer> end = finish(story.machine(0), 3);
+        story.pass(0.1);
+
+        assertThat(end).isCompletedWithValue(0);
+    }
+
     private static CompletableFuture<Integer> finish(Machine stopping, int graceSeconds) {
         CompletableFuture<Integer> end = new CompletableFuture<>();
         stopping.running().replicator().finish(Duration.ofSeconds(graceSeconds), end::complete);

@@ -12,7 +12,7 @@ public enum Rule {
     SHOWN_WHERE_IT_RENEWS("3"),
     /** 4: a silent instance is gone everywhere after its lease. */
     GONE_AFTER_ITS_LEASE("4"),
-    /** 4: while a client waits for a silent host, all other nodes list its instance. */
+    /** 4: while a host is silent or calls between nodes fail, all running nodes list the living instances. */
     LISTED_WHILE_SILENT("4"),
     /** 5: a node that covers a write holds it or a newer one, or has collected it. */
     SOUND_VECTORS("5"),

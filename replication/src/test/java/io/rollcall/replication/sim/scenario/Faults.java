@@ -7,6 +7,7 @@ import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.cluster.KnownNode;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.sim.Bias;
+import io.rollcall.replication.sim.CallFault;
 import io.rollcall.replication.sim.Chance;
 import io.rollcall.replication.sim.Cluster;
 import io.rollcall.replication.sim.Doors;
@@ -22,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.BiPredicate;
 
 /** Causes faults in a cluster and its fleet, one after another, during the chaos of a run. */
 final class Faults {
@@ -146,6 +148,12 @@ final class Faults {
         may(6, () -> operate(chance.oneOf(cluster.machines()), chance.oneOf(fleet)));
         if (plan.silentHosts()) {
             may(8, () -> losePower(chance.oneOf(cluster.machines())));
+            may(
+                    8,
+                    () -> network.failCalls(
+                            chance.oneOf(cluster.machines()),
+                            chance.oneOf(cluster.machines()),
+                            chance.oneOf(List.of(CallFault.values()))));
         }
     }
 
@@ -155,7 +163,7 @@ final class Faults {
         sumOfWeights += kind.weight;
     }
 
-    private void heal() {
+    void heal() {
         trace.line(() -> "the network is whole again");
         network.heal();
     }
@@ -218,6 +226,24 @@ final class Faults {
             if (both) {
                 network.cut(to, from);
             }
+        }
+    }
+
+    /** Fails the calls to one node, those from it, or both. Or it fails all calls between nodes. */
+    void failCalls() {
+        Machine one = chance.oneOf(cluster.machines());
+        CallFault fault = chance.oneOf(List.of(CallFault.values()));
+        List<BiPredicate<Machine, Machine>> shapes =
+                new ArrayList<>(List.of((from, to) -> to == one, (from, to) -> from == one));
+        if (fault != CallFault.REJECTED_BY_FIREWALL) {
+            shapes.add((from, to) -> from == one || to == one);
+            shapes.add((from, to) -> true);
+        }
+        BiPredicate<Machine, Machine> shape = chance.oneOf(shapes);
+        for (Machine from : cluster.machines()) {
+            cluster.machines().stream()
+                    .filter(to -> shape.test(from, to))
+                    .forEach(to -> network.failCalls(from, to, fault));
         }
     }
 

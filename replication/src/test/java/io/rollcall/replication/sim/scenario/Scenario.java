@@ -245,6 +245,7 @@ final class Scenario {
         nowAndThen();
         if (plan.silentHosts()) {
             fallSilent();
+            failCalls();
         } else if (!plan.selfPreservation() && chance.of(0.2)) {
             new NamesakeVisit(cluster, fleet, moving, chance.fork(), trace).run();
             becomesSame(9);
@@ -295,6 +296,21 @@ final class Scenario {
         kernel.runFor(Duration.ofSeconds(60));
         becomesSame(9);
         referee.shownAsSaid();
+    }
+
+    /** Calls between running nodes fail for two leases. At every moment, each node lists all living instances. */
+    private void failCalls() {
+        List<FleetClient> living = referee.shownEverywhere();
+        faults.failCalls();
+        kernel.observe(host -> {
+            referee.after(host);
+            referee.listed(living);
+        });
+        kernel.runFor(FleetClient.LEASE.multipliedBy(2));
+        faults.heal();
+        kernel.runFor(Duration.ofSeconds(30));
+        kernel.observe(referee::after);
+        becomesSame(9);
     }
 
     /** Ends one client, if this node is the home of several. */

@@ -150,9 +150,14 @@ final class Membership implements Feature.Part, Peers {
             begin();
             return;
         }
-        Duration patience = config.get(ReplicatorSettings.class).syncTimeout();
+        startAloneAfter(config.get(ReplicatorSettings.class).syncTimeout());
+    }
+
+    private void startAloneAfter(Duration patience) {
         loop.after(patience, () -> {
-            if (begun.compareAndSet(false, true)) {
+            if (!begun.get() && replicator.leaveClientsToCallers()) {
+                startAloneAfter(patience);
+            } else if (begun.compareAndSet(false, true)) {
                 log.warn(
                         "the setting 'peers' led to no address within {} s, so this node starts alone; check it",
                         patience.toSeconds());
@@ -249,7 +254,8 @@ final class Membership implements Feature.Part, Peers {
         }
         String hint = view().peers().stream().anyMatch(peer -> peer.cause() == PeerReply.Cause.OLDER_RELEASE)
                 ? "the release of these peers; this node waits while they run"
-                : "these peers and the setting 'peers'; after sync.timeout, this node goes on without them";
+                : "these peers and the setting 'peers'; after sync.timeout, this node goes on without them,"
+                        + " unless several of them call it";
         return List.of(new NotReadyReason(Cause.FIRST_SYNC, detail, hint, missing()));
     }
 

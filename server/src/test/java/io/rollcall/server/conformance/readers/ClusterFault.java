@@ -1,6 +1,7 @@
 package io.rollcall.server.conformance.readers;
 
 import io.rollcall.server.conformance.readers.clients.InstanceWriter;
+import io.rollcall.server.node.VirtualDns;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.registry.persistent.MemoryStore;
 import java.util.List;
@@ -13,6 +14,13 @@ enum ClusterFault {
     STOP(run -> run.disturb(() -> restart(run, VirtualNode::stop))),
     PAUSE(run -> run.disturb(() -> pause(run))),
     SPLIT(ClusterFault::split),
+    ONE_WAY(ClusterFault::blockOneWay),
+    /** The nodes know their peers' addresses, so all deadlines hold. */
+    DNS_OUTAGE(run -> withoutDns(run, () -> run.pass(20, 35))),
+    RESTART_WITHOUT_DNS(run -> run.disturb(() -> withoutDns(run, () -> {
+        restart(run, VirtualNode::kill);
+        run.pass(35, 45);
+    }))),
     LOST_CONNECTION(run -> run.disturb(() -> loseConnections(run))),
     ROLLING_RESTART(run -> run.disturb(() -> roll(run))),
     STOP_OF_ALL(run -> run.disturb(() -> stopAll(run))),
@@ -63,6 +71,23 @@ enum ClusterFault {
             run.pass(35, 55);
             run.cluster.heal();
         });
+    }
+
+    private static void blockOneWay(FaultRun run) {
+        run.pass(25, 25);
+        run.disturb(() -> {
+            run.blockOneWay(run.anyNode());
+            run.pass(35, 55);
+            run.cluster.heal();
+        });
+    }
+
+    private static void withoutDns(FaultRun run, Runnable step) {
+        run.cluster
+                .members()
+                .forEach(node -> node.setDns(run.any(List.of(VirtualDns.State.FAILS, VirtualDns.State.HANGS))));
+        step.run();
+        run.cluster.members().forEach(node -> node.setDns(VirtualDns.State.ANSWERS));
     }
 
     /** Returns a node at which a drained or a serving instance has its gRPC connection, if there is one. */

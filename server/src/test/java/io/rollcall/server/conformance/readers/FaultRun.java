@@ -139,7 +139,7 @@ final class FaultRun implements AutoCloseable {
             VirtualNode before = lastNodes.put(writer, node);
             if (before != null && !before.equals(node)) {
                 note(writer + " moves from " + before + " to " + node);
-                if (!cluster.connects(before, node)) {
+                if (!cluster.callEachOther(before, node)) {
                     truth.changedSides(writer);
                 }
             }
@@ -159,6 +159,19 @@ final class FaultRun implements AutoCloseable {
 
     void isolate(VirtualNode node) {
         cluster.isolate(node);
+        excuseUnknownRoutes();
+    }
+
+    /** Blocks either all calls to a node, or all calls from it. */
+    void blockOneWay(VirtualNode node) {
+        boolean isIncoming = random.nextBoolean();
+        cluster.members().stream()
+                .filter(peer -> !peer.equals(node))
+                .forEach(peer -> cluster.blockCalls(isIncoming ? peer : node, isIncoming ? node : peer));
+        excuseUnknownRoutes();
+    }
+
+    private void excuseUnknownRoutes() {
         writers.stream()
                 .filter(writer -> writer.mayRenewAtUnusedNode(calmSince))
                 .forEach(truth::changedSides);

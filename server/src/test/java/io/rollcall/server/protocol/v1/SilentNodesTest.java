@@ -41,7 +41,7 @@ class SilentNodesTest {
         assertThat(silent.path("node").asText()).isEqualTo("silent");
         assertThat(silent.path("since").asText()).isEqualTo("2026-03-01T12:00:00Z");
         assertThat(silent.path("until").asText()).isEqualTo("2026-03-01T12:10:00Z");
-        assertThat(silent.path("reason").asText()).contains("has not answered", "refused no connection");
+        assertThat(silent.path("reason").asText()).contains("has been silent", "not known to be dead");
         assertThat(silent.path("held").findValuesAsText("id")).containsExactlyInAnyOrder("a-1", "a-2");
     }
 

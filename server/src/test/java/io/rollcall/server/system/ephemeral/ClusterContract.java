@@ -60,6 +60,7 @@ abstract class ClusterContract {
                     Watch lost = new Watch(others, stranded.ids())) {
                 long killed = System.nanoTime();
                 cluster.a.kill();
+                network.passRefusalsOf("a");
 
                 Eventually.until(
                         "the end of the dead instance", () -> !lost.losses().isEmpty());

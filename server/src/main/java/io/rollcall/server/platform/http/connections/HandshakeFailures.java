@@ -15,12 +15,11 @@ import org.slf4j.LoggerFactory;
 final class HandshakeFailures {
     private static final Logger log = LoggerFactory.getLogger(HandshakeFailures.class);
 
-    /**
-     * The alerts with which clients refuse a certificate (RFC 8446, 6.2). OpenSSL sends them without encryption, and Java
-     * only reports that it cannot decrypt them.
-     */
-    private static final Pattern REFUSAL =
-            Pattern.compile("fatal alert: (.*certificate.*|unknown_ca)|Insufficient buffer remaining for AEAD");
+    /** The alerts with which clients refuse a certificate (RFC 8446, 6.2). */
+    private static final Pattern REFUSAL = Pattern.compile("fatal alert: (.*certificate.*|unknown_ca)");
+
+    /** What Java reports of any alert without encryption: a refusal by OpenSSL, or the end of a client's time-out. */
+    private static final String UNREADABLE_ALERT = "Insufficient buffer remaining for AEAD";
 
     private final Supplier<X509Certificate> own;
     private final LongAdder failures = new LongAdder();
@@ -39,12 +38,18 @@ final class HandshakeFailures {
         }
     }
 
-    private String explain(@Nullable String message) {
-        if (message != null && !REFUSAL.matcher(message).find()) {
-            return message;
+    String explain(@Nullable String message) {
+        if (message == null || message.contains(UNREADABLE_ALERT)) {
+            return "it gave up and named no reason. Either the handshake took too long for it, or it refuses the certificate"
+                    + certificateHint();
         }
-        return "it ended the handshake, as clients do that refuse a certificate"
-                + (message == null ? "" : " (" + message + ")") + ". The one of this node "
+        return REFUSAL.matcher(message).find()
+                ? "it refuses the certificate (" + message + ")" + certificateHint()
+                : message;
+    }
+
+    private String certificateHint() {
+        return ". The one of this node "
                 + CertificateNames.of(own.get())
                 + ": does the client trust that CA, and use one of these names?";
     }

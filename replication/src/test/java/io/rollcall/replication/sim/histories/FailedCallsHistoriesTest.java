@@ -1,0 +1,174 @@
+package io.rollcall.replication.sim.histories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.replication.peer.ClusterView;
+import io.rollcall.replication.peer.ClusterView.Life;
+import io.rollcall.replication.replica.request.RequestOutcome;
+import io.rollcall.replication.sim.CallFault;
+import io.rollcall.replication.sim.Machine;
+import io.rollcall.replication.sim.SimSettings;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Nodes that run but cannot call each other. Each node is the home of one instance, which has the node's name. */
+class FailedCallsHistoriesTest {
+    private static final int LEASE = 90;
+    private static final int HELD = (int) SimSettings.SILENT_HOME.toSeconds();
+
+    private final Story story = Story.of(3, SimSettings.SILENT_HOMES);
+    private final Machine odd = story.machine(0);
+    private final Machine one = story.machine(1);
+    private final Machine other = story.machine(2);
+
+    @BeforeEach
+    void register() {
+        story.machines().forEach(home -> story.register(home, home.name(), Story.START, "hello"));
+        story.pass(2);
+    }
+
+    private void failCallsTo(Machine to, CallFault fault) {
+        story.machines().forEach(from -> story.network.failCalls(from, to, fault));
+    }
+
+    private void failCallsFrom(Machine from, CallFault fault) {
+        story.machines().forEach(to -> story.network.failCalls(from, to, fault));
+    }
+
+    private void passAllListed(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            story.pass(1);
+            for (Machine home : story.machines()) {
+                story.renew(home, home.name());
+                assertThat(story.shownEverywhere(home.name()))
+                        .as("the instance of %s after %d s", home, second)
+                        .isTrue();
+            }
+        }
+    }
+
+    private static ClusterView.Peer link(Machine from, Machine to) {
+        return from.running().replicator().view().peers().stream()
+                .filter(peer -> peer.address().equals(to.address()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_node_that_nobody_can_call_lists_all_instances_until_the_hold_ends(CallFault fault) {
+        failCallsTo(odd, fault);
+        passAllListed(HELD - 3);
+
+        assertThat(link(odd, one).link()).isEqualTo(ClusterView.Link.ONE_WAY);
+        assertThat(link(one, odd).life()).isEqualTo(Life.CALLING);
+        story.pass(6);
+        assertThat(story.shows(odd, one.name())).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_node_that_cannot_pull_missed_writes_hides_nothing(CallFault fault) {
+        story.cutOff(odd);
+        story.register(one, "missed", Story.START, "hello");
+        passAllListed(20);
+        story.network.heal();
+        failCallsFrom(odd, fault);
+
+        passAllListed(2 * LEASE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "REJECTED_BY_FIREWALL")
+    void no_instance_is_hidden_while_all_calls_fail(CallFault fault) {
+        story.machines().forEach(to -> failCallsTo(to, fault));
+
+        passAllListed(HELD - 3);
+        assertThat(link(one, odd).life()).isEqualTo(Life.UNKNOWN);
+    }
+
+    @Test
+    void refusals_that_began_while_the_node_lived_are_no_evidence_later() {
+        failCallsTo(odd, CallFault.REJECTED_BY_FIREWALL);
+        passAllListed(20);
+        failCallsFrom(odd, CallFault.DROPPED_BY_FIREWALL);
+
+        passAllListed(2 * LEASE);
+    }
+
+    @Test
+    void a_node_whose_replicator_is_stuck_loses_no_instance_and_hides_none() {
+        odd.running().blockLoop();
+        passAllListed(LEASE + 10);
+        story.cutOff(odd);
+
+        passAllListed(LEASE + 10);
+    }
+
+    @Test
+    void a_node_that_refuses_is_dead_only_when_no_other_node_hears_it() {
+        story.network.failCalls(one, odd, CallFault.REJECTED_BY_FIREWALL);
+        story.network.failCalls(odd, one, CallFault.REJECTED_BY_FIREWALL);
+        passAllListed(LEASE + 10);
+        assertThat(link(one, odd).life()).isEqualTo(Life.UNKNOWN);
+
+        odd.crash();
+        story.pass(7);
+        assertThat(link(one, odd).life()).isEqualTo(Life.DEAD);
+        story.pass(LEASE - 3);
+        assertThat(story.shownNowhere(odd.name())).isTrue();
+    }
+
+    @Test
+    void a_node_that_starts_after_the_death_of_a_peer_knows_of_it() {
+        odd.crash();
+        story.pass(20);
+        one.crash();
+        one.start(story.cluster);
+        story.pass(LEASE - 17);
+
+        assertThat(link(one, odd).life()).isEqualTo(Life.DEAD);
+        assertThat(story.shownNowhere(odd.name())).isTrue();
+    }
+
+    @Test
+    void a_quick_restart_is_evidence_of_death_behind_a_proxy() {
+        failCallsTo(odd, CallFault.CLOSED_BY_PROXY);
+        odd.crash();
+        story.pass(6);
+        story.network.heal();
+        odd.start(story.cluster);
+        story.pass(LEASE - 3);
+
+        assertThat(story.shownNowhere(odd.name())).isTrue();
+    }
+
+    private void restartWithoutDns() {
+        odd.crash();
+        failCallsFrom(odd, CallFault.HANGING_LOOKUP);
+        odd.start(story.cluster);
+        story.pass(60);
+    }
+
+    @Test
+    void a_node_that_restarts_without_dns_leaves_the_clients_to_its_peers() {
+        restartWithoutDns();
+        assertThat(odd.replica().isSynced()).isFalse();
+        assertThat(story.register(odd, "new", Story.START, "hello")).isInstanceOf(RequestOutcome.NotReady.class);
+
+        story.network.heal();
+        story.pass(5);
+        assertThat(odd.running().replicator().copiedFrom()).isPresent();
+    }
+
+    @Test
+    void a_node_without_dns_stops_waiting_when_only_one_peer_is_left() {
+        restartWithoutDns();
+        other.crash();
+        story.pass(20);
+
+        assertThat(odd.replica().isSynced()).isTrue();
+    }
+}
