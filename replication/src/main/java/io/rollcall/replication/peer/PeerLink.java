@@ -17,6 +17,7 @@ public final class PeerLink {
 
     public final PeerAddress address;
     public final Outbox outbox;
+    final LargeMessages largeMessages = new LargeMessages();
     private final Map<String, ClusterView.Traffic> traffic = new TreeMap<>();
 
     private @Nullable NodeId node;
@@ -163,12 +164,13 @@ public final class PeerLink {
 
     /** @param merged this node's last write that the peer has merged, according to its last summary */
     ClusterView.Peer view(long merged, ClusterView.Life life, long now) {
+        boolean losesLarge = largeMessages.areLost(now) && (isAnswering() || cause == PeerReply.Cause.ANSWER_TIMEOUT);
         return new ClusterView.Peer(
                 address,
                 Optional.ofNullable(node),
                 state,
-                detail,
-                cause,
+                losesLarge ? LargeMessages.DETAIL : detail,
+                losesLarge ? PeerReply.Cause.LARGE_MESSAGES_LOST : cause,
                 life,
                 outbox.queued(),
                 outbox.backlog(merged, now),

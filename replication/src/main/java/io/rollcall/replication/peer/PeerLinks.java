@@ -196,6 +196,7 @@ public final class PeerLinks {
                 }
                 // Replication does not need these two kinds, so their failure must not delay its requests.
                 if (kind != PeerRequest.Kind.CLAIM && kind != PeerRequest.Kind.INQUIRY) {
+                    link.largeMessages.ended(kind, bytes.length, reply, loop.nanos());
                     update(link, kind, reply, decoded);
                 }
                 // Always called: a pull or digest round that never ended would block all later ones.

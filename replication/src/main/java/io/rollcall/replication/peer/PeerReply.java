@@ -34,6 +34,8 @@ public sealed interface PeerReply {
         /** The connection, with its TLS handshake, was not made in time. */
         CONNECT_TIMEOUT,
         ANSWER_TIMEOUT,
+        /** Large messages time out while small ones pass. Only a link has this cause, and it may be up. */
+        LARGE_MESSAGES_LOST,
         /** The peer declines all requests, because a later process has its name. */
         SAME_NAME,
         /** This node does not replicate with the release that the peer runs. */

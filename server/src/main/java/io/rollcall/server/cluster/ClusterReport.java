@@ -156,6 +156,7 @@ public record ClusterReport(
             case NO_CLUSTER -> "the settings 'peers' and 'cluster-secret-file' of " + there;
             case UNTRUSTED_CERTIFICATE -> "the setting 'tls.trusted-file' of " + self;
             case INVALID_CERTIFICATE -> "the setting 'tls.certificates-file' of " + there;
+            case LARGE_MESSAGES_LOST -> "the MTU between " + self + " and " + there;
             case UNKNOWN_HOST -> "DNS at " + self + ", and " + here(String.join(", ", entries(peer.address())));
             case REFUSED, NEEDS_TLS, SPEAKS_NO_TLS, CONNECT_TIMEOUT, ANSWER_TIMEOUT, OTHER ->
                 here(String.join(", ", entries(peer.address())));

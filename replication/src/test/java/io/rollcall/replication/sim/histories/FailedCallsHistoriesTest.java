@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.peer.ClusterView.Life;
+import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.sim.CallFault;
 import io.rollcall.replication.sim.Machine;
 import io.rollcall.replication.sim.SimSettings;
+import io.rollcall.replication.wire.PeerRequest;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,6 +148,34 @@ class FailedCallsHistoriesTest {
         assertThat(story.shownNowhere(odd.name())).isTrue();
     }
 
+    @Test
+    void a_link_reports_that_only_large_messages_time_out_until_one_passes() {
+        HandNetwork.Hold large = story.network.hold(letter -> letter.to() == odd
+                ? letter.length() > 1_400
+                : letter.kind() == PeerRequest.Kind.PULL || letter.kind() == PeerRequest.Kind.BUCKETS);
+        odd.running().peers(Set.of(one.address()));
+        story.register(one, "large", Story.START, "x".repeat(2_000));
+        for (int round = 0; round < 10; round++) {
+            passAllListed(3);
+            large.letters().forEach(HandNetwork.Letter::fail);
+        }
+        assertThat(link(odd, one).cause()).isEqualTo(PeerReply.Cause.LARGE_MESSAGES_LOST);
+        assertThat(link(one, other).cause()).isEqualTo(PeerReply.Cause.OTHER);
+
+        large.lose();
+        story.pass(4);
+        assertThat(link(odd, one).detail()).isEmpty();
+    }
+
+    @Test
+    void an_outage_is_no_loss_of_large_messages() {
+        story.cutOff(odd);
+        story.register(one, "large", Story.START, "x".repeat(2_000));
+        story.pass(20);
+
+        assertThat(link(one, odd).cause()).isEqualTo(PeerReply.Cause.ANSWER_TIMEOUT);
+    }
+
     private void restartWithoutDns() {
         odd.crash();
         failCallsFrom(odd, CallFault.HANGING_LOOKUP);
@@ -161,6 +192,10 @@ class FailedCallsHistoriesTest {
         story.network.heal();
         story.pass(5);
         assertThat(odd.running().replicator().copiedFrom()).isPresent();
+        story.pass(LEASE - 62);
+        assertThat(story.shownNowhere(odd.name()))
+                .as("the instance that died with it is gone")
+                .isTrue();
     }
 
     @Test

@@ -76,7 +76,7 @@ record PeerCheck(Config config, List<PeerAddress> others, PeerGreeting greeting)
             case OLDER_RELEASE -> "upgrade the node at " + address + ", as docs/upgrade.md describes";
             case NEEDS_TLS -> peersWith(address, address.replaceFirst("^http:", "https:"));
             case SPEAKS_NO_TLS -> peersWith(address, address.replaceFirst("^https:", "http:"));
-            case REFUSED, UNKNOWN_HOST, CONNECT_TIMEOUT, ANSWER_TIMEOUT, SAME_NAME, OTHER ->
+            case REFUSED, UNKNOWN_HOST, CONNECT_TIMEOUT, ANSWER_TIMEOUT, LARGE_MESSAGES_LOST, SAME_NAME, OTHER ->
                 peersWith(address, address);
         };
     }
