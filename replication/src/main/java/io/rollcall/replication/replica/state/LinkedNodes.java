@@ -18,6 +18,11 @@ public record LinkedNodes(Set<NodeId> known, Set<NodeId> answering, boolean comp
         answering = Set.copyOf(answering);
     }
 
+    boolean hasSuccessorOf(NodeId former) {
+        return known.stream()
+                .anyMatch(node -> node.name().equals(former.name()) && node.incarnation() > former.incarnation());
+    }
+
     boolean mayInclude(String name) {
         return !complete || known.stream().anyMatch(node -> node.name().equals(name));
     }

@@ -225,7 +225,7 @@ public final class SilentHomes {
     }
 
     private void judge(NodeId home, long now) {
-        if (vouches.newest(home.name()) > home.incarnation()) {
+        if (vouches.newest(home.name()) > home.incarnation() || linked.hasSuccessorOf(home)) {
             seemsStopped(home);
         }
         if (!stopped.containsKey(home) && !found.containsKey(home)) {

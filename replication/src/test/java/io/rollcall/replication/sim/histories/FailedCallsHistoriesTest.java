@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes that run but cannot call each other. Each node is the home of one instance, which has the node's name. */
 class FailedCallsHistoriesTest {
@@ -176,16 +177,18 @@ class FailedCallsHistoriesTest {
         assertThat(link(one, odd).cause()).isEqualTo(PeerReply.Cause.ANSWER_TIMEOUT);
     }
 
-    private void restartWithoutDns() {
+    private void restartWithoutDns(int downSeconds) {
         odd.crash();
+        story.pass(downSeconds);
         failCallsFrom(odd, CallFault.HANGING_LOOKUP);
         odd.start(story.cluster);
-        story.pass(60);
+        story.pass(60 - downSeconds);
     }
 
-    @Test
-    void a_node_that_restarts_without_dns_leaves_the_clients_to_its_peers() {
-        restartWithoutDns();
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20})
+    void a_node_that_restarts_without_dns_leaves_the_clients_to_its_peers(int downSeconds) {
+        restartWithoutDns(downSeconds);
         assertThat(odd.replica().isSynced()).isFalse();
         assertThat(story.register(odd, "new", Story.START, "hello")).isInstanceOf(RequestOutcome.NotReady.class);
 
@@ -200,7 +203,7 @@ class FailedCallsHistoriesTest {
 
     @Test
     void a_node_without_dns_stops_waiting_when_only_one_peer_is_left() {
-        restartWithoutDns();
+        restartWithoutDns(0);
         other.crash();
         story.pass(20);
 
