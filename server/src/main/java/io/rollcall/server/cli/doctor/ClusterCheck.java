@@ -4,13 +4,18 @@ import io.rollcall.server.feature.Finding;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Judges each running node, and compares what they say about their cluster. */
 record ClusterCheck(List<RunningNode> nodes, List<Finding> addresses) implements Check {
     @Override
     public List<Finding> run() {
-        Set<Finding> found = new LinkedHashSet<>();
-        nodes.forEach(node -> found.addAll(node.report().findings()));
+        Set<Finding> found = new LinkedHashSet<>(new IsolationCheck(nodes).run());
+        Set<String> stalled = nodes.stream()
+                .filter(node -> node.raft().hasStalledDisk())
+                .map(RunningNode::name)
+                .collect(Collectors.toSet());
+        nodes.forEach(node -> found.addAll(node.report().findings(stalled)));
         for (RunningNode one : nodes) {
             for (RunningNode other : nodes.subList(nodes.indexOf(one) + 1, nodes.size())) {
                 compare(one, other, found);

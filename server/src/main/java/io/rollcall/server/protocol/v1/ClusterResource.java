@@ -168,6 +168,8 @@ public record ClusterResource(NodeContext node) {
                 peer.node().map(NodeId::name).orElse(null),
                 peer.link().name(),
                 textOrNull(peer.detail()),
+                peer.link() == ClusterView.Link.DOWN ? peer.cause().name() : null,
+                peer.life() == ClusterView.Life.CALLING,
                 report.entries(peer.address()),
                 peer.queued(),
                 new ClusterDocument.Digest(

@@ -66,7 +66,7 @@ public record RaftResource(PersistentEntries entries) {
                 status.seq(),
                 status.appliedIndex(),
                 status.snapshotIndex(),
-                new RaftDocument.Disk(disk.usableBytes(), disk.leastBytes(), disk.isNearlyFull()),
+                new RaftDocument.Disk(disk.usableBytes(), disk.leastBytes(), disk.isNearlyFull(), disk.isStalled()),
                 status.counts());
     }
 
@@ -76,6 +76,7 @@ public record RaftResource(PersistentEntries entries) {
                 textOrNull(member.address()),
                 view.role() == StoreStatus.Role.NONE ? null : view.role().name(),
                 view.reachable(),
+                view.link().name(),
                 view.entries().name(),
                 view.lag().isPresent() ? view.lag().getAsLong() : null);
     }

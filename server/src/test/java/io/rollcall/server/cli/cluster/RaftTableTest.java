@@ -71,7 +71,7 @@ class RaftTableTest {
                 {"state":"RUNNING","why":"b does not answer","self":"a","leader":null,"entries":1}"""))
                 .containsExactly(
                         "Node a knows no leader. Persistent entries: 1.",
-                        "Persistent entries cannot be changed: b does not answer.");
+                        "Node a cannot change persistent entries: b does not answer.");
     }
 
     @Test

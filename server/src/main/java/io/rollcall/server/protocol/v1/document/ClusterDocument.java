@@ -59,6 +59,8 @@ public record ClusterDocument(
             @Nullable String node,
             String link,
             @Nullable String detail,
+            @Nullable String cause,
+            boolean calling,
             List<String> entries,
             int queued,
             Digest digest,

@@ -24,6 +24,10 @@ public record RaftDocument(
         long snapshotIndex,
         @Nullable Disk disk,
         StoreStatus.@Nullable Counts counts) {
+    public boolean hasStalledDisk() {
+        return disk != null && disk.stalled;
+    }
+
     public record NoGroup(String state, String why) {}
 
     /** A member. {@code comparison} says whether it has the same entries as this node. */
@@ -32,6 +36,7 @@ public record RaftDocument(
             @Nullable String address,
             @Nullable String role,
             @Nullable Boolean reachable,
+            @Nullable String link,
             @Nullable String comparison,
             @Nullable Long lag) {
         public boolean isDifferent() {
@@ -39,5 +44,5 @@ public record RaftDocument(
         }
     }
 
-    public record Disk(long usableBytes, long leastBytes, boolean nearlyFull) {}
+    public record Disk(long usableBytes, long leastBytes, boolean nearlyFull, boolean stalled) {}
 }

@@ -5,6 +5,7 @@ import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;
 import io.rollcall.server.protocol.v1.document.RaftDocument;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** What one running node says about itself and its cluster. */
@@ -15,7 +16,12 @@ public record NodeReport(ClusterDocument cluster, ProtectionDocument protection,
 
     /** Applies all rules. */
     public List<Finding> findings() {
-        return Stream.of(NodeRules.of(cluster), HoldRules.of(name(), protection), RaftRules.of(raft))
+        return findings(Set.of());
+    }
+
+    /** Applies all rules, given the names of the nodes that report a stalled disk. */
+    public List<Finding> findings(Set<String> stalled) {
+        return Stream.of(NodeRules.of(cluster), HoldRules.of(name(), protection), RaftRules.of(raft, stalled))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 public final class NodeRules {
     private static final Set<String> HEALTHY_EUREKA_LINKS = Set.of("NEW", "UP", "SELF");
 
+    private static final Set<String> NO_CONNECTION = Set.of("REFUSED", "CONNECT_TIMEOUT");
+
     private NodeRules() {}
 
     public static List<Finding> of(ClusterDocument cluster) {
@@ -58,6 +60,13 @@ public final class NodeRules {
     private static Optional<Finding> link(ClusterDocument cluster, ClusterReport.Missing missing) {
         String peer = missing.node() == null ? missing.what() : "Node " + missing.node() + " (" + missing.what() + ")";
         String self = "node " + cluster.node();
+        Optional<Finding> explained = cluster.peers().stream()
+                .filter(each -> each.address().equals(missing.what()))
+                .findFirst()
+                .flatMap(each -> networkFault(cluster.node(), each, missing.hint()));
+        if (explained.isPresent()) {
+            return explained;
+        }
         Optional<String> what =
                 switch (String.valueOf(missing.link())) {
                     case "DOWN" -> Optional.of(peer + " does not answer " + self + failure(cluster, missing.what()));
@@ -70,6 +79,21 @@ public final class NodeRules {
                                 "Node " + cluster.node() + " has no link to " + missing.what() + ": " + missing.why());
                 };
         return what.map(text -> Finding.problem(ended(text), lookAt(missing.hint())));
+    }
+
+    /** Present if the fault is known to lie between the nodes, and not in the peer's process. */
+    private static Optional<Finding> networkFault(String node, ClusterDocument.Peer peer, String hint) {
+        String called = peer.node() == null ? peer.address() : "node " + peer.node() + " (" + peer.address() + ")";
+        String cause = String.valueOf(peer.cause());
+        if (cause.equals("UNKNOWN_HOST")) {
+            return Optional.of(Finding.problem(
+                    "Node " + node + " cannot call " + called + ": DNS does not resolve the name.", lookAt(hint)));
+        }
+        return peer.calling() && NO_CONNECTION.contains(cause)
+                ? Optional.of(Finding.problem(
+                        "One-way link: node " + node + " cannot call " + called + ", but " + peer.node() + " calls it.",
+                        lookAt("the firewall from node " + node + " to that port, and " + hint)))
+                : Optional.empty();
     }
 
     private static String failure(ClusterDocument cluster, String address) {
@@ -86,7 +110,7 @@ public final class NodeRules {
                 .filter(node -> node.hidden() > 0)
                 .map(node -> Finding.note(
                         "Node " + cluster.node() + " hides " + instances(node.hidden()) + " of node " + node.name()
-                                + ", which is silent.",
+                                + ", from which it hears nothing.",
                         "An instance is listed again when it renews at any node."))
                 .toList();
     }

@@ -4,6 +4,7 @@ import static io.rollcall.server.protocol.v1.findings.Sentences.ended;
 import static io.rollcall.server.protocol.v1.findings.Sentences.lookAt;
 
 import io.rollcall.server.feature.Finding;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.RaftDocument;
 import java.util.List;
 import java.util.Objects;
@@ -11,7 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Judges the Raft group as one node sees it. A group that works, but has no member to spare, gets only a note. */
+/**
+ * Judges the Raft group as one node sees it. Each sentence names that node, because the others may be a working majority.
+ * A group that works, but has no member to spare, gets only a note.
+ */
 public final class RaftRules {
     private static final Set<String> WITHOUT_GROUP = Set.of("NONE", "ASLEEP");
     private static final String STATUS = lookAt("rollcall raft status");
@@ -19,24 +23,88 @@ public final class RaftRules {
     private RaftRules() {}
 
     public static List<Finding> of(RaftDocument raft) {
+        return of(raft, Set.of());
+    }
+
+    /** Leaves out the links to the {@code stalled} members, whose hanging disks explain their silence. */
+    static List<Finding> of(RaftDocument raft, Set<String> stalled) {
+        if (raft.hasStalledDisk()) {
+            // Its view of the other members stands still.
+            return refusedWrites(raft).stream().toList();
+        }
+        List<RaftDocument.Member> judged = raft.members().stream()
+                .filter(member -> !stalled.contains(member.name()))
+                .toList();
         return Stream.of(
                         refusedWrites(raft).stream(),
                         fullDisk(raft).stream(),
                         differentEntries(raft),
                         oldEntries(raft).stream(),
-                        reserve(raft).stream())
+                        judged.stream().flatMap(member -> link(raft, member).stream()),
+                        reserve(raft, judged).stream())
                 .flatMap(found -> found)
                 .toList();
     }
 
-    /** Present if the node has a group that takes no writes. The sentence contains {@link RaftDocument#why}. */
+    /** Present if the node has a group, and takes no writes. The sentence contains {@link RaftDocument#why}. */
     public static Optional<Finding> refusedWrites(RaftDocument raft) {
-        boolean works = raft.state().equals("RUNNING") && raft.leader() != null && spareMembers(raft) >= 0;
-        if (works || WITHOUT_GROUP.contains(raft.state())) {
+        String node = "Node " + raft.self();
+        if (raft.hasStalledDisk()) {
+            return Optional.of(Finding.problem(
+                    ended(node + " cannot store persistent entries: " + raft.why()),
+                    lookAt("that disk, and the kernel's log at node " + raft.self())));
+        }
+        return obstacle(raft)
+                .map(why -> Finding.problem(
+                        ended(node + " cannot change persistent entries: " + Objects.toString(raft.why(), why)),
+                        STATUS));
+    }
+
+    private static Optional<String> obstacle(RaftDocument raft) {
+        String leader = raft.leader();
+        if (WITHOUT_GROUP.contains(raft.state())) {
             return Optional.empty();
         }
-        String why = Objects.toString(raft.why(), "no leader reaches a majority of the members");
-        return Optional.of(Finding.problem(ended("Persistent entries cannot be changed: " + why), STATUS));
+        if (leader == null) {
+            return Optional.of("it knows no leader");
+        }
+        if (!raft.state().equals("RUNNING")) {
+            return Optional.of("it is in the state " + Words.words(raft.state()));
+        }
+        if (leader.equals(raft.self())) {
+            return spareMembers(raft) < 0 ? Optional.of("it reaches no majority of the members") : Optional.empty();
+        }
+        // A follower writes through the leader, and needs no other member.
+        return unreachable(raft.members()).contains(leader)
+                ? Optional.of("it cannot reach the Raft port of the leader, " + leader)
+                : Optional.empty();
+    }
+
+    /** Present if more is known than that the member does not answer. */
+    private static Optional<Finding> link(RaftDocument raft, RaftDocument.Member member) {
+        String self = "node " + raft.self();
+        String other = member.name();
+        String port = "the Raft port of " + other + " (" + member.address() + ")";
+        return switch (String.valueOf(member.link())) {
+            case "UNRESOLVED" ->
+                Optional.of(Finding.problem(
+                        "Node " + raft.self() + " cannot call " + port + ": DNS does not resolve the name.",
+                        lookAt("DNS at " + self + ", and its setting 'raft.members'")));
+            case "TLS_FAILED" ->
+                Optional.of(Finding.problem(
+                        "Node " + raft.self() + " cannot call " + port + ": the TLS handshake fails.",
+                        lookAt("the logs and the Raft certificates of both nodes")));
+            case "ONLY_INCOMING" ->
+                Optional.of(Finding.problem(
+                        "One-way link: " + self + " cannot call " + port + ", but " + other + " calls it.",
+                        lookAt("the firewall from " + self + " to that port, and that address in 'raft.members'")));
+            // Only the other member knows the cause.
+            case "ONLY_OUTGOING" ->
+                Optional.of(Finding.note(
+                        "Node " + other + " answers " + self + ", but never calls its Raft port.",
+                        lookAt("what node " + other + " reports")));
+            default -> Optional.empty();
+        };
     }
 
     private static Optional<Finding> fullDisk(RaftDocument raft) {
@@ -62,12 +130,13 @@ public final class RaftRules {
                         ended("The persistent entries of node " + raft.self() + " may be old: " + why), STATUS));
     }
 
-    private static Optional<Finding> reserve(RaftDocument raft) {
+    private static Optional<Finding> reserve(RaftDocument raft, List<RaftDocument.Member> judged) {
         if (!raft.state().equals("RUNNING")) {
             return Optional.empty();
         }
         String risk = " One more failure stops changes of persistent entries.";
-        List<String> unreachable = unreachable(raft);
+        List<String> unreachable = unreachable(
+                judged.stream().filter(member -> link(raft, member).isEmpty()).toList());
         if (!unreachable.isEmpty()) {
             return Optional.of(Finding.note(
                     "Node " + raft.self() + " cannot reach the Raft port of " + String.join(", ", unreachable) + "."
@@ -81,8 +150,8 @@ public final class RaftRules {
                 : Optional.empty();
     }
 
-    private static List<String> unreachable(RaftDocument raft) {
-        return raft.members().stream()
+    private static List<String> unreachable(List<RaftDocument.Member> members) {
+        return members.stream()
                 .filter(member -> Boolean.FALSE.equals(member.reachable()))
                 .map(RaftDocument.Member::name)
                 .toList();
@@ -90,6 +159,6 @@ public final class RaftRules {
 
     /** Returns how many more members may fail; negative if the majority is lost. */
     private static int spareMembers(RaftDocument raft) {
-        return (raft.members().size() - 1) / 2 - unreachable(raft).size();
+        return (raft.members().size() - 1) / 2 - unreachable(raft.members()).size();
     }
 }

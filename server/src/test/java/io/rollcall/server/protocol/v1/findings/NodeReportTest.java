@@ -2,6 +2,8 @@ package io.rollcall.server.protocol.v1.findings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.raft.model.LinkState;
+import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.server.feature.Finding;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,10 +75,11 @@ class NodeReportTest {
     }
 
     @Test
-    void a_group_without_a_leader_is_a_problem() {
-        assertThat(problems(HEALTHY, "{'state':'RUNNING','leader':null,'why':'there is no leader'}"))
+    void the_node_that_knows_no_leader_is_named() {
+        assertThat(problems(HEALTHY, "{'state':'RUNNING','leader':null}"))
                 .containsExactly(Finding.problem(
-                        "Persistent entries cannot be changed: there is no leader.", "Look at rollcall raft status."));
+                        "Node a cannot change persistent entries: it knows no leader.",
+                        "Look at rollcall raft status."));
     }
 
     @Test
@@ -85,6 +88,44 @@ class NodeReportTest {
                 .containsExactly("PROBLEM The log of node a is blocked. Dropped lines since its start: 7.");
         assertThat(lines("{'ready':true,'log':{'droppedLines':7}}", "{}"))
                 .containsExactly("NOTE The log of node a has gaps. Dropped lines since its start: 7.");
+    }
+
+    @Test
+    void a_follower_needs_only_its_link_to_the_leader() {
+        assertThat(lines(HEALTHY, group("true true false false false").replace("'leader':'a'", "'leader':'b'")))
+                .containsExactly("NOTE Node a cannot reach the Raft port of c, d, e.");
+        assertThat(lines(HEALTHY, group("true false true").replace("'leader':'a'", "'leader':'b'")))
+                .startsWith(
+                        "PROBLEM Node a cannot change persistent entries: it cannot reach the Raft port of the leader, b.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "UNRESOLVED|false|PROBLEM Node a cannot call the Raft port of c (c:2): DNS does not resolve the name.",
+                "TLS_FAILED|false|PROBLEM Node a cannot call the Raft port of c (c:2): the TLS handshake fails.",
+                "ONLY_INCOMING|false|PROBLEM One-way link: node a cannot call the Raft port of c (c:2), but c calls it.",
+                "ONLY_OUTGOING|true|NOTE Node c answers node a, but never calls its Raft port."
+            })
+    void a_raft_link_has_its_cause(LinkState link, boolean reachable, String expected) {
+        assertThat(lines(HEALTHY, group("true true " + reachable + ",'address':'c:2','link':'" + link + "'")))
+                .containsExactly(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "UNKNOWN_HOST|true|Node a cannot call node b (http://b:1): DNS does not resolve the name.",
+                "CONNECT_TIMEOUT|true|One-way link: node a cannot call node b (http://b:1), but b calls it.",
+                "REFUSED|false|Node b (http://b:1) does not answer node a: why.",
+                "INVALID_CERTIFICATE|true|Node b (http://b:1) does not answer node a: why."
+            })
+    void a_link_to_a_peer_has_its_cause(PeerReply.Cause cause, boolean calling, String expected) {
+        String fields = "'node':'b','cause':'%s','calling':%s,'detail'".formatted(cause, calling);
+
+        assertThat(lines(link("DOWN", "why").replace("'detail'", fields), "{}")).containsExactly("PROBLEM " + expected);
     }
 
     private static List<String> lines(String cluster, String raft) {
@@ -111,7 +152,7 @@ class NodeReportTest {
                 "true true|NOTE The Raft group has two members. If one fails, persistent entries cannot be changed.",
                 "true true false|NOTE Node a cannot reach the Raft port of c. One more failure stops changes of persistent entries.",
                 "true true true true false|NOTE Node a cannot reach the Raft port of e.",
-                "true false|PROBLEM Persistent entries cannot be changed: no leader reaches a majority of the members. NOTE Node a cannot reach the Raft port of b."
+                "true false|PROBLEM Node a cannot change persistent entries: it reaches no majority of the members. NOTE Node a cannot reach the Raft port of b."
             })
     void a_group_has_a_note_without_a_spare_member_and_a_problem_without_a_majority(String reachable, String expected) {
         assertThat(problems(HEALTHY, group(reachable)).stream()
