@@ -29,7 +29,7 @@ final class LinkHistory {
     void check(boolean hasCalled, boolean isReachable, @Nullable IOException failure) {
         checksWithoutCall = hasCalled ? 0 : checksWithoutCall + 1;
         boolean calls = checksWithoutCall < PATIENCE;
-        // A member that is starting answers with a failure, and calls nobody yet.
+        // A member that is starting answers with a failure, and sends no requests yet.
         checksWithAnswer = isReachable && failure == null ? checksWithAnswer + 1 : 0;
         if (isReachable || !calls) {
             callsWithoutAnswer = 0;

@@ -32,14 +32,13 @@ public final class StartCheck {
 
     private StartCheck() {}
 
-    public static void requireEnvironment(RaftSettings settings, KnownHosts hosts) throws ObstacleException {
+    public static void requireDirectories(RaftSettings settings) throws ObstacleException {
         DataDirectory.require(settings.dataDir());
         DataDirectory.require(settings.engineDirectory());
-        requirePort(settings, hosts);
     }
 
     /** The engine itself would only report that it does not start, with six stack traces at each attempt. */
-    private static void requirePort(RaftSettings settings, KnownHosts hosts) throws ObstacleException {
+    public static void requirePort(RaftSettings settings, KnownHosts hosts) throws ObstacleException {
         Member self = settings.selfMember().orElse(null);
         if (self == null) {
             return; // The system picks a port.

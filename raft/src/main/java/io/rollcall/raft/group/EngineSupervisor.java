@@ -204,9 +204,10 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
             if (bootstrap.isPresent() && restoredIndex < 0) {
                 restoredIndex = LogReplay.into(table, settings.groupDirectory(), positions);
             }
-            StartCheck.requireEnvironment(settings, hosts);
+            disk.timed(() -> StartCheck.requireDirectories(settings));
+            StartCheck.requirePort(settings, hosts);
             if (lock == null) {
-                lock = DirectoryLock.acquire(settings.dataDir());
+                disk.timed(() -> lock = DirectoryLock.acquire(settings.dataDir()));
             }
             if (divergence.load()) {
                 return;
@@ -217,7 +218,7 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
             if (bootstrap.isEmpty()) {
                 mark.delete();
             }
-            mark.open();
+            disk.timed(mark::open);
             invited.load();
             EngineSafeguards.install();
             if (bootstrap.isPresent()) {

@@ -1,6 +1,5 @@
 package io.rollcall.server.node;
 
-import io.rollcall.client.internal.net.KnownHosts;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;
@@ -59,11 +58,9 @@ final class Persistence implements AutoCloseable {
                                     + " they keep persistent entries together");
             return;
         }
-        KnownHosts hosts =
-                new KnownHosts(KnownHosts.Resolver.SYSTEM, environment.threads("raft-dns", 16), environment::nanos);
         PersistentStore store = environment.store(() -> RaftStore.open(
                 settings.get(),
-                RaftEnvironment.of(environment.wall(), environment.random(), hosts)
+                RaftEnvironment.of(environment.wall(), environment.random(), environment.hosts())
                         .withNodes(node -> urlOf(node, peers.view(), port))
                         .withHeap(new EntryHeap(core.budget(), core.replica()))));
         EntryHealthChecks checks = EntryHealthChecks.create(config, environment, core.replica(), store, peers);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node whose output goes into a pipe that nobody reads. */
+/** A node whose output goes into a pipe that is not read. */
 class BlockedLogIT {
     private final int port = Ports.free(1).get(0);
     private final Process node;
