@@ -16,20 +16,14 @@ import io.rollcall.server.registry.watch.WatchHub;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;
-import java.util.Locale;
-import java.util.NavigableSet;
-import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Type;
 
 /** Finds the records of a name in the current view of the registry. Thread-safe. */
 final class ServiceZone {
-
-    private static final int NAME_BYTES = 100;
 
     private final Domain domain;
     private final HostAddresses hosts;
@@ -45,9 +39,6 @@ final class ServiceZone {
     private final BooleanSupplier isSynchronized;
     private final RestartGrace grace;
     private final DerivedCache<String, ServiceRecords> services;
-
-    /** The application names and aliases that contain a dot, each written backwards, so that a search finds a common end. */
-    private final DerivedCache<Namespace, NavigableSet<String>> dottedNames;
 
     ServiceZone(
             Domain domain,
@@ -69,10 +60,6 @@ final class ServiceZone {
         this.isSynchronized = isSynchronized;
         this.grace = grace;
         this.services = reader.newCache((key, records) -> key.length() + records.bytes());
-        this.dottedNames = reader.newCache((namespace, names) -> 2 * NAME_BYTES
-                + names.stream()
-                        .mapToLong(name -> NAME_BYTES + 2L * name.length())
-                        .sum());
     }
 
     Domain domain() {
@@ -153,7 +140,7 @@ final class ServiceZone {
 
     private ResponseCode absent(CallerList list, QueryName.Service name, boolean isKnown) {
         // NXDOMAIN would tell resolvers that no name below this one exists either (RFC 8020).
-        if (name.isBranch() || hasNamesBelow(list, name)) {
+        if (name.isBranch() || byName.hasNamesBelow(list, name.labels())) {
             return ResponseCode.OK;
         }
         return isKnown || grace.mayDeny() ? ResponseCode.NO_SUCH_NAME : ResponseCode.RESTARTED;
@@ -225,29 +212,5 @@ final class ServiceZone {
         } else if (type == Type.A || type == Type.AAAA) {
             out.answerShuffled(type == Type.A ? addresses.a() : addresses.aaaa());
         }
-    }
-
-    /** Whether the name is the end of an application's name, as {@code acme.cart} is of {@code com.acme.cart}. */
-    private boolean hasNamesBelow(CallerList list, QueryName.Service name) {
-        NavigableSet<String> names = dottedNames.get(list.namespace(), list.version(), grant -> {
-            NavigableSet<String> found = new TreeSet<>();
-            Stream.concat(list.applications().stream(), byName.aliases(list).stream())
-                    .filter(application -> application.indexOf('.') >= 0)
-                    .forEach(application -> {
-                        grant.take(NAME_BYTES + 2L * application.length());
-                        found.add(backwards(application));
-                    });
-            return found;
-        });
-        if (names.isEmpty()) {
-            return false;
-        }
-        String end = backwards("." + name.labels().toUpperCase(Locale.ROOT));
-        String next = names.ceiling(end);
-        return next != null && next.startsWith(end);
-    }
-
-    private static String backwards(String text) {
-        return new StringBuilder(text).reverse().toString();
     }
 }

@@ -6,6 +6,7 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.memory.PinnedList;
 import io.rollcall.server.registry.compose.ComposedViews;
+import io.rollcall.server.registry.view.ApplicationIndex;
 import io.rollcall.server.registry.view.ApplicationView;
 import io.rollcall.server.registry.view.Block;
 import io.rollcall.server.registry.view.BlockCache;
@@ -55,6 +56,16 @@ public final class CallerList {
 
     public int applicationCount() {
         return view.applications().size();
+    }
+
+    ApplicationIndex index() {
+        return view.applications();
+    }
+
+    /** Whether an instance of the application has a virtual address that is not the application's name. */
+    public boolean hasOtherVips(String application) {
+        ApplicationView found = application(application);
+        return found != null && !found.otherVips().isEmpty();
     }
 
     /** The number of instances. */

@@ -1,11 +1,11 @@
 package io.rollcall.server.registry.routing;
 
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.platform.memory.NoRoomException;
 import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.read.DerivedCache;
+import io.rollcall.server.registry.read.NameIndex;
 import io.rollcall.server.registry.read.PinnedEndpoints;
 import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.view.Endpoint;
@@ -13,16 +13,14 @@ import io.rollcall.server.registry.view.ListVersion;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,16 +30,10 @@ import org.jspecify.annotations.Nullable;
 public final class Services {
     private static final String GROUP_SEPARATOR = "@@";
 
-    /** The heap of an alias or of one of its instances, apart from the characters. */
-    private static final int ENTRY_BYTES = 150;
-
-    private final DerivedCache<Namespace, Aliases> aliases;
-
-    /** @param ids the instances of each alias in upper case, by application */
-    private record Aliases(Map<String, Map<String, Set<String>>> ids, long bytes) {}
+    private final DerivedCache<Namespace, NameIndex<Aliases>> aliases;
 
     public Services(RegistryReader reader) {
-        this.aliases = reader.newCache((namespace, found) -> found.bytes);
+        this.aliases = reader.newCache((namespace, found) -> found.bytes());
     }
 
     /** The version of the instances of a name; null if it has none. */
@@ -52,23 +44,27 @@ public final class Services {
         }
         ListVersion all = list.version();
         try {
-            return index(list).ids.containsKey(upper(name)) ? all : null;
+            return applications(index(list), upper(name)).findAny().isPresent() ? all : null;
         } catch (NoRoomException refused) {
             // The name may exist. A read of its instances reports the refusal.
             return all;
         }
     }
 
-    /** Whether {@link #version} can answer without a search of the namespace. */
+    /** Whether {@link #version} can answer without an update of the index. */
     public boolean isReady(CallerList list, String name) {
         return list.has(name)
                 || list.applicationCount() == 0
                 || aliases.ready(list.namespace(), list.version()) != null;
     }
 
-    /** The aliases in upper case. */
-    public Set<String> aliases(CallerList list) {
-        return index(list).ids.keySet();
+    /** Whether the labels end a longer name or alias, as {@code acme.cart} ends {@code com.acme.cart}. */
+    public boolean hasNamesBelow(CallerList list, String labels) {
+        String ending = "." + upper(labels);
+        NameIndex<Aliases> index = index(list);
+        return index.candidates(ending.hashCode())
+                .anyMatch(application ->
+                        application.endsWith(ending) || of(index, application).hasEnding(ending));
     }
 
     /** Like {@link CallerList#endpoints}. */
@@ -76,19 +72,20 @@ public final class Services {
         if (list.has(name)) {
             return list.endpoints(name);
         }
-        Map<String, Set<String>> parts = ofAlias(list, name);
+        String alias = upper(name);
+        NameIndex<Aliases> index = index(list);
         // The iterator of a flattened stream would buffer all endpoints of an application.
         return () -> new Iterator<>() {
-            private final Iterator<Map.Entry<String, Set<String>>> rest =
-                    parts.entrySet().iterator();
+            private final Iterator<String> rest =
+                    applications(index, alias).sorted().iterator();
             private Iterator<Endpoint> part = Collections.emptyIterator();
 
             @Override
             public boolean hasNext() {
                 while (!part.hasNext() && rest.hasNext()) {
-                    Map.Entry<String, Set<String>> next = rest.next();
-                    part = list.endpoints(next.getKey()).stream()
-                            .filter(endpoint -> next.getValue().contains(endpoint.id()))
+                    String next = rest.next();
+                    part = list.endpoints(next).stream()
+                            .filter(of(index, next).selector(alias))
                             .iterator();
                 }
                 return part.hasNext();
@@ -115,45 +112,54 @@ public final class Services {
             lists.get().pinnedEndpoints(name).writeTo(writer);
             return;
         }
-        for (Map.Entry<String, Set<String>> part : ofAlias(lists.get(), name).entrySet()) {
-            lists.get().pinnedEndpoints(part.getKey()).writeTo(endpoint -> {
-                if (part.getValue().contains(endpoint.id())) {
+        String alias = upper(name);
+        for (String application :
+                applications(index(lists.get()), alias).sorted().toList()) {
+            Selection part = select(lists.get(), application, alias);
+            part.endpoints.writeTo(endpoint -> {
+                if (part.selector.test(endpoint)) {
                     writer.write(endpoint);
                 }
             });
         }
     }
 
-    private Map<String, Set<String>> ofAlias(CallerList list, String name) {
-        return index(list).ids.getOrDefault(upper(name), Map.of());
+    /** Both parts come from the same list. */
+    private record Selection(PinnedEndpoints endpoints, Predicate<Endpoint> selector) {}
+
+    private Selection select(CallerList list, String application, String alias) {
+        return new Selection(
+                list.pinnedEndpoints(application), of(index(list), application).selector(alias));
     }
 
-    private Aliases index(CallerList list) {
+    private static Stream<String> applications(NameIndex<Aliases> index, String alias) {
+        return index.candidates(alias.hashCode())
+                .filter(application -> of(index, application).has(alias));
+    }
+
+    private static Aliases of(NameIndex<Aliases> index, String application) {
+        return Objects.requireNonNullElse(index.value(application), Aliases.NONE);
+    }
+
+    private NameIndex<Aliases> index(CallerList list) {
         // Callers choose the namespace, so an empty one gets no entry in the cache.
         return list.applicationCount() == 0
-                ? new Aliases(Map.of(), 0)
-                : aliases.get(list.namespace(), list.version(), grant -> search(list, grant));
+                ? NameIndex.empty()
+                : aliases.get(list.namespace(), list.version(), grant -> update(list, grant));
     }
 
-    private Aliases search(CallerList list, Grant grant) {
-        Map<String, Map<String, Set<String>>> ids = new HashMap<>();
-        long bytes = ENTRY_BYTES;
-        for (String application : list.applications()) {
-            for (LiveInstance instance : list.instances(application)) {
-                for (String alias : aliasesOf(application, instance.encoded().vips())) {
-                    long more = 2L
-                            * (ENTRY_BYTES
-                                    + alias.length()
-                                    + instance.key().id().length());
-                    grant.take(more);
-                    bytes += more;
-                    ids.computeIfAbsent(alias, unused -> new TreeMap<>())
-                            .computeIfAbsent(application, unused -> new TreeSet<>())
-                            .add(instance.key().id());
-                }
-            }
-        }
-        return new Aliases(ids, bytes);
+    private NameIndex<Aliases> update(CallerList list, Grant grant) {
+        NameIndex<Aliases> before = Objects.requireNonNullElseGet(aliases.last(list.namespace()), NameIndex::empty);
+        return before.updated(
+                list,
+                grant,
+                application -> hasOnlyPlainName(list, application)
+                        ? null
+                        : Aliases.read(application, list.instances(application), grant));
+    }
+
+    private static boolean hasOnlyPlainName(CallerList list, String application) {
+        return !application.contains(".") && !application.contains(GROUP_SEPARATOR) && !list.hasOtherVips(application);
     }
 
     /** The aliases in upper case of an instance with these virtual addresses. */

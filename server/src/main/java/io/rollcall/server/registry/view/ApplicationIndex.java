@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Look-ups ignore the namespace of a name, so that an index can hold borrowed applications.
  */
 public final class ApplicationIndex implements ListVersion {
-    private static final int ROWS = 256;
+    public static final int ROWS = 256;
+
     private static final ApplicationView[] NONE = {};
 
     public static final ApplicationIndex EMPTY = new ApplicationIndex(
@@ -46,7 +47,16 @@ public final class ApplicationIndex implements ListVersion {
         return counts;
     }
 
-    private static int row(String name) {
+    /** An object that each change in a row replaces; null if the row is empty. It keeps the row's instances in memory. */
+    public @Nullable Object versionOfRow(int row) {
+        return rows[row].length == 0 ? null : rows[row];
+    }
+
+    public List<ApplicationView> inRow(int row) {
+        return List.of(rows[row]);
+    }
+
+    public static int row(String name) {
         int hash = Namespace.shown(name).hashCode();
         return (hash ^ (hash >>> 8) ^ (hash >>> 16)) & (ROWS - 1);
     }
