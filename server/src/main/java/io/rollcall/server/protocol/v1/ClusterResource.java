@@ -6,6 +6,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.eureka.EurekaPeerView;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.peer.PeerAddress;
+import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.cluster.KnownNode;
 import io.rollcall.server.cluster.ClusterReport;
@@ -168,7 +169,9 @@ public record ClusterResource(NodeContext node) {
                 peer.node().map(NodeId::name).orElse(null),
                 peer.link().name(),
                 textOrNull(peer.detail()),
-                peer.link() == ClusterView.Link.DOWN ? peer.cause().name() : null,
+                peer.link() == ClusterView.Link.DOWN || peer.cause() != PeerReply.Cause.OTHER
+                        ? peer.cause().name()
+                        : null,
                 peer.life() == ClusterView.Life.CALLING,
                 report.entries(peer.address()),
                 peer.queued(),

@@ -28,6 +28,7 @@ public final class NodeRules {
         List<Finding> found = new ArrayList<>();
         readiness(cluster).ifPresent(found::add);
         cluster.mesh().missing().forEach(missing -> link(cluster, missing).ifPresent(found::add));
+        found.addAll(lostLargeMessages(cluster));
         found.addAll(hiddenInstances(cluster));
         found.addAll(eurekaServers(cluster));
         found.addAll(RemoteRules.of(cluster.node(), cluster.remotes()));
@@ -94,6 +95,17 @@ public final class NodeRules {
                         "One-way link: node " + node + " cannot call " + called + ", but " + peer.node() + " calls it.",
                         lookAt("the firewall from node " + node + " to that port, and " + hint)))
                 : Optional.empty();
+    }
+
+    /** Such a link is up most of the time, so the mesh does not count it as missing. */
+    private static List<Finding> lostLargeMessages(ClusterDocument cluster) {
+        return cluster.peers().stream()
+                .filter(peer -> "LARGE_MESSAGES_LOST".equals(peer.cause()))
+                .map(peer -> Finding.problem(
+                        "Small messages pass between node " + cluster.node() + " and " + peer.address()
+                                + ", but large ones time out.",
+                        lookAt("the MTU of both hosts and of the network between them")))
+                .toList();
     }
 
     private static String failure(ClusterDocument cluster, String address) {

@@ -63,6 +63,17 @@ class NodeReportTest {
     }
 
     @Test
+    void a_link_that_is_up_but_loses_large_messages_points_to_the_mtu() {
+        String cluster = "{'node':'a','ready':true,'mesh':{'missing':[]},"
+                + "'peers':[{'address':'http://b:1','link':'UP','cause':'LARGE_MESSAGES_LOST'}]}";
+
+        assertThat(problems(cluster, "{'state':'NONE'}"))
+                .singleElement()
+                .asString()
+                .contains("http://b:1", "MTU");
+    }
+
+    @Test
     void a_node_that_stepped_back_blames_its_name_and_no_link() {
         String cluster = link("ONE_WAY", "")
                 .replace(
