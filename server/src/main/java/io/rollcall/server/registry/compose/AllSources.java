@@ -1,58 +1,98 @@
 package io.rollcall.server.registry.compose;
 
 import io.rollcall.client.settings.ApplicationPattern;
-import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.registry.compose.Borrowing.Choice;
 import io.rollcall.server.registry.view.ApplicationView;
 import io.rollcall.server.registry.view.RegistryView;
-import java.util.ArrayList;
-import java.util.HashSet;
+import io.rollcall.server.registry.view.RegistryView.Part;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** The sources of one namespace at one moment. It finds what {@link Borrowing} needs for each application. Immutable. */
-final class AllSources {
-    private final Layer.Inputs inputs;
-
-    /** The names and virtual addresses of the living own instances. */
-    private final Set<String> served = new HashSet<>();
-
-    AllSources(Layer.Inputs inputs) {
-        this.inputs = inputs;
-        for (ApplicationView application : inputs.own().applications().all()) {
-            Source own = inputs.doubts().source(application);
-            if (own.hasLiving()) {
-                served.add(Namespace.shown(application.name()));
-                if (own.hasAliases()) {
-                    own.aliasesOfLiving().forEach(served::add);
-                }
+/**
+ * The sources of one namespace at one moment. Names have no namespace. Immutable.
+ *
+ * @param exceptions patterns of the applications that are never borrowed
+ */
+record AllSources(RegistryView own, List<RegistryView> lent, Doubts doubts, List<String> exceptions) {
+    /** The sorted names of the applications for which a source has other instances, deltas or doubts. */
+    Set<String> changedSince(AllSources before) {
+        Set<String> names = own.partsChangedSince(before.own);
+        for (int i = 0; i < lent.size(); i++) {
+            names.addAll(lent.get(i).partsChangedSince(before.lent.get(i)));
+            if (!doubts.stale().equals(before.doubts.stale())) {
+                names.addAll(lent.get(i).applications().names());
             }
         }
+        doubts.heldDifferently(before.doubts).forEach(name -> names.add(name.shown()));
+        return names;
     }
 
-    Set<String> served() {
-        return served;
+    Optional<Source> own(String name) {
+        return Optional.ofNullable(own.applications().get(name)).map(doubts::source);
     }
 
-    Borrowing of(String name) {
-        List<Source> fallbacks = new ArrayList<>(inputs.lent().size());
-        List<String> taken = new ArrayList<>(served.contains(name) ? List.of(name) : List.of());
-        for (RegistryView lent : inputs.lent()) {
-            ApplicationView application = lent.applications().get(name);
-            if (application != null) {
-                Source fallback = inputs.doubts().source(application);
-                fallbacks.add(fallback);
-                if (!served.isEmpty() && fallback.hasAliases()) {
-                    fallback.aliases().filter(served::contains).forEach(taken::add);
-                }
-            }
-        }
-        ApplicationView own = inputs.own().applications().get(name);
+    List<Source> fallbacks(String name) {
+        return lent.stream()
+                .flatMap(view -> Stream.ofNullable(view.applications().get(name)))
+                .map(doubts::source)
+                .toList();
+    }
+
+    /** The virtual addresses that the living own instances of an application serve. */
+    Set<String> servedAliases(String name) {
+        return own(name).stream().flatMap(Source::aliasesOfLiving).collect(Collectors.toSet());
+    }
+
+    Set<String> offeredAliases(String name) {
+        return fallbacks(name).stream().flatMap(Source::aliases).collect(Collectors.toSet());
+    }
+
+    boolean hasLiving(String name) {
+        // A virtual address can contain a slash, which a look-up would take for the end of a namespace.
+        return !name.contains("/") && own(name).filter(Source::hasLiving).isPresent();
+    }
+
+    /** @param served has the {@link #servedAliases} of all applications */
+    Borrowing of(String name, AliasTable served) {
+        List<Source> fallbacks = fallbacks(name);
         return new Borrowing(
                 name,
-                own == null ? null : inputs.doubts().source(own),
+                own(name).orElse(null),
                 fallbacks,
-                taken.size() == 1 ? Set.of(taken.get(0)) : Set.copyOf(taken),
-                !inputs.exceptions().isEmpty()
-                        && inputs.exceptions().stream().anyMatch(pattern -> ApplicationPattern.matches(pattern, name)));
+                Stream.concat(Stream.of(name), fallbacks.stream().flatMap(Source::aliases))
+                        .filter(each -> served.has(each) || hasLiving(each))
+                        .collect(Collectors.toUnmodifiableSet()),
+                exceptions.stream().anyMatch(pattern -> ApplicationPattern.matches(pattern, name)));
+    }
+
+    /** The chosen instances with the deltas of their source. */
+    Part part(String name, Choice choice) {
+        Part source = lent.stream()
+                .map(view -> view.part(name))
+                .filter(part -> part.listed() != null && part.listed().name().equals(choice.storedName()))
+                .findFirst()
+                .orElseGet(() -> own.part(name));
+        return new Part(choice.shown(), choice.restOf(source.gone()), choice.restOf(source.changed()));
+    }
+
+    /** The removals of all instances that a client may hold from before a switch, and that are not chosen now. */
+    @Nullable
+    ApplicationView displaced(Borrowing borrowing, @Nullable ApplicationView chosen) {
+        SortedMap<String, LiveInstance> gone = new TreeMap<>();
+        Stream.concat(Stream.of(own), borrowing.isExcepted() ? Stream.empty() : lent.stream())
+                .flatMap(source -> Stream.of(source.recent().gone(), source.applications()))
+                .flatMap(index -> Stream.ofNullable(index.get(borrowing.name())))
+                .filter(application -> !application.equals(chosen))
+                .flatMap(application -> application.instances().stream())
+                .filter(shown -> chosen == null || chosen.get(shown.key().id()) == null)
+                .forEach(shown -> gone.put(shown.key().id(), shown.deleted(shown.lastUpdatedMillis())));
+        return ApplicationView.ofAny(gone);
     }
 }

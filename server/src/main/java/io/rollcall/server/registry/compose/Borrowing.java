@@ -37,6 +37,11 @@ record Borrowing(String name, @Nullable Source own, List<Source> fallbacks, Set<
             return !storedName().equals(other.storedName()) || !leftOut.equals(other.leftOut);
         }
 
+        @Nullable
+        ApplicationView restOf(@Nullable ApplicationView some) {
+            return some == null || leftOut.isEmpty() ? some : some.without(leftOut);
+        }
+
         /** Empty if callers get nothing. */
         String storedName() {
             return shown == null ? "" : shown.name();

@@ -53,16 +53,14 @@ public final class ComposedViews {
     /** What callers of a namespace see, including what it borrows. */
     public RegistryView current(Namespace namespace) {
         List<Namespace> lenders = fallbacks.of(namespace);
-        return lenders.isEmpty() ? publisher.own(namespace) : borrowed.current(namespace, lenders).view;
+        return lenders.isEmpty() ? publisher.own(namespace) : borrowed.current(namespace, lenders);
     }
 
     /** Explains the choice for an application, whose name may have any letter case. Empty without fallbacks. */
     public Optional<Ranking> ranking(Namespace namespace, String application) {
-        return Optional.of(fallbacks.of(namespace))
-                .filter(lenders -> !lenders.isEmpty())
-                .map(lenders -> new AllSources(borrowed.current(namespace, lenders).inputs)
-                        .of(InstanceKey.appName(application))
-                        .explain());
+        return borrows(namespace)
+                ? Optional.of(borrowed.explain(namespace, InstanceKey.appName(application)))
+                : Optional.empty();
     }
 
     /** Replaces the ids of the instances that any node holds, by application. The map must not change afterwards. */
@@ -207,7 +205,7 @@ public final class ComposedViews {
         public void expire(long oldestNanos) {
             lent.addPending();
             borrowed.expire(oldestNanos);
-            unions.trim();
+            unions.updateAll();
         }
     }
 }

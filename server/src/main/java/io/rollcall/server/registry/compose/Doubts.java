@@ -5,7 +5,9 @@ import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.view.ApplicationView;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The facts that lower a {@link Rank}, and that no view shows. Immutable.
@@ -20,6 +22,13 @@ record Doubts(Map<StoredName, Set<String>> held, Set<Namespace> stale) {
         Set<Namespace> next = new HashSet<>(stale);
         boolean isChange = isStale ? next.add(remote) : next.remove(remote);
         return isChange ? new Doubts(held, Set.copyOf(next)) : this;
+    }
+
+    Stream<StoredName> heldDifferently(Doubts other) {
+        return held.equals(other.held)
+                ? Stream.empty()
+                : Stream.concat(held.keySet().stream(), other.held.keySet().stream())
+                        .filter(name -> !Objects.equals(held.get(name), other.held.get(name)));
     }
 
     Source source(ApplicationView application) {

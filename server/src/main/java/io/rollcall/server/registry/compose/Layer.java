@@ -1,213 +1,182 @@
 package io.rollcall.server.registry.compose;
 
-import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.compose.Borrowing.Choice;
-import io.rollcall.server.registry.view.ApplicationIndex;
 import io.rollcall.server.registry.view.ApplicationView;
-import io.rollcall.server.registry.view.RecentChanges;
 import io.rollcall.server.registry.view.RegistryView;
-import java.util.ArrayList;
+import io.rollcall.server.registry.view.RegistryView.Part;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The choices for some applications, laid over those of a base, and the view that results. It compares each choice with
- * that of the previous layer, so the deltas report a <i>switch</i> whatever has caused it. Immutable.
+ * The list of a namespace with fallbacks. Each {@link #step} chooses again only for the applications that a change concerns.
+ *
+ * <p>The <i>offer</i> of a rule is the layer of all its namespaces without instances. Any other layer has entries only for the
+ * applications that its own instances concern, and takes the rest from the offer. A borrowed instance therefore keeps the
+ * stored key of its origin, which no answer shows.
+ *
+ * <p>Any thread may read the {@link #state}. The monitor of {@link BorrowedViews} guards the rest.
  */
-@SuppressWarnings("ReferenceEquality") // views are immutable, so a change has a new identity
 final class Layer {
-    static final Layer EMPTY = new Layer();
-
     /** A removal that a switch causes. It shares its statement with the instance that is no longer chosen. */
     private static final int REMOVAL_BYTES = 64;
 
     private static final int ENTRY_BYTES = 250;
 
-    /** @param exceptions patterns of the applications that are never borrowed */
-    record Inputs(RegistryView own, List<RegistryView> lent, Doubts doubts, List<String> exceptions) {}
+    /** @param below the view of the offer; empty in the offer itself */
+    record State(AllSources sources, RegistryView below, RegistryView view) {}
 
-    /** @param switchedNanos null unless the deltas still include a switch */
-    record Entry(Borrowing borrowing, Choice choice, @Nullable Long switchedNanos) {}
+    /** Receives each choice whose sources or doubts have changed. */
+    interface Listener {
+        /** A choice is <i>unreported</i> if it is a switch without a change of the instances of its application. */
+        void chosen(Borrowing borrowing, Choice choice, boolean isUnreported);
+    }
 
-    /**
-     * The circumstances of a new layer.
-     *
-     * @param oldestNanos deltas no longer include earlier switches
-     * @param room bytes for the removals of switches. Without them, a client holds more instances than the delta's hash code
-     *     says, and reads the full list
-     * @param chosen gets the previous and the new entry of each application that was chosen again
-     */
-    record Update(long nanos, long oldestNanos, long room, BiConsumer<@Nullable Entry, Entry> chosen) {}
+    private record Entry(Borrowing borrowing, Choice choice, long removalBytes) {}
 
-    final Inputs inputs;
-    final Layer base;
-    final RegistryView view;
-    final long removalBytes;
-
-    /** By the name without the namespace. */
+    private final @Nullable Layer offer;
+    private final HeapBudget budget;
+    private final AliasTable served;
+    private final AliasTable offered;
     private final Map<String, Entry> entries = new HashMap<>();
 
-    /** The applications that have another virtual address than their name in a fallback. */
-    private final List<String> aliased = new ArrayList<>();
+    /** The times of the switches that the deltas still include, oldest first. */
+    private final Map<String, Long> switchedNanos = new LinkedHashMap<>(16, 0.75f, true);
 
-    private Layer() {
-        inputs = new Inputs(RegistryView.EMPTY, List.of(), Doubts.NONE, List.of());
-        base = this;
-        view = RegistryView.EMPTY;
-        removalBytes = 0;
+    private volatile State state;
+
+    /** Creates an empty offer. */
+    Layer(int fallbacks, HeapBudget budget) {
+        this.offer = null;
+        this.budget = budget;
+        this.served = new AliasTable(budget);
+        this.offered = new AliasTable(budget);
+        RegistryView none = RegistryView.EMPTY;
+        this.state = new State(
+                new AllSources(none, Collections.nCopies(fallbacks, none), Doubts.NONE, List.of()), none, none);
+    }
+
+    Layer(Layer offer) {
+        this.offer = offer;
+        this.budget = offer.budget;
+        this.served = new AliasTable(budget);
+        this.offered = offer.offered;
+        this.state = new State(offer.state.sources, offer.state.view, offer.state.view);
+    }
+
+    State state() {
+        return state;
+    }
+
+    Ranking explain(String name) {
+        return state.sources.of(name, served).explain();
     }
 
     /**
-     * @param base {@link #EMPTY} for a layer without own instances; otherwise such a layer of the same fallbacks
-     * @param previous what callers got so far; {@code base} for the first layer
+     * Brings the list and its deltas up to date. The offer must have taken its step for the same fallbacks and doubts.
+     *
+     * @param oldestNanos deltas no longer include earlier switches
      */
-    Layer(Inputs inputs, Layer base, Layer previous, Update update) {
-        this.inputs = inputs;
-        this.base = base;
-        chooseAll(previous, update);
-        ApplicationIndex chosen = over(base.view.applications(), entry -> entry.choice.shown());
-        Map<String, ApplicationView> removals = new HashMap<>();
-        removalBytes = findRemovals(removals, update.room);
-        RecentChanges below = base.view.recent();
-        view = new RegistryView(
-                Math.max(previous.view.version() + 1, inputs.own.version() + base.view.version()),
-                // Cached lists stay valid if only an application changed that is not shown.
-                previous.view.applications().hasSame(chosen) ? previous.view.applications() : chosen,
-                new RecentChanges(
-                        over(
-                                below.gone(),
-                                entry -> entry.switchedNanos == null
-                                        ? recent(entry, RecentChanges::gone)
-                                        : removals.get(entry.borrowing.name())),
-                        over(
-                                below.shown(),
-                                entry -> entry.switchedNanos == null
-                                        ? recent(entry, RecentChanges::shown)
-                                        : entry.choice.shown())));
-    }
+    void step(AllSources sources, long nanos, long oldestNanos, Listener listener) {
+        State before = state;
+        RegistryView below = offer == null ? RegistryView.EMPTY : offer.state.view;
+        Set<String> names = sources.changedSince(before.sources);
+        List.copyOf(names).forEach(name -> updateAliases(name, before.sources, sources, names));
+        names.addAll(below.partsChangedSince(before.below));
+        List<String> expired = switchedNanos.entrySet().stream()
+                .takeWhile(switched -> switched.getValue() - oldestNanos < 0)
+                .map(Map.Entry::getKey)
+                .toList();
+        expired.forEach(switchedNanos::remove);
+        names.addAll(expired);
 
-    private void chooseAll(Layer previous, Update update) {
-        AllSources allSources = new AllSources(inputs);
-        Set<String> concerned = concerned(allSources);
-        Set<String> names = new HashSet<>(concerned);
-        if (previous != base) {
-            names.addAll(previous.entries.keySet());
-        }
+        Map<String, Part> parts = new HashMap<>();
         for (String name : names) {
-            Entry before = previous.entries.getOrDefault(name, previous.base.entries.get(name));
-            Entry now = next(before, allSources.of(name), update);
-            if (now != before || previous == base || !previous.entries.containsKey(name)) {
-                update.chosen.accept(before, now);
-            }
-            if (now.switchedNanos != null || concerned.contains(name)) {
-                entries.put(name, now);
-            }
-            if (base == EMPTY && now.borrowing.fallbacks().stream().anyMatch(Source::hasAliases)) {
-                aliased.add(name);
-            }
+            parts.put(name, choose(name, sources, nanos, listener).orElseGet(() -> below.part(name)));
         }
+        long version = Math.max(before.view.version() + 1, sources.own().version() + below.version());
+        state = new State(sources, below, parts.isEmpty() ? before.view : before.view.withParts(parts, version, below));
     }
 
-    /** The applications whose choice can differ from that of the base. */
-    private Set<String> concerned(AllSources allSources) {
-        Set<String> names = new HashSet<>(inputs.own.applications().names());
-        names.addAll(inputs.own.recent().gone().names());
-        if (base == EMPTY) {
-            inputs.lent.forEach(lent -> names.addAll(lent.applications().names()));
+    /** If own instances begin or cease to serve a name, that concerns all applications that a fallback has under it. */
+    private void updateAliases(String name, AllSources before, AllSources now, Set<String> concerned) {
+        if (offer == null) {
+            offered.replace(name, before.offeredAliases(name), now.offeredAliases(name));
+            return;
         }
-        allSources.served().stream().filter(base.entries::containsKey).forEach(names::add);
-        for (String name : base.aliased) {
-            if (!names.contains(name) && !allSources.of(name).served().isEmpty()) {
-                names.add(name);
-            }
+        List<String> turned = served.replace(name, before.servedAliases(name), now.servedAliases(name));
+        if (before.hasLiving(name) != now.hasLiving(name)) {
+            turned.add(name);
         }
-        return names;
+        turned.stream().filter(offer.entries::containsKey).forEach(concerned::add);
+        turned.stream().flatMap(offered::applications).forEach(concerned::add);
     }
 
-    private static Entry next(@Nullable Entry before, Borrowing borrowing, Update update) {
-        Long switched = before == null || isExpired(before, update.oldestNanos) ? null : before.switchedNanos;
-        if (before != null && before.borrowing.equals(borrowing)) {
-            return Objects.equals(switched, before.switchedNanos) ? before : new Entry(borrowing, before.choice, null);
+    /** Empty if the application needs no entry. */
+    private Optional<Part> choose(String name, AllSources sources, long nanos, Listener listener) {
+        Borrowing borrowing = sources.of(name, served);
+        boolean isConcerned = borrowing.own() != null
+                || sources.own().recent().gone().get(name) != null
+                || (!borrowing.fallbacks().isEmpty()
+                        && (offer == null || !borrowing.served().isEmpty()));
+        Entry known = forget(name);
+        if (known == null && !isConcerned) {
+            return Optional.empty();
         }
+        Choice choice = known != null && known.borrowing.equals(borrowing)
+                ? known.choice
+                : chooseAgain(known, borrowing, nanos, listener);
+        boolean isSwitched = switchedNanos.containsKey(name);
+        if (!isSwitched && !isConcerned) {
+            return Optional.empty();
+        }
+        ApplicationView removals = isSwitched ? sources.displaced(borrowing, choice.shown()) : null;
+        long bytes =
+                removals == null ? 0 : (long) REMOVAL_BYTES * removals.counts().total();
+        // Without the removals, a client holds more instances than the delta's hash code says, and reads the full list.
+        boolean fits = bytes > 0 && budget.tryTake(Share.DELTAS, bytes);
+        entries.put(name, new Entry(borrowing, choice, fits ? bytes : 0));
+        budget.take(Share.REGISTRY, ENTRY_BYTES);
+        return Optional.of(
+                isSwitched
+                        ? new Part(choice.shown(), fits ? removals : null, choice.shown())
+                        : sources.part(name, choice));
+    }
+
+    private Choice chooseAgain(@Nullable Entry known, Borrowing borrowing, long nanos, Listener listener) {
+        String name = borrowing.name();
         Choice choice = borrowing.choose();
-        if (choice.isSwitchFrom(before == null ? Choice.NOTHING : before.choice)) {
-            switched = update.nanos;
+        boolean isSwitch = choice.isSwitchFrom(
+                known == null ? new Choice(Rank.NONE, state.view.applications().get(name), Set.of()) : known.choice);
+        // A new entry hides the deltas of the offer, so it must repeat a switch that they include.
+        if (isSwitch || (known == null && offer != null && offer.switchedNanos.containsKey(name))) {
+            switchedNanos.put(name, nanos);
         }
-        return new Entry(borrowing, choice, switched);
+        listener.chosen(
+                borrowing,
+                choice,
+                isSwitch && state.sources.of(name, served).applications().equals(borrowing.applications()));
+        return choice;
     }
 
-    private static boolean isExpired(Entry entry, long oldestNanos) {
-        return entry.switchedNanos != null && entry.switchedNanos - oldestNanos < 0;
-    }
-
-    private ApplicationIndex over(ApplicationIndex below, Function<Entry, @Nullable ApplicationView> part) {
-        return below.replaced(
-                entries.keySet(), (name, hidden) -> part.apply(Objects.requireNonNull(entries.get(name))));
-    }
-
-    /** The changes of the chosen source. */
-    private @Nullable ApplicationView recent(Entry entry, Function<RecentChanges, ApplicationIndex> kind) {
-        Choice choice = entry.choice;
-        for (RegistryView source : choice.rank() == Rank.OWN ? List.of(inputs.own) : sources(entry)) {
-            ApplicationView changed = kind.apply(source.recent()).get(entry.borrowing.name());
-            if (changed != null
-                    && (choice.shown() == null
-                            ? source == inputs.own
-                            : changed.name().equals(choice.storedName()))) {
-                return choice.leftOut().isEmpty() ? changed : changed.without(choice.leftOut());
-            }
+    private @Nullable Entry forget(String name) {
+        Entry known = entries.remove(name);
+        if (known != null) {
+            budget.giveBack(Share.REGISTRY, ENTRY_BYTES);
+            budget.giveBack(Share.DELTAS, known.removalBytes);
         }
-        return null;
+        return known;
     }
 
-    private List<RegistryView> sources(Entry entry) {
-        List<RegistryView> sources = new ArrayList<>(entry.borrowing.isExcepted() ? List.of() : inputs.lent);
-        sources.add(0, inputs.own);
-        return sources;
-    }
-
-    /** Returns their bytes. */
-    private long findRemovals(Map<String, ApplicationView> removals, long room) {
-        long bytes = 0;
-        for (Entry entry : entries.values()) {
-            List<LiveInstance> gone = entry.switchedNanos == null ? List.of() : displaced(entry);
-            long more = (long) REMOVAL_BYTES * gone.size();
-            if (more > 0 && bytes + more <= room) {
-                removals.put(entry.borrowing.name(), ApplicationView.of(gone));
-                bytes += more;
-            }
-        }
-        return bytes;
-    }
-
-    /** The removals of all instances that a client may hold from before a switch, and that are not chosen now. */
-    private List<LiveInstance> displaced(Entry entry) {
-        ApplicationView chosen = entry.choice.shown();
-        Map<String, LiveInstance> gone = new TreeMap<>();
-        sources(entry).stream()
-                .flatMap(source -> Stream.of(source.recent().gone(), source.applications()))
-                .flatMap(index -> Stream.ofNullable(index.get(entry.borrowing.name())))
-                .filter(application -> application != chosen)
-                .flatMap(application -> application.instances().stream())
-                .filter(shown -> chosen == null || chosen.get(shown.key().id()) == null)
-                .forEach(shown -> gone.put(shown.key().id(), shown.deleted(shown.lastUpdatedMillis())));
-        return List.copyOf(gone.values());
-    }
-
-    boolean hasSwitchBefore(long oldestNanos) {
-        return entries.values().stream().anyMatch(entry -> isExpired(entry, oldestNanos));
-    }
-
-    long entryBytes() {
-        return (long) ENTRY_BYTES * entries.size();
+    /** Gives the heap back, after a step without own instances. */
+    void close() {
+        List.copyOf(entries.keySet()).forEach(this::forget);
     }
 }

@@ -4,24 +4,21 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.registry.view.ApplicationIndex;
 import io.rollcall.server.registry.view.ApplicationView;
-import io.rollcall.server.registry.view.RecentChanges;
 import io.rollcall.server.registry.view.RegistryView;
-import java.util.HashSet;
+import io.rollcall.server.registry.view.RegistryView.Part;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Adds the instances of remotes to a view, for Eureka's {@code regions=}. Thread-safe. */
-@SuppressWarnings("ReferenceEquality") // views are immutable, so a change has a new identity
 final class RegionUnions {
-    /** Callers choose the regions. A union shares its instances with the views, and lives until one of them changes. */
+    /** Callers choose the regions. A union shares its instances with the views. */
     private static final int MOST_KEPT = 16;
 
     private final Function<Namespace, RegistryView> listed;
@@ -31,16 +28,7 @@ final class RegionUnions {
 
     private record Key(Namespace namespace, List<Namespace> regions) {}
 
-    private record Union(List<RegistryView> parts, RegistryView view) {
-        boolean isOf(List<RegistryView> current) {
-            for (int i = 0; i < parts.size(); i++) {
-                if (parts.get(i) != current.get(i)) {
-                    return false;
-                }
-            }
-            return true;
-        }
-    }
+    private record Union(List<RegistryView> sources, RegistryView view) {}
 
     RegionUnions(Function<Namespace, RegistryView> listed, Function<Namespace, RegistryView> copies) {
         this.listed = listed;
@@ -49,65 +37,57 @@ final class RegionUnions {
 
     RegistryView view(Namespace namespace, List<Namespace> regions) {
         Key key = new Key(namespace, regions);
-        List<RegistryView> parts = parts(key);
         Union known = unions.getIfPresent(key);
-        if (known == null || !known.isOf(parts)) {
-            known = new Union(parts, parts.stream().reduce(RegionUnions::union).orElseThrow());
+        List<RegistryView> sources = sources(key);
+        if (known == null || !known.sources.equals(sources)) {
+            known = next(known, sources);
             unions.put(key, known);
         }
         return known.view;
     }
 
-    private List<RegistryView> parts(Key key) {
+    /** Of two instances with the same id, that of the earlier source counts. */
+    private List<RegistryView> sources(Key key) {
         return Stream.concat(
                         Stream.of(listed.apply(key.namespace)),
                         key.regions.stream().map(copies))
                 .toList();
     }
 
-    /** Drops outdated unions, which keep replaced instances in memory. Must be called regularly. */
-    void trim() {
-        unions.asMap().entrySet().removeIf(kept -> !kept.getValue().isOf(parts(kept.getKey())));
+    /** Must be called regularly, because an outdated union keeps replaced instances in memory. */
+    void updateAll() {
+        List.copyOf(unions.asMap().keySet()).forEach(key -> view(key.namespace, key.regions));
     }
 
-    /** Of two instances with the same id, that of {@code first} counts. */
-    private static RegistryView union(RegistryView first, RegistryView second) {
-        ApplicationIndex all = second.applications()
-                .replaced(Set.copyOf(first.applications().names()), (name, theirs) -> {
-                    ApplicationView ours =
-                            Objects.requireNonNull(first.applications().get(name));
-                    return theirs == null || theirs == ours ? ours : theirs.with(ours.instances());
-                });
-        List<ApplicationIndex> changes = List.of(
-                second.recent().gone(),
-                second.recent().shown(),
-                first.recent().gone(),
-                first.recent().shown());
-        Set<String> names = new HashSet<>();
-        changes.forEach(index -> names.addAll(index.names()));
-        return new RegistryView(
-                first.version() + second.version(),
-                all,
-                new RecentChanges(
-                        ApplicationIndex.EMPTY.replaced(names, (name, none) -> changed(name, changes, all, false)),
-                        ApplicationIndex.EMPTY.replaced(names, (name, none) -> changed(name, changes, all, true))));
-    }
-
-    /** The changed instances of an application that the union lists, or those that it does not. */
-    private static @Nullable ApplicationView changed(
-            String name, List<ApplicationIndex> changes, ApplicationIndex all, boolean listed) {
-        ApplicationView current = all.get(name);
-        Map<String, LiveInstance> found = new TreeMap<>();
-        for (ApplicationIndex index : changes) {
-            ApplicationView application = index.get(name);
-            for (LiveInstance change : application == null ? List.<LiveInstance>of() : application.instances()) {
-                LiveInstance now =
-                        current == null ? null : current.get(change.key().id());
-                if (listed == (now != null)) {
-                    found.put(change.key().id(), now == null ? change : now);
-                }
-            }
+    private static Union next(@Nullable Union known, List<RegistryView> sources) {
+        Map<String, Part> parts = new HashMap<>();
+        for (int i = 0; i < sources.size(); i++) {
+            sources.get(i)
+                    .partsChangedSince(known == null ? RegistryView.EMPTY : known.sources.get(i))
+                    .forEach(name -> parts.computeIfAbsent(name, first -> union(name, sources)));
         }
-        return found.isEmpty() ? null : ApplicationView.of(List.copyOf(found.values()));
+        long version = sources.stream().mapToLong(RegistryView::version).sum();
+        return new Union(
+                sources, (known == null ? RegistryView.EMPTY : known.view).withParts(parts, version, sources.get(0)));
+    }
+
+    private static Part union(String name, List<RegistryView> sources) {
+        ApplicationView all = sources.stream()
+                .flatMap(source -> Stream.ofNullable(source.applications().get(name)))
+                .distinct()
+                .reduce((ours, theirs) -> theirs.with(ours.instances()))
+                .orElse(null);
+        SortedMap<String, LiveInstance> gone = new TreeMap<>();
+        SortedMap<String, LiveInstance> changed = new TreeMap<>();
+        sources.stream()
+                .flatMap(source ->
+                        Stream.of(source.recent().shown(), source.recent().gone()))
+                .flatMap(index -> Stream.ofNullable(index.get(name)))
+                .flatMap(application -> application.instances().stream())
+                .forEach(change -> {
+                    LiveInstance now = all == null ? null : all.get(change.key().id());
+                    (now == null ? gone : changed).putIfAbsent(change.key().id(), now == null ? change : now);
+                });
+        return new Part(all, ApplicationView.ofAny(gone), ApplicationView.ofAny(changed));
     }
 }

@@ -42,11 +42,7 @@ record Source(ApplicationView application, Set<String> held, boolean isStale) {
         boolean areAllLiving = held.isEmpty()
                 && application.counts().of(InstanceStatus.UP)
                         == application.counts().total();
-        return areAllLiving ? aliases() : split(application.otherVips(living()));
-    }
-
-    boolean hasAliases() {
-        return !application.otherVips().isEmpty();
+        return areAllLiving || application.otherVips().isEmpty() ? aliases() : split(application.otherVips(living()));
     }
 
     private static Stream<String> split(List<String> lists) {

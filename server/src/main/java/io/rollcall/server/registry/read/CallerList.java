@@ -201,8 +201,8 @@ public final class CallerList {
             reported.getOrDefault(origin, Set.of()).forEach(key -> changed.add(localKey(key)));
         }
         // A change of one application can switch another one, which has the same virtual address.
-        view.applications().forEachNotIn(before.view.applications(), shown -> changed.add(localKey(shown.key())));
-        before.view.applications().forEachNotIn(view.applications(), shown -> changed.add(localKey(shown.key())));
+        view.applications().changesSince(before.view.applications()).forEach(change -> change.ids()
+                .forEach(id -> changed.add(namespace.key(change.name(), id))));
         return changed;
     }
 

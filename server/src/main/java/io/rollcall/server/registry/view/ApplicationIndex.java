@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable hash table of applications by name. It has two levels, so that a change copies only the array of rows
- * and one short row. A change of an application keeps its place in the order.
+ * and one short row. Each row is sorted by name.
  *
  * <p>Look-ups ignore the namespace of a name, so that an index can hold borrowed applications.
  */
@@ -63,12 +63,13 @@ public final class ApplicationIndex implements ListVersion {
 
     public @Nullable ApplicationView get(String name) {
         String shown = Namespace.shown(name);
-        for (ApplicationView application : rows[row(name)]) {
-            if (application.shownName().equals(shown)) {
-                return application;
-            }
-        }
-        return null;
+        ApplicationView[] row = rows[row(shown)];
+        int place = place(row, shown);
+        return place < 0 ? null : row[place];
+    }
+
+    private static int place(ApplicationView[] row, String shownName) {
+        return Block.find(shownName, row.length, at -> row[at].shownName());
     }
 
     /**
@@ -91,7 +92,7 @@ public final class ApplicationIndex implements ListVersion {
     }
 
     @SuppressWarnings("ReferenceEquality") // views are immutable, so a change has a new identity
-    public ApplicationIndex replaced(
+    ApplicationIndex replaced(
             Set<String> names, BiFunction<String, @Nullable ApplicationView, @Nullable ApplicationView> change) {
         ApplicationView[][] next = rows.clone();
         StatusCounts nextCounts = counts;
@@ -100,7 +101,8 @@ public final class ApplicationIndex implements ListVersion {
             ApplicationView before = get(name);
             ApplicationView after = change.apply(name, before);
             if (after != before) {
-                next[row(name)] = replaced(next[row(name)], before, after);
+                String shown = Namespace.shown(name);
+                next[row(shown)] = replaced(next[row(shown)], shown, after);
                 nextCounts = nextCounts.replaced(counts(before), counts(after));
                 nextSize += (after == null ? 0 : 1) - (before == null ? 0 : 1);
             }
@@ -109,21 +111,37 @@ public final class ApplicationIndex implements ListVersion {
     }
 
     private static ApplicationView[] replaced(
-            ApplicationView[] row, @Nullable ApplicationView before, @Nullable ApplicationView after) {
-        if (before != null && after != null) {
+            ApplicationView[] row, String shownName, @Nullable ApplicationView after) {
+        int place = place(row, shownName);
+        if (place >= 0 && after != null) {
             ApplicationView[] next = row.clone();
-            next[Arrays.asList(row).indexOf(before)] = after;
+            next[place] = after;
             return next;
         }
         List<ApplicationView> applications = new ArrayList<>(List.of(row));
-        int place = before == null ? applications.size() : applications.indexOf(before);
-        if (before != null) {
+        if (after == null) {
             applications.remove(place);
-        }
-        if (after != null) {
-            applications.add(place, after);
+        } else {
+            applications.add(-place - 1, after);
         }
         return applications.toArray(NONE);
+    }
+
+    /**
+     * Returns an index with other versions of some applications. If none differs, that is this one, so cached lists stay valid.
+     *
+     * @param similar supplies the rows that are equal, to save memory
+     */
+    ApplicationIndex replaced(
+            Set<String> shownNames, Function<String, @Nullable ApplicationView> versions, ApplicationIndex similar) {
+        ApplicationIndex next = replaced(shownNames, (name, before) -> versions.apply(name));
+        for (String name : shownNames) {
+            int row = row(name);
+            if (Arrays.equals(next.rows[row], similar.rows[row])) {
+                next.rows[row] = similar.rows[row];
+            }
+        }
+        return Arrays.deepEquals(rows, next.rows) ? this : next;
     }
 
     private static StatusCounts counts(@Nullable ApplicationView application) {
@@ -143,26 +161,23 @@ public final class ApplicationIndex implements ListVersion {
         return all().stream().map(ApplicationView::shownName).toList();
     }
 
-    /** Whether both have the same objects in the same order. */
-    public boolean hasSame(ApplicationIndex other) {
-        return Arrays.deepEquals(rows, other.rows);
-    }
-
-    /** Passes on each instance that {@code other} lacks, or has in another version. Skips the parts that both share. */
-    @SuppressWarnings("ReferenceEquality") // views are immutable, so a change has a new identity
-    public void forEachNotIn(ApplicationIndex other, Consumer<LiveInstance> action) {
+    /** The applications that differ from those of another index. It skips the rows that both share. */
+    @SuppressWarnings("ReferenceEquality") // rows are immutable, so a change has a new identity
+    public List<ApplicationChange> changesSince(ApplicationIndex before) {
+        if (before == this) {
+            return List.of();
+        }
+        List<ApplicationChange> changes = new ArrayList<>();
         for (int row = 0; row < ROWS; row++) {
-            for (ApplicationView ours : Arrays.equals(rows[row], other.rows[row]) ? NONE : rows[row]) {
-                ApplicationView theirs = other.get(ours.name());
-                if (theirs != ours) {
-                    ours.blocks().stream()
-                            .filter(block -> theirs == null || !theirs.has(block))
-                            .flatMap(block -> block.instances().stream())
-                            .filter(shown ->
-                                    theirs == null || theirs.get(shown.key().id()) != shown)
-                            .forEach(action);
-                }
+            if (rows[row] != before.rows[row]) {
+                SortedLists.forEachDifference(
+                        Arrays.asList(before.rows[row]),
+                        Arrays.asList(rows[row]),
+                        ApplicationView::shownName,
+                        (was, is) -> changes.add(new ApplicationChange(
+                                Objects.requireNonNull(is == null ? was : is).shownName(), was, is)));
             }
         }
+        return changes;
     }
 }

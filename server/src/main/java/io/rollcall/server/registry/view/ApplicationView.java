@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /** One application as clients see it. Immutable. */
@@ -38,6 +39,11 @@ public final class ApplicationView implements ListVersion {
         Block first = new Block(instances.get(0));
         ApplicationView one = new ApplicationView(instances.get(0).key().app(), List.of(first), first.counts());
         return instances.size() == 1 ? one : one.with(instances);
+    }
+
+    /** The same for instances by id; null if there are none. */
+    public static @Nullable ApplicationView ofAny(SortedMap<String, LiveInstance> instances) {
+        return instances.isEmpty() ? null : of(List.copyOf(instances.values()));
     }
 
     /** The stored name, which includes the namespace. */

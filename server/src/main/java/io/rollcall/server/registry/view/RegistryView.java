@@ -5,6 +5,11 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +22,42 @@ import org.jspecify.annotations.Nullable;
  */
 public record RegistryView(long version, ApplicationIndex applications, RecentChanges recent) implements ListVersion {
     public static final RegistryView EMPTY = new RegistryView(1, ApplicationIndex.EMPTY, RecentChanges.NONE);
+
+    /** One application in the list, and its removed and changed instances in the deltas. Each is null if there are none. */
+    public record Part(
+            @Nullable ApplicationView listed, @Nullable ApplicationView gone, @Nullable ApplicationView changed) {}
+
+    public Part part(String application) {
+        return new Part(
+                applications.get(application),
+                recent.gone().get(application),
+                recent.shown().get(application));
+    }
+
+    /** The sorted names, without the namespace, of the applications whose {@link Part} differs from that of another view. */
+    public Set<String> partsChangedSince(RegistryView before) {
+        Set<String> names = new TreeSet<>();
+        applications.changesSince(before.applications).forEach(change -> names.add(change.name()));
+        recent.gone().changesSince(before.recent.gone()).forEach(change -> names.add(change.name()));
+        recent.shown().changesSince(before.recent.shown()).forEach(change -> names.add(change.name()));
+        return names;
+    }
+
+    /**
+     * Returns a copy with other parts, which are given by their names without the namespace.
+     *
+     * @param similar a view with which the copy can share memory
+     */
+    public RegistryView withParts(Map<String, Part> parts, long nextVersion, RegistryView similar) {
+        Set<String> names = parts.keySet();
+        Function<String, Part> part = name -> Objects.requireNonNull(parts.get(name));
+        return new RegistryView(
+                nextVersion,
+                applications.replaced(names, name -> part.apply(name).listed, similar.applications),
+                new RecentChanges(
+                        recent.gone().replaced(names, name -> part.apply(name).gone, similar.recent.gone()),
+                        recent.shown().replaced(names, name -> part.apply(name).changed, similar.recent.shown())));
+    }
 
     RegistryView with(ChangeBatch batch) {
         ApplicationIndex next = applications

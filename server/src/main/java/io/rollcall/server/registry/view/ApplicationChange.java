@@ -1,0 +1,46 @@
+package io.rollcall.server.registry.view;
+
+import io.rollcall.replication.replica.state.LiveInstance;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Two versions of one application, which may have different origins. The version of a list without the application is null.
+ *
+ * @param name without the namespace
+ */
+public record ApplicationChange(String name, @Nullable ApplicationView before, @Nullable ApplicationView now) {
+    /**
+     * The ids of the instances that differ. Removed ones come last, so that a watcher has instances between two frames of a
+     * switch.
+     */
+    public List<String> ids() {
+        List<LiveInstance> earlier = new ArrayList<>();
+        List<LiveInstance> later = new ArrayList<>();
+        SortedLists.forEachDifference(blocks(before), blocks(now), Block::firstId, (was, is) -> {
+            earlier.addAll(was == null ? List.of() : was.instances());
+            later.addAll(is == null ? List.of() : is.instances());
+        });
+        List<String> ids = new ArrayList<>();
+        List<String> removed = new ArrayList<>();
+        SortedLists.forEachDifference(earlier, later, shown -> shown.key().id(), (was, is) -> {
+            if (is != null) {
+                ids.add(is.key().id());
+            } else if (was != null) {
+                removed.add(was.key().id());
+            }
+        });
+        ids.addAll(removed);
+        return ids;
+    }
+
+    private static List<Block> blocks(@Nullable ApplicationView application) {
+        return application == null ? List.of() : application.blocks();
+    }
+
+    /** What this change adds to {@link RegistryView#digest}. */
+    public long digestDifference() {
+        return (now == null ? 0 : now.digest()) - (before == null ? 0 : before.digest());
+    }
+}
