@@ -169,6 +169,8 @@ class ArchitectureTest {
                 .containsExactlyInAnyOrder(
                         // The fixture itself, whose addresses lead into the network in memory.
                         "VirtualNode.java",
+                        // A virtual node whose setting leads to no address.
+                        "StartWithoutAddressesTest.java",
                         // HTTP: path prefixes, broken answers and status 503.
                         "ContextPathTest.java",
                         "OddCluster.java",

@@ -60,7 +60,7 @@ public record ClusterView(
         }
     }
 
-    /** What is known of a peer that does not answer. */
+    /** The state of a peer that does not answer. */
     public enum Life {
         /** It refuses connections, and no sign of life has arrived for some seconds, not even through another node. */
         DEAD,

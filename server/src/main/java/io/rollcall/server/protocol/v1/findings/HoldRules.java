@@ -19,7 +19,7 @@ public final class HoldRules {
             found.add(selfPreservation(node, protection.held().size(), String.valueOf(protection.reason())));
         }
         for (ProtectionDocument.SilentNode silent : protection.silentNodes()) {
-            found.add(silentNode(silent.node(), silent.held().size(), silent.since(), silent.until()));
+            found.add(silentNode(node, silent.node(), silent.held().size(), silent.since(), silent.until()));
         }
         return found;
     }
@@ -31,11 +31,12 @@ public final class HoldRules {
                 "Check the network of their clients. rollcall ls APP marks them as held.");
     }
 
-    /** The times are in ISO 8601. */
-    public static Finding silentNode(String node, int held, String since, String until) {
+    /** Names both nodes, because the fault may be the holder's. The times are in ISO 8601. */
+    public static Finding silentNode(String holder, String node, int held, String since, String until) {
         return Finding.problem(
-                "Node " + node + " has been silent since " + since + ". The other nodes hold " + instances(held)
-                        + " of it until " + until + ", because clients may still wait for its answers.",
-                lookAt("node " + node + " and its host"));
+                "For node " + holder + ", node " + node + " has been silent since " + since + ". Node " + holder
+                        + " holds " + instances(held) + " of it until " + until
+                        + ", because clients may still use it or wait for it.",
+                lookAt("the link between both nodes, and whether node " + node + " runs"));
     }
 }

@@ -43,7 +43,11 @@ record Answers(List<NodeAnswer> nodes, List<String> notAsked) {
                 } else if (silentNodes.add(hold.silentNode())) {
                     // Every other node holds the same instances of a silent one.
                     holds.add(HoldRules.silentNode(
-                            hold.silentNode(), hold.count(), hold.since(), String.valueOf(hold.until())));
+                            summary.node(),
+                            hold.silentNode(),
+                            hold.count(),
+                            hold.since(),
+                            String.valueOf(hold.until())));
                 }
             }
         }

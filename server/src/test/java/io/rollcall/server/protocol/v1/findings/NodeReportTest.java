@@ -74,6 +74,13 @@ class NodeReportTest {
     }
 
     @Test
+    void a_hold_names_the_holder_and_the_link_because_the_silent_node_may_be_healthy() {
+        assertThat(HoldRules.silentNode("c", "a", 1, "10:00", "10:10"))
+                .asString()
+                .contains("For node c, node a has been silent", "the link");
+    }
+
+    @Test
     void a_node_that_stepped_back_blames_its_name_and_no_link() {
         String cluster = link("ONE_WAY", "")
                 .replace(

@@ -78,7 +78,7 @@ class CausesBrowserTest extends HeadlessBrowserTest {
     void a_node_that_is_cut_off_is_named_with_the_instances_that_renewed_there() {
         SilentPeer.fallSilent(node, Duration.ofSeconds(100), "a-1");
         visit("");
-        read("#problem", "Node silent has been silent since");
+        read("#problem", "node silent has been silent since");
         assertThat(texts("#problem").get(0)).doesNotContainPattern("\\dT\\d");
 
         press("AWAY");
