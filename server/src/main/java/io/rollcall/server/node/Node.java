@@ -131,9 +131,7 @@ public final class Node implements NodeContext, AutoCloseable {
                 new Workers(config),
                 this,
                 config.get(Keys.ACCESS_FILE)
-                        .map(file -> AccessControl.open(file, config, environment, app -> !reader().own()
-                                .instances(app)
-                                .isEmpty()))
+                        .map(file -> AccessControl.open(file, config, environment, app -> reader().isOwnOrLent(app)))
                         .orElse(null));
 
         AccessControl access = http.access();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Decides which virtual addresses (VIPs) a caller may register. Spring finds instances by VIP, so a foreign VIP takes
  * the traffic of another application. Thread-safe.
  *
- * @param isRegistered tests whether an application has instances
+ * @param isRegistered tests whether an application has instances, also in a fallback
  */
 public record VipRules(boolean isStrict, Credentials credentials, Predicate<StoredName> isRegistered) {
     /**

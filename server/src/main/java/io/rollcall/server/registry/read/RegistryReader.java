@@ -91,6 +91,16 @@ public final class RegistryReader {
         return views.ranking(namespace, application);
     }
 
+    /** Whether an application has instances in its namespace, or in a fallback from which it may be borrowed. */
+    public boolean isOwnOrLent(StoredName application) {
+        Namespace namespace = application.namespace();
+        String name = application.shown();
+        return origins(namespace).stream()
+                .filter(origin -> !own.instances(StoredName.of(origin, name)).isEmpty())
+                .anyMatch(origin -> origin.equals(namespace)
+                        || ranking(namespace, name).filter(Ranking::excepted).isEmpty());
+    }
+
     public List<FailedOver> failovers() {
         return views.failovers();
     }

@@ -3,6 +3,7 @@ package io.rollcall.server.platform.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Vips;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.logging.CapturedLog;
@@ -92,5 +93,20 @@ class ForeignVipTest {
                                 .contains("orders register=ORDERS*,PAYMENT"),
                         refusal ->
                                 assertThat(refusal).startsWith("WARN refused POST /eureka/apps/ORDERS (ORDERS/o-1)"));
+    }
+
+    @Test
+    void the_name_of_an_application_in_a_fallback_is_refused_unless_it_is_never_borrowed() {
+        try (LocalNode node = new AccessList(folder)
+                .add("orders", "register=ORDERS*")
+                .node("fallback=public=base", "fallback-except=*-DB")) {
+            node.register("BASE/CART", "c-1");
+            node.register("BASE/CART-DB", "d-1");
+            node.override(node.register("BASE/STOCK", "s-1"), InstanceStatus.OUT_OF_SERVICE);
+
+            send(node, "POST", EUREKA, json("cart", "orders")).expect(403);
+            send(node, "PUT", NATIVE, json("orders", "stock")).expect(403);
+            send(node, "POST", EUREKA, json("cart-db", "orders")).expect(204);
+        }
     }
 }
