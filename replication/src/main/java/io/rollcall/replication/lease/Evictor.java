@@ -54,7 +54,7 @@ public final class Evictor {
         namespaces.values().forEach(each -> each.begin(now));
         List<InstanceKey> evicted = new ArrayList<>();
         for (Lease due : book.takeDue(now)) {
-            if (due.isImported() && book.expire(due, now)) {
+            if (due.isUnconfirmed() && book.expire(due, now)) {
                 evicted.add(due.key());
                 continue;
             }

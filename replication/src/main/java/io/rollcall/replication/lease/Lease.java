@@ -30,8 +30,8 @@ public final class Lease {
     /** Whether this node is the instance's home. Written only by the owner of the book. */
     private volatile boolean home;
 
-    /** Whether an import has started this lease, and nothing has renewed it. Self-preservation ignores such a lease. */
-    private volatile boolean imported;
+    /** Whether an import or an operator started this lease, and no client has renewed it. Self-preservation ignores it. */
+    private volatile boolean unconfirmed;
 
     /** Whether a Eureka peer has ever forwarded a request of this instance to this node. */
     private volatile boolean forwardedBefore;
@@ -100,12 +100,12 @@ public final class Lease {
         home = isHome;
     }
 
-    public void markImported() {
-        imported = true;
+    public void markUnconfirmed() {
+        unconfirmed = true;
     }
 
-    boolean isImported() {
-        return imported;
+    public boolean isUnconfirmed() {
+        return unconfirmed;
     }
 
     public @Nullable Arrival arrival() {
@@ -219,8 +219,8 @@ public final class Lease {
         if (isPermanent()) {
             return true;
         }
-        if (imported) {
-            imported = false;
+        if (unconfirmed) {
+            unconfirmed = false;
         }
         while (true) {
             long seen = state;
@@ -272,7 +272,7 @@ public final class Lease {
     }
 
     boolean isRenewalMissing(long now) {
-        return !imported && now - renewedAt() > renewalWithinNanos();
+        return !unconfirmed && now - renewedAt() > renewalWithinNanos();
     }
 
     /** Longest time between two renewals of a live instance: one and a half intervals, at most the lease duration. */

@@ -74,8 +74,13 @@ public final class LeaseBook {
     /** Creates a lease that this book does not contain. {@code heardAt} is 0 if no request arrived here. */
     public Lease create(
             InstanceKey key, LeaseTerms terms, long heardAt, long registeredAtMillis, long serviceUpAtMillis) {
-        long duration = Math.min(Duration.ofSeconds(keptSeconds(terms)).toNanos(), mostNanos);
-        return new Lease(key, duration, terms.renewalSeconds(), heardAt, registeredAtMillis, serviceUpAtMillis);
+        return new Lease(
+                key, durationNanos(terms), terms.renewalSeconds(), heardAt, registeredAtMillis, serviceUpAtMillis);
+    }
+
+    /** How long a lease with these terms lasts after a registration. */
+    public long durationNanos(LeaseTerms terms) {
+        return Math.min(Duration.ofSeconds(keptSeconds(terms)).toNanos(), mostNanos);
     }
 
     /** Creates the lease of a remembered instance. This book does not contain it, and it is never renewed. */
@@ -124,7 +129,9 @@ public final class LeaseBook {
         release(before);
         before.end();
         as.copySendersFrom(before);
-        as.renew(before.renewedAt());
+        if (before.renewedAt() > as.renewedAt()) {
+            as.renew(before.renewedAt());
+        }
     }
 
     /** Renews a lease, and returns false if it has ended. Any thread may call this method. */

@@ -52,6 +52,17 @@ public record ClientOperations(
             GrowthLimits admission,
             RegistrationKind kind) {
         InstanceKey key = incoming.key();
+        if (kind == RegistrationKind.AMENDMENT) {
+            return change(
+                    ClientChange.Kind.REGISTERED,
+                    key,
+                    origin,
+                    present -> restate(
+                            present,
+                            statement(arriving, incoming, status(incoming, present, true), origin),
+                            origin,
+                            admission));
+        }
         LiveInstance before = state.live().get(key);
         InstanceRecord stored = state.table().instance(key);
         long dirty = writer.limitTimestamp(
@@ -78,7 +89,7 @@ public record ClientOperations(
                 write(key, encoded, dirty, origin);
             }
             if (ImportMark.isOn(incoming)) {
-                state.live().require(key).lease().markImported();
+                state.live().require(key).lease().markUnconfirmed();
             }
             if (status.stated() != arriving.status()) {
                 state.count(ReplicationCounter.STATUS_IGNORED, key);
@@ -211,24 +222,42 @@ public record ClientOperations(
             if (encoded.members().length > stored.encoded().members().length) {
                 admission.admitGrown(encoded.members().length);
             }
-            InstanceRecord record = state.table().live(key);
-            admit(key, encoded, record, origin, admission);
-            if (record == null) {
-                remembered.register(stored, encoded);
-            } else {
-                Lease lease =
-                        state.table().isHome(record) ? publisher.startLease(key, encoded, stored) : stored.lease();
-                Version version = record.version();
-                writer.writeEncoded(key, encoded, version.dirty(), record, version.home(), lease, ActionType.ADDED);
-            }
+            restate(stored, encoded, origin, admission);
         });
     }
 
-    /** Changes a live or remembered instance. At its home, the request also renews the lease, as in a Eureka server. */
+    /** Replaces a statement, which keeps its timestamp and its home. */
+    private void restate(LiveInstance stored, EncodedInstance encoded, RequestOrigin origin, GrowthLimits admission) {
+        if (encoded.equals(stored.encoded())) {
+            return;
+        }
+        InstanceKey key = stored.key();
+        InstanceRecord record = state.table().live(key);
+        admit(key, encoded, record, origin, admission);
+        if (record == null) {
+            remembered.restate(stored, encoded);
+            return;
+        }
+        Lease lease = isRenewedByChange(stored.lease())
+                ? publisher.startLease(key, encoded, stored)
+                : publisher.continueLease(record, encoded, stored);
+        Version version = record.version();
+        writer.writeEncoded(key, encoded, version.dirty(), record, version.home(), lease, ActionType.ADDED);
+    }
+
+    /**
+     * A change at the home renews a running lease, as in a Eureka server. It may come from an operator, so it is no proof
+     * that an instance without such a lease is alive.
+     */
+    private boolean isRenewedByChange(Lease lease) {
+        return lease.isHome() && !lease.isUnconfirmed() && lease.dueAt() > state.now();
+    }
+
+    /** Changes a live or remembered instance. */
     RequestOutcome change(
             ClientChange.Kind kind, InstanceKey key, RequestOrigin origin, Consumer<LiveInstance> change) {
         LiveInstance stored = state.live().present(key);
-        if (stored == null || (stored.lease().isHome() && !renewals.renew(stored, origin))) {
+        if (stored == null || (isRenewedByChange(stored.lease()) && !renewals.renew(stored, origin))) {
             return RequestOutcome.NOT_FOUND;
         }
         change.accept(stored);

@@ -87,8 +87,7 @@ public final class Lifetimes {
      * they stop, which must not hold for their next process. The caller publishes the instance.
      */
     boolean registers(InstanceKey key, EncodedInstance statement, RegistrationKind kind) {
-        boolean mayBeSameProcess =
-                kind == RegistrationKind.AMENDMENT || (kind == RegistrationKind.CONNECTION && remembered.has(key));
+        boolean mayBeSameProcess = kind == RegistrationKind.CONNECTION && remembered.has(key);
         long goneNanos = mayBeSameProcess ? NOT_GONE : goneNanos(key);
         if (goneNanos < 0 || state.persistent().isPersistent(key)) {
             return false;

@@ -88,7 +88,7 @@ public record Overrides(
             publisher.remember(key, encoded, stored.lease(), ActionType.MODIFIED);
         } else {
             // Only a record brings the new statement to the other nodes.
-            remembered.register(stored, encoded);
+            remembered.restate(stored, encoded);
         }
         if (removesLast) {
             state.count(ReplicationCounter.OVERRIDE);

@@ -11,7 +11,7 @@ public enum RegistrationKind {
     /** Its client sends no renewals and registers at each reconnection, so also after each restart of its node. */
     CONNECTION,
 
-    /** Changes the present registration on behalf of its client, so it never comes from a new process. */
+    /** Changes the present registration for its client or an operator. It starts no process, and revives none. */
     AMENDMENT;
 
     public boolean setsStatus() {

@@ -128,15 +128,18 @@ public final class RememberedInstances {
         // makes the next renewal or Nacos beat ask for a registration.
         boolean canBeAsked = hasTimestamp || Marks.isOfNacos(instance.encoded());
         Instance stated = canBeAsked ? saved.withLastDirtyTimestamp(0) : saved;
-        register(instance, Reports.statement(stated, Reports.of(instance, state.table())));
+        EncodedInstance encoded = Reports.statement(stated, Reports.of(instance, state.table()));
+        write(key, encoded, publisher.startLease(key, encoded, instance));
         return sinceLeaseEndNanos(instance) >= 0;
     }
 
-    /** Gives a remembered instance a record and a lease, with this node as its home. */
-    void register(LiveInstance instance, EncodedInstance encoded) {
-        InstanceKey key = instance.key();
+    /** Gives a remembered instance a record with an operator's change. The instance stays no longer for that. */
+    void restate(LiveInstance instance, EncodedInstance encoded) {
+        write(instance.key(), encoded, publisher.restOfStay(instance, encoded));
+    }
+
+    private void write(InstanceKey key, EncodedInstance encoded, Lease lease) {
         long dirty = writer.limitTimestamp(encoded.lastDirtyTimestamp(), null, false);
-        Lease lease = publisher.startLease(key, encoded, instance);
         writer.writeEncoded(key, encoded, dirty, null, state.table().self(), lease, ActionType.MODIFIED);
     }
 

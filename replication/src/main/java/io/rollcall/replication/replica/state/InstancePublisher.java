@@ -179,7 +179,20 @@ public record InstancePublisher(
         long renewedAt = restarts ? now : lease.renewedAt();
         Lease next = newLease(key, encoded, renewedAt, lease.registeredAtMillis(), lease.serviceUpAtMillis());
         next.setArrival(lease.arrival());
+        if (lease.isUnconfirmed() && !restarts) {
+            next.markUnconfirmed();
+        }
         return next;
+    }
+
+    /** Returns a lease for a remembered instance that gets a record without its client. It does not outlast the stay. */
+    public Lease restOfStay(LiveInstance remembered, EncodedInstance encoded) {
+        Lease stay = remembered.lease();
+        long renewedAt = Math.min(state.now(), stay.dueAt() - state.leases().durationNanos(encoded.lease()));
+        Lease lease =
+                newLease(remembered.key(), encoded, renewedAt, stay.registeredAtMillis(), stay.serviceUpAtMillis());
+        lease.markUnconfirmed();
+        return lease;
     }
 
     /** @param serviceUp when the instance was first UP; 0 if it never was before now */

@@ -198,12 +198,8 @@ public final class InstanceUpdates {
         if (!isRegisteredEnabled) {
             return override(key, InstanceStatus.UP, caller);
         }
-        LiveInstance stored = naming.registry().own(key);
-        // A needless request would renew the lease of a dead instance.
-        return stored != null && stored.kind().expires() && stored.overriddenStatus() == InstanceStatus.UNKNOWN
-                ? completedFuture(new Outcome.Done())
-                : naming.apply(new Change.ClearOverride(key, null, Precondition.NONE), caller)
-                        .settled();
+        return naming.apply(new Change.ClearOverride(key, null, Precondition.NONE), caller)
+                .settled();
     }
 
     private CompletableFuture<Outcome> override(InstanceKey key, InstanceStatus status, Caller caller) {
