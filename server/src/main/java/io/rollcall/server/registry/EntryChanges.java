@@ -81,7 +81,8 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
     }
 
     private InstanceState registered(Change.Register register, InstanceState state, Caller caller) {
-        Instance incoming = ReservedMetadata.withoutMarks(register.incoming()).instance();
+        Instance incoming = ReservedMetadata.withoutMarks(ValueRules.asReported(register.incoming()))
+                .instance();
         InstanceStatus claimed = register.incoming().registration().overriddenStatus();
         // Scripts repeat their status in this field. As an override, it would outlast their next registration.
         if (claimed == incoming.status() && !register.kind().setsStatus() && !ImportMark.isOn(register.incoming())) {

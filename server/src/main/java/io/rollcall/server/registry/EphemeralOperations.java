@@ -1,9 +1,11 @@
 package io.rollcall.server.registry;
 
+import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.request.RegistrationKind;
 import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.RegistryFullException;
@@ -40,11 +42,12 @@ record EphemeralOperations(Replica replica) {
     /** Prepares the operation. A registration is encoded here, before the replica's lock is taken. */
     private Supplier<RequestOutcome> operation(Change change, RequestOrigin origin) {
         if (change instanceof Change.Register register) {
-            RegisteredInstance sent = ReservedMetadata.withoutMarks(register.incoming());
-            RegisteredInstance incoming = origin == RequestOrigin.EUREKA_PEER
-                    ? sent
-                    : new RegisteredInstance(ConsistencyRules.ephemeral(sent.instance()), sent.registration());
-            return replica.prepareRegistration(incoming, origin, register.kind());
+            RegisteredInstance incoming = register.incoming();
+            Supplier<RequestOutcome> registration = registration(incoming, origin, register.kind());
+            return ValueRules.importedWeight(incoming)
+                    .filter(weight -> origin == RequestOrigin.CLIENT)
+                    .map(weight -> withWeight(registration, incoming, weight))
+                    .orElse(registration);
         } else if (change instanceof Change.Cancel cancel) {
             return () -> replica.cancel(cancel.key(), origin);
         } else if (change instanceof Change.Disconnect closed) {
@@ -67,6 +70,42 @@ record EphemeralOperations(Replica replica) {
                     : edit(put.key(), put.pairs(), put.weight(), origin);
         }
         throw new IllegalArgumentException("not a change of an ephemeral instance: " + change);
+    }
+
+    private Supplier<RequestOutcome> registration(
+            RegisteredInstance incoming, RequestOrigin origin, RegistrationKind kind) {
+        RegisteredInstance sent = ReservedMetadata.withoutMarks(incoming);
+        return replica.prepareRegistration(
+                origin == RequestOrigin.EUREKA_PEER
+                        ? sent
+                        : new RegisteredInstance(ConsistencyRules.ephemeral(sent.instance()), sent.registration()),
+                origin,
+                kind);
+    }
+
+    /**
+     * Imports the shown status, then the weight, and then the report, so that an instance with the weight 0 is never UP in
+     * between. A newer registration and an operator's weight at this registry stay.
+     */
+    private Supplier<RequestOutcome> withWeight(
+            Supplier<RequestOutcome> registration, RegisteredInstance imported, ValueEdit weight) {
+        InstanceKey key = imported.key();
+        Supplier<RequestOutcome> report =
+                registration(ValueRules.asReported(imported), RequestOrigin.CLIENT, RegistrationKind.AMENDMENT);
+        return () -> {
+            RequestOutcome outcome = registration.get();
+            InstanceState state = replica.entryKeys().stateOf(key);
+            if (!(outcome instanceof RequestOutcome.Done)
+                    || state == null
+                    || state.registered().lastDirtyTimestamp()
+                            != imported.instance().lastDirtyTimestamp()) {
+                return outcome;
+            }
+            if (state.values().stream().noneMatch(value -> value.name().equals(Destination.OPERATOR_WEIGHT))) {
+                replica.editValues(key, weight);
+            }
+            return report.get();
+        };
     }
 
     /** Sets values for Nacos and Eureka, whose clients know no limits. The registration gets the pairs and the surplus. */

@@ -2,7 +2,10 @@ package io.rollcall.server.registry;
 
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.WritableText;
+import io.rollcall.replication.lease.ImportMark;
+import io.rollcall.replication.replica.status.StatusRules;
 import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.server.platform.config.checks.CheckSpec;
 import java.math.BigDecimal;
@@ -42,6 +45,23 @@ public final class ValueRules {
     /** The same edit, which also removes the weight. */
     public static ValueEdit withoutWeight(ValueEdit edit) {
         return edit.removing(Set.of(Destination.OPERATOR_WEIGHT));
+    }
+
+    /** The registration without the status that an operator's weight has caused, if an import brings such a weight. */
+    static RegisteredInstance asReported(RegisteredInstance incoming) {
+        return importedWeight(incoming).isPresent()
+                ? new RegisteredInstance(
+                        StatusRules.withValues(incoming.instance(), withoutWeight(ValueEdit.NONE)),
+                        incoming.registration())
+                : incoming;
+    }
+
+    /** Sets the operator's weight that an instance had at the source of an import. */
+    static Optional<ValueEdit> importedWeight(RegisteredInstance incoming) {
+        return Optional.of(incoming)
+                .filter(ImportMark::isOn)
+                .map(imported -> imported.instance().metadata().get(Destination.OPERATOR_WEIGHT))
+                .flatMap(ValueRules::ofWeight);
     }
 
     /** Translates the metadata {@code rollcall.weight}. An empty text removes the weight. Empty if the text is invalid. */

@@ -27,12 +27,14 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which instances {@code rollcall import} copies, and what it prints. */
 class ImportCommandTest {
@@ -303,5 +305,30 @@ class ImportCommandTest {
 
         node.pass(Duration.ofSeconds(10));
         assertThat(node.json("/eureka/apps").findValues("instanceId")).hasSize(held);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void an_instance_with_the_weight_0_returns_to_service_when_the_weight_is_removed(boolean isPersistent) {
+        try (LocalNode source = LocalNode.with().on(node.time).start()) {
+            Instance instance = instance("ORDERS", "o");
+            Instance down = instance("ORDERS", "p").withStatus(InstanceStatus.DOWN);
+            List.of(instance, down).forEach(isPersistent ? source::persist : source::register);
+            String weight = "/eureka/apps/ORDERS/%s/metadata?rollcall.weight=%s";
+            List.of("o", "p").forEach(id -> source.send("PUT", weight.formatted(id, "0"), "")
+                    .expect(200));
+
+            CommandRun.of("import", "--from", source.url(), "--to", node.url()).expect(0);
+            assertThat(shownStatus(instance)).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+
+            List.of("o", "p").forEach(id -> node.send("PUT", weight.formatted(id, "none"), "")
+                    .expect(200));
+            assertThat(shownStatus(instance)).isEqualTo(InstanceStatus.UP);
+            assertThat(shownStatus(down)).isEqualTo(InstanceStatus.DOWN);
+        }
+    }
+
+    private InstanceStatus shownStatus(Instance instance) {
+        return Objects.requireNonNull(node.registry.own(instance.key())).status();
     }
 }
