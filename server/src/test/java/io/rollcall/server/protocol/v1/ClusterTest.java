@@ -63,7 +63,8 @@ class ClusterTest {
                 .isEqualTo(
                         JsonText.read(
                                 """
-                                {"address": "http://b:1", "node": "b", "link": "UP", "detail": null,"cause":null,"calling":false,
+                                {"address": "http://b:1", "node": "b", "link": "UP", "detail": null,
+                                 "cause": null, "calling": false,
                                  "entries": ["dns:rollcall:1"], "queued": 2,
                                  "digest": {"millisAgo": 3000, "result": "equal"},
                                  "traffic": {"summary": {"messages": 100, "bytesSent": 4000, "bytesReceived": 800,
