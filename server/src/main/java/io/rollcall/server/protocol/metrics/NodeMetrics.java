@@ -32,6 +32,10 @@ record NodeMetrics(NodeContext node) implements MetricGroup {
                 .add(1, Release.VERSION, Runtime.version().toString(), commit.id(), commit.date());
         page.gauge("registry_ready", "1 if clients may be sent to this node")
                 .add(node.notReadyBecause().isEmpty() ? 1 : 0);
+        page.gauge(
+                        "registry_unresolved_hosts",
+                        "Host names of peers, Raft members, Eureka servers and remotes whose look-up fails or hangs")
+                .add(node.environment().hosts().failures().size());
         readRequests(page, node.http().times());
         readCertificates(page, node.report().tls());
         readHeap(page, node.budget());

@@ -35,6 +35,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -88,6 +89,7 @@ public record ClusterResource(NodeContext node) {
                         node.config().get(Keys.LIMIT_INSTANCES)
                                 - node.registry().size()),
                 warnings(report, access),
+                unresolvedHosts(),
                 showsCallers ? report.configClients() : List.of(),
                 report.remotes(),
                 node.reader().failovers().stream()
@@ -96,6 +98,16 @@ public record ClusterResource(NodeContext node) {
                 risks.unknown(),
                 risks.persistent(),
                 new TreeMap<>(view.counters()));
+    }
+
+    private Map<String, List<String>> unresolvedHosts() {
+        Map<String, List<String>> hosts = new TreeMap<>();
+        node.environment()
+                .hosts()
+                .failures()
+                .forEach((host, last) -> hosts.put(
+                        host, last.stream().map(InetAddress::getHostAddress).toList()));
+        return hosts;
     }
 
     private ClusterDocument.Heap heap() {

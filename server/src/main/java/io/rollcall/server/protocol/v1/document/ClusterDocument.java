@@ -35,6 +35,7 @@ public record ClusterDocument(
         @Nullable LogState log,
         @Nullable Integer roomForInstances,
         List<String> warnings,
+        Map<String, List<String>> unresolvedHosts,
         List<ConfigClient> configClients,
         List<RemoteReport> remotes,
         List<FailedOver> failovers,

@@ -11,6 +11,7 @@ import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +30,8 @@ public final class NodeRules {
         readiness(cluster).ifPresent(found::add);
         cluster.mesh().missing().forEach(missing -> link(cluster, missing).ifPresent(found::add));
         found.addAll(lostLargeMessages(cluster));
+        lastAddresses(cluster).ifPresent(found::add);
+        found.addAll(lastPeers(cluster));
         found.addAll(hiddenInstances(cluster));
         found.addAll(eurekaServers(cluster));
         found.addAll(RemoteRules.of(cluster.node(), cluster.remotes()));
@@ -114,6 +117,31 @@ public final class NodeRules {
                 .map(peer -> ": " + peer.detail())
                 .findFirst()
                 .orElse("");
+    }
+
+    /** A host without a last address has a broken link, which has its own finding. */
+    private static Optional<Finding> lastAddresses(ClusterDocument cluster) {
+        List<String> hosts = cluster.unresolvedHosts().entrySet().stream()
+                .filter(host -> !host.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+        return hosts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Finding.problem(
+                        "DNS does not resolve " + String.join(", ", hosts) + " for node " + cluster.node()
+                                + ", which uses the last known addresses.",
+                        "Repair DNS before you restart the node, because a restart loses these addresses."));
+    }
+
+    private static List<Finding> lastPeers(ClusterDocument cluster) {
+        return cluster.configuration().entries().stream()
+                .filter(source -> source.failure() != null && !source.peers().isEmpty())
+                .map(source -> Finding.note(
+                        ended("Node " + cluster.node() + " uses the last known peers of " + source.entry() + ": "
+                                + source.failure()),
+                        "Repair DNS or the file before you restart the node, because a restart loses these peers."))
+                .toList();
     }
 
     /** Only a note, because the node that is silent may have been removed on purpose. */

@@ -101,6 +101,17 @@ class NodeReportTest {
     }
 
     @Test
+    void dns_is_named_although_the_last_addresses_work() {
+        assertThat(lines("{'ready':true,'unresolvedHosts':{'b.test':['10.0.0.2'],'never.test':[]}}", "{}"))
+                .containsExactly(
+                        "PROBLEM DNS does not resolve b.test for node a, which uses the last known addresses.");
+        assertThat(lines(
+                        "{'ready':true,'configuration':{'entries':[{'entry':'dns:all:1','peers':['b'],'failure':'no address'}]}}",
+                        "{}"))
+                .containsExactly("NOTE Node a uses the last known peers of dns:all:1: no address.");
+    }
+
+    @Test
     void a_blocked_log_is_a_problem_and_its_gaps_stay_a_note() {
         assertThat(lines("{'ready':true,'log':{'blocked':true,'droppedLines':7}}", "{}"))
                 .containsExactly("PROBLEM The log of node a is blocked. Dropped lines since its start: 7.");
