@@ -17,7 +17,7 @@ type WatchChange = { action: "DELETED"; app: string; id: string }
   | { action: "ADDED" | "MODIFIED"; instance: EurekaInstance };
 
 type Identity = { name: string | null; role: string; patterns: string[]; namespaces: string[] };
-type DrainReport = { complete: boolean; slowestPollMillis: number; nodes: { name: string; state: string }[] };
+type DrainReport = { complete: boolean; slowestPollMillis: number; nodes: { name: string; state: string; dead?: boolean }[] };
 
 type Change = InstanceName & { at: string; event: string; says: string; by: string | null; node: string; times: number };
 type PageState = {

@@ -37,7 +37,8 @@ final class LocalRegistry {
             Supervisor loop,
             ClientSettings settings,
             ClientEnvironment environment,
-            EventCounter events) {
+            EventCounter events,
+            Runnable whenMoved) {
         ClientSettings.LookUp lookUp = settings.lookUp();
         this.loop = loop;
         failover = new Failover(servers, environment.transport(), loop, events, this::serverAnswers);
@@ -57,7 +58,8 @@ final class LocalRegistry {
                 });
         demand = new Demand(lookUp, loop, this::interestChanged);
         poller = new Poller(cache, demand, failover, loop, settings, environment, events);
-        watcher = new RegistryWatcher(cache, demand, servers, poller, loop, settings.calls(), environment, events);
+        watcher = new RegistryWatcher(
+                cache, demand, servers, poller, loop, settings.calls(), environment, events, whenMoved);
         watches = lookUp.watch();
         Path file = lookUp.snapshot();
         snapshots = file == null

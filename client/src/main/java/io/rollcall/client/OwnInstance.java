@@ -106,6 +106,11 @@ final class OwnInstance {
         ifStarted(Registrar::serversChanged);
     }
 
+    /** Confined to the loop. */
+    void renewNow() {
+        ifStarted(Registrar::renewNow);
+    }
+
     /** Goes on after a task threw. Confined to the loop. */
     void restart() {
         failover.abandon();

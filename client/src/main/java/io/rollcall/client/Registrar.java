@@ -108,6 +108,13 @@ final class Registrar {
         return change.done;
     }
 
+    /** Renews at once. If the server lacks the latest registration, its answer leads to a new one. */
+    void renewNow() {
+        if (!stopping) {
+            step();
+        }
+    }
+
     /** Registers the instance now, because other servers may not know it. */
     void serversChanged() {
         if (!stopping) {

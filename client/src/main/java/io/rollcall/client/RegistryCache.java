@@ -6,6 +6,7 @@ import io.rollcall.client.internal.directory.RecentPeak;
 import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.Standing;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -35,6 +36,8 @@ final class RegistryCache {
 
     /** The last state reported by a watch. */
     private @Nullable Directory watched;
+
+    private boolean isServerBehind;
 
     /** {@code ageWhenRead} is more than zero only for a snapshot from disk. */
     record Known(Directory directory, Freshness.Source source, boolean stale, long atNanos, Duration ageWhenRead) {
@@ -188,6 +191,11 @@ final class RegistryCache {
         swap(known.unconfirmed(doubtful.keeping(known.directory)));
     }
 
+    /** Later data is stale unless the standing is current. */
+    void serverIs(Standing standing) {
+        isServerBehind = standing != Standing.CURRENT;
+    }
+
     /** Records that no server answered. The time of distrust starts again with the next doubtful list. */
     void notRefreshed(long nowNanos) {
         if (doubtSinceNanos != null) {
@@ -199,7 +207,7 @@ final class RegistryCache {
     private void accept(Directory directory, long nowNanos) {
         doubtSinceNanos = null;
         peak.note(directory.registrySize(), nowNanos);
-        swap(new Known(directory, Freshness.Source.SERVER, false, nowNanos, Duration.ZERO));
+        swap(new Known(directory, Freshness.Source.SERVER, isServerBehind, nowNanos, Duration.ZERO));
         loaded.complete(null);
     }
 

@@ -66,7 +66,7 @@ public final class RegistryClient implements AutoCloseable {
         this.servers = new ServerList(settings.servers(), settings.zone(), calls.quarantine(), environment.random());
         this.renewals = new Supervisor(environment.loop());
         this.updates = new Supervisor(environment.loop());
-        this.registry = new LocalRegistry(servers, updates, settings, environment, events);
+        this.registry = new LocalRegistry(servers, updates, settings, environment, events, this::watchMoved);
         Failover failover = new Failover(servers, environment.transport(), renewals, events, registry::serverAnswers);
         this.own = new OwnInstance(
                 instance -> new Registrar(instance, failover, renewals, calls.retry(), environment, events),
@@ -91,6 +91,10 @@ public final class RegistryClient implements AutoCloseable {
         RegistryClient client = new RegistryClient(settings, environment);
         client.begin();
         return client;
+    }
+
+    private void watchMoved() {
+        renewals.execute(own::renewNow);
     }
 
     private void begin() {

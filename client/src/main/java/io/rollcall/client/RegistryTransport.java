@@ -1,5 +1,6 @@
 package io.rollcall.client;
 
+import io.rollcall.client.model.Standing;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,17 @@ public interface RegistryTransport {
     /** Same as {@link #watch}, for a part of the registry. */
     default Stream follow(
             ServerAddress server, Interest interest, @Nullable String since, Consumer<WatchSignal> signals) {
+        signals.accept(new WatchSignal.Refused(404, null));
+        return () -> {};
+    }
+
+    /**
+     * Opens a watch that begins with a snapshot. The server refuses it unless its standing is better than the given one.
+     *
+     * @param interest null for the whole registry
+     */
+    default Stream watchIfBetter(
+            ServerAddress server, Standing than, @Nullable Interest interest, Consumer<WatchSignal> signals) {
         signals.accept(new WatchSignal.Refused(404, null));
         return () -> {};
     }

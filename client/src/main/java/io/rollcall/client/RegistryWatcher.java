@@ -4,9 +4,11 @@ import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.internal.Supervisor;
 import io.rollcall.client.internal.servers.OpenWatch;
 import io.rollcall.client.internal.servers.ServerList;
+import io.rollcall.client.internal.servers.ServerSearch;
 import io.rollcall.client.internal.servers.WatchServers;
 import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.Standing;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,9 @@ final class RegistryWatcher {
     private static final Duration RECONNECT_JITTER = Duration.ofMillis(200);
 
     private final WatchServers servers;
+    private final ServerSearch search;
+    private final Runnable whenMoved;
+    private final RegistryCache cache;
     private final ClientEnvironment environment;
     private final Supervisor loop;
     private final Duration snapshotLimit;
@@ -48,6 +53,7 @@ final class RegistryWatcher {
     private volatile boolean live;
 
     private boolean everLive;
+    private Standing standing = Standing.CURRENT;
 
     /** The server that the log names as watched, until its stream fails. */
     private @Nullable ServerAddress announced;
@@ -58,6 +64,7 @@ final class RegistryWatcher {
     private Loop.Timer pollingTimer = () -> {};
     private Loop.Timer preferenceTimer = () -> {};
 
+    /** @param whenMoved runs when the client has moved to a better server */
     RegistryWatcher(
             RegistryCache cache,
             Demand demand,
@@ -66,8 +73,12 @@ final class RegistryWatcher {
             Supervisor loop,
             ClientSettings.Calls calls,
             ClientEnvironment environment,
-            EventCounter events) {
+            EventCounter events,
+            Runnable whenMoved) {
         this.servers = new WatchServers(servers, calls.retry(), environment.random());
+        this.search = new ServerSearch(servers, environment, loop, calls.fetchTimeout(), this::moveTo);
+        this.whenMoved = whenMoved;
+        this.cache = cache;
         this.environment = environment;
         this.loop = loop;
         this.snapshotLimit = calls.fetchTimeout();
@@ -198,6 +209,13 @@ final class RegistryWatcher {
             changes(from, changes);
         } else if (signal instanceof WatchSignal.Beat) {
             state.applyPending(live, loop.nanos());
+        } else if (signal instanceof WatchSignal.StandingChanged changed) {
+            standingChanged(from, changed.standing());
+        } else if (signal instanceof WatchSignal.ConfirmationWanted wanted) {
+            if (live) {
+                applyLastChanges();
+                wanted.confirm().run();
+            }
         } else if (signal instanceof WatchSignal.Bye bye) {
             failed(from, "the server ends it: " + bye.why(), Duration.ZERO);
         } else if (signal instanceof WatchSignal.Refused refused) {
@@ -211,6 +229,35 @@ final class RegistryWatcher {
         } else if (signal instanceof WatchSignal.Broken broken) {
             failed(from, broken.reason(), Duration.ZERO);
         }
+    }
+
+    private void standingChanged(OpenWatch from, Standing next) {
+        setStanding(next);
+        state.applyPending(live, loop.nanos());
+        if (next == Standing.CURRENT) {
+            log.info("server {} is up to date again", from.server());
+        } else {
+            log.info("server {} is behind ({}), so the client looks for a better one", from.server(), next);
+            search.leave(from.server(), next, interest);
+        }
+    }
+
+    private void setStanding(Standing next) {
+        standing = next;
+        cache.serverIs(next);
+        search.stop();
+    }
+
+    private void moveTo(OpenWatch better) {
+        servers.moved(Objects.requireNonNull(connection).server(), better.server());
+        disconnect();
+        connection = better;
+        better.handOver(this::handle);
+        live = false;
+        announced = null;
+        state.discard();
+        handle(better, new WatchSignal.Opened());
+        whenMoved.run();
     }
 
     private void changes(OpenWatch from, WatchSignal.Changes changes) {
@@ -305,6 +352,7 @@ final class RegistryWatcher {
     }
 
     private void disconnect() {
+        setStanding(Standing.CURRENT);
         preferenceTimer.cancel();
         state.endStream();
         OpenWatch last = connection;
@@ -320,12 +368,16 @@ final class RegistryWatcher {
         preferenceTimer = loop.after(wait, () -> {
             OpenWatch current = Objects.requireNonNull(connection);
             servers.stable(current.server());
-            if (live && !current.server().equals(servers.best(loop.nanos()))) {
+            boolean mayMove = live && standing == Standing.CURRENT;
+            if (mayMove && !current.server().equals(servers.best(loop.nanos()))) {
                 log.debug("moving the watch from server {} back to a preferred one", current.server());
                 ended(current);
-            } else {
-                schedulePreferenceCheck();
+                return;
             }
+            if (mayMove && servers.isOnDetour()) {
+                search.returnFrom(current.server(), interest);
+            }
+            schedulePreferenceCheck();
         });
     }
 }

@@ -2,6 +2,7 @@ package io.rollcall.client;
 
 import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.Standing;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,16 @@ public sealed interface WatchSignal {
 
     /** Part of an event arrived. */
     record Heard() implements WatchSignal {}
+
+    /** The standing of the server has changed. Each stream begins with {@link Standing#CURRENT}. */
+    record StandingChanged(Standing standing) implements WatchSignal {}
+
+    /**
+     * A drain waits for this client.
+     *
+     * @param confirm the client runs it once look-ups show all earlier changes; it must not block
+     */
+    record ConfirmationWanted(Runnable confirm) implements WatchSignal {}
 
     /** The server will close the stream. */
     record Bye(String why) implements WatchSignal {}

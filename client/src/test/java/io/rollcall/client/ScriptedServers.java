@@ -3,6 +3,7 @@ package io.rollcall.client;
 import static io.rollcall.client.ClientFixtures.full;
 
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.Standing;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -123,6 +124,22 @@ public final class ScriptedServers implements RegistryTransport {
         Stream stream = watch(server, since, signals);
         newestWatch().interest = interest;
         return stream;
+    }
+
+    /** The standing of each server that answers a search. The others are silent. */
+    final Map<String, Standing> standings = new HashMap<>();
+
+    @Override
+    public Stream watchIfBetter(
+            ServerAddress server, Standing than, @Nullable Interest interest, Consumer<WatchSignal> signals) {
+        Watch watch = new Watch(server.base().getHost(), null, signals);
+        watch.interest = interest;
+        watches.add(watch);
+        Standing standing = standings.get(watch.host);
+        if (standing != null) {
+            signals.accept(standing.isBetterThan(than) ? new WatchSignal.Opened() : new WatchSignal.Refused(503, null));
+        }
+        return () -> watch.closed = true;
     }
 
     /** Number of watches since the last call of {@link #takeWatches}. */

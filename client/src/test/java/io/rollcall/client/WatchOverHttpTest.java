@@ -240,7 +240,8 @@ class WatchOverHttpTest {
     void a_server_that_is_faster_than_the_loop_has_to_wait() {
         ManualLoop loop = new ManualLoop();
         AtomicInteger signalled = new AtomicInteger();
-        HttpWatch watch = new HttpWatch(loop, MAX_BODY, FailureListener.NONE, signal -> signalled.incrementAndGet());
+        HttpWatch watch = new HttpWatch(
+                loop, MAX_BODY, FailureListener.NONE, signal -> signalled.incrementAndGet(), (receipt, from) -> {});
         String piece = ":" + " ".repeat((16 << 10) - 2) + "\n";
         Thread reader = new Thread(new FutureTask<>(() -> {
             watch.read(new ByteArrayInputStream(piece.repeat(6).getBytes(StandardCharsets.UTF_8)));
@@ -275,5 +276,45 @@ class WatchOverHttpTest {
         }
         assertThat(server.requests)
                 .contains("POST /api/v1/instances/SHOP/h:shop%201/drain?wait=10000ms application/json");
+    }
+
+    @Test
+    void after_a_refused_receipt_the_client_watches_without_confirming() throws Exception {
+        Server server = new Server();
+        List<String> promises = new CopyOnWriteArrayList<>();
+        server.handler = exchange -> {
+            if (exchange.getRequestMethod().equals("POST")) {
+                answer(exchange, 404, "text/plain", "no such route");
+            } else {
+                promises.add(exchange.getRequestHeaders().getFirst("Rollcall-Confirms"));
+                server.stream(exchange);
+            }
+        };
+        server.toSend.add(snapshot(true, "t1", up("STOCK", "s-1")));
+        try (HttpRig rig = new HttpRig(HttpRig.patient().server(url(server.port)))) {
+            server.toSend.add("event: confirm\ndata: {\"receipt\":\"r-1\"}\n\n");
+            Eventually.until(() -> !rig.client.isWatching());
+            rig.advance(Duration.ofSeconds(2));
+
+            Eventually.asserted(() -> assertThat(promises).containsExactly("true", "false"));
+            assertThat(server.requests).contains("POST /api/v1/watch/confirm?receipt=r-1 application/json");
+        }
+    }
+
+    @Test
+    void a_client_moves_when_its_server_is_cut_off() throws Exception {
+        Server one = new Server();
+        Server other = new Server();
+        one.toSend.add(
+                "event: standing\ndata: {\"standing\":\"CUT_OFF\"}\n\n" + snapshot(true, "t1", up("OLD", "o-1")));
+        other.toSend.add(snapshot(true, "t2", up("NEW", "n-1")));
+        try (HttpRig rig = new HttpRig(
+                HttpRig.patient().zone("near").server(url(one.port)).serverOfZone("far", url(other.port)))) {
+            rig.advance(Duration.ofMillis(500));
+
+            Eventually.asserted(
+                    () -> assertThat(rig.client.directory().applicationNames()).containsExactly("NEW"));
+            assertThat(other.requests).containsExactly("GET /api/v1/watch?better-than=CUT_OFF text/event-stream");
+        }
     }
 }

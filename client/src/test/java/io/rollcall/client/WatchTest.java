@@ -99,6 +99,20 @@ class WatchTest {
     }
 
     @Test
+    void a_drain_is_confirmed_only_when_look_ups_show_it() {
+        ClientRig rig = rig("a");
+        List<List<Instance>> seen = new ArrayList<>();
+
+        only(
+                rig,
+                snapshot("t1", ONE, TWO),
+                shown("t2", ONE.withStatus(InstanceStatus.OUT_OF_SERVICE)),
+                new WatchSignal.ConfirmationWanted(() -> seen.add(rig.client.application("ORDERS"))));
+
+        assertThat(seen).containsExactly(List.of(TWO));
+    }
+
+    @Test
     void simultaneous_changes_create_one_new_directory() {
         ClientRig rig = rig("a");
         ScriptedServers.Watch watch = only(rig, snapshot("t1"));

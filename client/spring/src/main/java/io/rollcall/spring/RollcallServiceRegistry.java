@@ -126,9 +126,14 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
 
     /** Waits until a server has answered the registration, unless none has answered the look-ups. */
     void awaitAccepted(Duration limit) {
-        if (!client.freshness().stale()) {
+        if (reachesServer()) {
             atMost(limit, accepted).join();
         }
+    }
+
+    /** A server that is behind makes the data stale, and still takes registrations and drains. */
+    private boolean reachesServer() {
+        return client.isWatching() || !client.freshness().stale();
     }
 
     /** Sends the changes of the instance if it is registered. */
@@ -216,7 +221,7 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
             // No drain: after a kill, the next run could not read its mark, and would stay out of service.
             logFailure("take out", client.changeStatusAsync(InstanceStatus.OUT_OF_SERVICE));
             told = after(stop.waitForPollers());
-        } else if (!stop.drainTimeout().isZero() && !client.freshness().stale()) {
+        } else if (!stop.drainTimeout().isZero() && reachesServer()) {
             // Without a server, callers cannot be notified.
             told = drain(stop, keepEntry);
         }

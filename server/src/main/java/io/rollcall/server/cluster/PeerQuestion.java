@@ -3,7 +3,7 @@ package io.rollcall.server.cluster;
 import java.util.Optional;
 
 /**
- * A question about the state of another node. It changes nothing there. Its text is the name, a blank and the parameters.
+ * A question about the state of another node. It changes no instance. Its text is the name, a blank and the parameters.
  * Nodes of the last release use the same texts, so a name and its codecs must stay compatible.
  */
 public record PeerQuestion<Q, A>(String name, TextCodec<Q> parameters, TextCodec<A> answer) {

@@ -6,6 +6,9 @@ import java.util.function.Function;
 
 /** Converts a part of a {@link PeerQuestion} to the text that travels between nodes, and back. Thread-safe. */
 public interface TextCodec<T> {
+    TextCodec<Integer> COUNT = of(
+            String::valueOf, text -> text.matches("\\d{1,9}") ? Optional.of(Integer.valueOf(text)) : Optional.empty());
+
     String encode(T value);
 
     /** Returns empty for a text that this release does not understand. */

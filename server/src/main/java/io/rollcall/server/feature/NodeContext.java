@@ -2,7 +2,9 @@ package io.rollcall.server.feature;
 
 import io.rollcall.server.cluster.ClusterHolds;
 import io.rollcall.server.cluster.ClusterReport;
+import io.rollcall.server.cluster.OwnStanding;
 import io.rollcall.server.cluster.Peers;
+import io.rollcall.server.cluster.ReceiptRelay;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Config;
@@ -55,6 +57,10 @@ public interface NodeContext extends NodeState {
 
     /** Checks whether the watchers of all nodes have received a change. */
     DeliveryTracker deliveries();
+
+    ReceiptRelay receipts();
+
+    OwnStanding standing();
 
     /** Null on a node without an access file. */
     default @Nullable AccessControl access() {

@@ -1,10 +1,14 @@
 package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.server.cluster.ClusterHolds;
 import io.rollcall.server.cluster.ClusterReport;
+import io.rollcall.server.cluster.DrainPeers;
+import io.rollcall.server.cluster.OwnStanding;
 import io.rollcall.server.cluster.Peers;
+import io.rollcall.server.cluster.ReceiptRelay;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.feature.http.ProblemMapper;
@@ -58,6 +62,9 @@ public final class Node implements NodeContext, AutoCloseable {
     private final Loop clock;
     private final RegistryCore core;
     private final DeliveryTracker deliveries;
+    private final DrainPeers drainPeers;
+    private final ReceiptRelay receipts;
+    private final OwnStanding standing;
     private final TlsFiles tls;
     private final CertificateWarnings certificates;
     private final HttpPorts http;
@@ -105,10 +112,13 @@ public final class Node implements NodeContext, AutoCloseable {
                         environment.heapBytes()),
                 this::trusts,
                 this::mayBeRead);
+        standing = new OwnStanding(core.watches()::announce);
+        receipts = new ReceiptRelay(core.watches().receipts(), this::peers, watchLoop);
+        drainPeers = new DrainPeers(this::peers, environment::nanos);
         deliveries = new DeliveryTracker(
                 core.watches(),
                 core.source(),
-                (query, whenAll) -> peers().ask(query, whenAll),
+                drainPeers,
                 watchLoop,
                 environment.random().nextLong());
         recompressor = new IdleRecompressor(core.reader().eureka(), environment.loop("quiet-view"));
@@ -146,6 +156,8 @@ public final class Node implements NodeContext, AutoCloseable {
                 .flatMap(part -> part.peers().stream())
                 .findFirst()
                 .orElseThrow();
+        drainPeers.answerWith(deliveries);
+        receipts.answerPeers();
         restart = new Restart(this, parts, this::hasCopiedAll);
         referral = new Referral(this, persistence, entryLoop);
         readiness = new Readiness(parts, persistence, restart, referral, holds, shortage, environment.wall());
@@ -222,9 +234,20 @@ public final class Node implements NodeContext, AutoCloseable {
                 core.publisher().expireChanges();
                 core.reader().trim();
                 shortage.check();
+                checkPeers();
             }
         } finally {
             clock.after(TICK, this::tick);
+        }
+    }
+
+    private void checkPeers() {
+        if (!config.get(Keys.PEERS).isEmpty()) {
+            ClusterView view = peers.view();
+            drainPeers.check(view);
+            if (isSynchronized()) {
+                standing.check(view, persistence.staleBecause());
+            }
         }
     }
 
@@ -336,6 +359,16 @@ public final class Node implements NodeContext, AutoCloseable {
     @Override
     public DeliveryTracker deliveries() {
         return deliveries;
+    }
+
+    @Override
+    public ReceiptRelay receipts() {
+        return receipts;
+    }
+
+    @Override
+    public OwnStanding standing() {
+        return standing;
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.server.registry.watch.CallerTable;
 import io.rollcall.server.registry.watch.WatchHub;
 import io.rollcall.server.registry.watch.WatchSource;
+import io.rollcall.server.registry.watch.receipts.Receipts;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.BooleanSupplier;
@@ -122,7 +123,14 @@ public record RegistryCore(
         WatchSource source = new WatchSource(publisher, reader, replica, entries, mayBeRead);
         CallerTable callers = new CallerTable(env.nanos, Math.min(env.heapBytes / 100, MAX_CALLER_BYTES));
         WatchHub watches = new WatchHub(
-                source, reader.eureka()::shownEntity, env.watchLoop, env.watchInterval, env.wall, config, callers);
+                source,
+                reader.eureka()::shownEntity,
+                env.watchLoop,
+                env.watchInterval,
+                env.wall,
+                config,
+                callers,
+                new Receipts(env.random));
         return new RegistryCore(registry, replica, entries, publisher, views, reader, source, watches, budget);
     }
 

@@ -1,5 +1,6 @@
 package io.rollcall.server.remotes;
 
+import io.rollcall.client.Interest;
 import io.rollcall.client.RegistryReply;
 import io.rollcall.client.RegistryRequest;
 import io.rollcall.client.RegistryTransport;
@@ -7,9 +8,13 @@ import io.rollcall.client.ServerAddress;
 import io.rollcall.client.WatchSignal;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.Standing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +35,7 @@ final class ObservedTransport implements RegistryTransport {
     private final Loop loop;
     private final Observer observer;
 
-    private volatile Stream watch = () -> {};
+    private final Set<Stream> watches = ConcurrentHashMap.newKeySet();
 
     /** Confined to the loop. */
     private long fullListNanos;
@@ -69,12 +74,35 @@ final class ObservedTransport implements RegistryTransport {
 
     @Override
     public Stream watch(ServerAddress server, @Nullable String since, Consumer<WatchSignal> signals) {
+        return tracked(transport.watch(server, since, observed(server, signals)));
+    }
+
+    /** A failed attempt is no failure of the remote, because the present watch goes on. */
+    @Override
+    public Stream watchIfBetter(
+            ServerAddress server, Standing than, @Nullable Interest interest, Consumer<WatchSignal> signals) {
+        Consumer<WatchSignal> observed = observed(server, signals);
+        AtomicBoolean isOpen = new AtomicBoolean();
+        return tracked(transport.watchIfBetter(server, than, interest, signal -> {
+            isOpen.compareAndSet(false, signal instanceof WatchSignal.Opened);
+            (isOpen.get() ? observed : signals).accept(signal);
+        }));
+    }
+
+    private Consumer<WatchSignal> observed(ServerAddress server, Consumer<WatchSignal> signals) {
         List<RegisteredInstance> snapshot = new ArrayList<>();
-        watch = transport.watch(server, since, signal -> {
+        return signal -> {
             loop.execute(() -> observe(server, snapshot, signal));
             signals.accept(signal);
-        });
-        return watch;
+        };
+    }
+
+    private Stream tracked(Stream watch) {
+        watches.add(watch);
+        return () -> {
+            watches.remove(watch);
+            watch.close();
+        };
     }
 
     /** A refused watch is no failure: the client polls instead. */
@@ -92,8 +120,8 @@ final class ObservedTransport implements RegistryTransport {
         }
     }
 
-    /** Ends the open watch without the loop, which may have ended. Any thread may call. */
+    /** Ends the open watches without the loop, which may have ended. Any thread may call. */
     void close() {
-        watch.close();
+        watches.forEach(Stream::close);
     }
 }

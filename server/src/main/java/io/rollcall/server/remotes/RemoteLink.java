@@ -303,7 +303,7 @@ final class RemoteLink implements ObservedTransport.Observer {
     }
 
     private static boolean isUnreadable(RegistryClient current) {
-        return current.freshness().stale();
+        return current.freshness().stale() && !current.isWatching();
     }
 
     private void giveWay() {

@@ -61,7 +61,15 @@ class RegionCommandsTest {
         try (LocalNode east = east()) {
             west.pass(Duration.ofSeconds(60));
 
-            assertThat(drainWaitMillis()).isBetween(35_000L, 40_000L);
+            var drain = west.sendInBackground("POST", "/api/v1/instances/SHOP/in-west/drain", "");
+            // The east confirms over a real socket, and the west looks for that by its clock.
+            Eventually.until(() -> {
+                west.pass(Duration.ofMillis(1));
+                return drain.isDone();
+            });
+
+            assertThat(drain.join().json().path("confirmed").asInt()).isOne();
+            assertThat(drain.join().json().path("slowestPollMillis").asLong()).isBetween(35_000L, 40_000L);
             Eventually.until(() -> east.get("/ns/west/eureka/apps").text().contains("OUT_OF_SERVICE"));
         }
     }

@@ -16,6 +16,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.client.model.Standing;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.GzipInput;
@@ -44,6 +45,9 @@ public final class HttpTransport implements RegistryTransport {
     /** Names the application of a reader, URL-encoded in UTF-8. */
     public static final String APPLICATION_HEADER = "Rollcall-Application";
 
+    /** Says whether a watcher returns the receipts of drains. */
+    public static final String CONFIRMS_HEADER = "Rollcall-Confirms";
+
     /** Largest accepted answer to a write. */
     private static final long MAX_SMALL_BODY = 1 << 20;
 
@@ -58,6 +62,7 @@ public final class HttpTransport implements RegistryTransport {
     private final String listQuery;
     private final Map<String, String> headers;
     private final FailureListener failures;
+    private final ReceiptSender receipts;
     private final EurekaPaths paths = new EurekaPaths();
 
     /**
@@ -86,6 +91,7 @@ public final class HttpTransport implements RegistryTransport {
         this.listQuery = listQuery;
         this.headers = Map.copyOf(headers);
         this.failures = failures;
+        this.receipts = new ReceiptSender(this::confirm, executor, loop, calls.requestTimeout());
     }
 
     @Override
@@ -151,11 +157,25 @@ public final class HttpTransport implements RegistryTransport {
         return open(server, FollowRequest.path(interest, since), signals);
     }
 
+    @Override
+    public Stream watchIfBetter(
+            ServerAddress server, Standing than, @Nullable Interest interest, Consumer<WatchSignal> signals) {
+        String path = interest == null ? "api/v1/watch?" : FollowRequest.path(interest, null) + "&";
+        return open(server, path + "better-than=" + than, signals);
+    }
+
+    private int confirm(ServerAddress server, String receipt) throws IOException {
+        String url = root(server) + "api/v1/watch/confirm?receipt=" + receipt;
+        return call(server, OutgoingRequest.of("POST", url), MAX_SMALL_BODY).status();
+    }
+
     private Stream open(ServerAddress server, String path, Consumer<WatchSignal> signals) {
-        HttpWatch watch = new HttpWatch(loop, maxBodyBytes, failures, signals);
+        HttpWatch watch = new HttpWatch(
+                loop, maxBodyBytes, failures, signals, (receipt, from) -> receipts.send(server, receipt, from));
+        String confirms = Boolean.toString(receipts.confirmsAt(server));
         String url = root(server) + path;
         watch.start(
-                () -> http.open(authorized(server, toRead(url), "text/event-stream")),
+                () -> http.open(authorized(server, toRead(url).with(CONFIRMS_HEADER, confirms), "text/event-stream")),
                 executor,
                 calls.requestTimeout());
         return watch;

@@ -20,6 +20,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,7 @@ public final class HttpWatch implements RegistryTransport.Stream {
     private final long maxSnapshotBytes;
     private final FailureListener failures;
     private final Consumer<WatchSignal> signals;
+    private final BiConsumer<String, HttpWatch> receipts;
     private final EventStream events;
     private final AtomicBoolean ended = new AtomicBoolean();
     private volatile @Nullable Future<?> exchange;
@@ -51,11 +53,18 @@ public final class HttpWatch implements RegistryTransport.Stream {
 
     private boolean emitted;
 
-    public HttpWatch(Loop loop, long maxSnapshotBytes, FailureListener failures, Consumer<WatchSignal> signals) {
+    /** Creates a watch. {@code receipts} returns the receipt of a drain to the server. */
+    public HttpWatch(
+            Loop loop,
+            long maxSnapshotBytes,
+            FailureListener failures,
+            Consumer<WatchSignal> signals,
+            BiConsumer<String, HttpWatch> receipts) {
         this.loop = loop;
         this.maxSnapshotBytes = maxSnapshotBytes;
         this.failures = failures;
         this.signals = signals;
+        this.receipts = receipts;
         this.events = new EventStream(Math.min(MAX_EVENT_BYTES, maxSnapshotBytes), new Decoder());
     }
 
@@ -98,7 +107,7 @@ public final class HttpWatch implements RegistryTransport.Stream {
         end(null);
     }
 
-    private void end(@Nullable WatchSignal last) {
+    void end(@Nullable WatchSignal last) {
         if (ended.compareAndSet(false, true) && last != null) {
             signals.accept(last);
         }
@@ -183,6 +192,11 @@ public final class HttpWatch implements RegistryTransport.Stream {
                 }
                 case "changes" -> emit(RollcallJson.readChanges(data, id));
                 case "registry" -> emit(RollcallJson.readOverview(data));
+                case "standing" -> emit(new WatchSignal.StandingChanged(RollcallJson.readStanding(data)));
+                case "confirm" -> {
+                    String receipt = RollcallJson.readReceipt(data);
+                    emit(new WatchSignal.ConfirmationWanted(() -> receipts.accept(receipt, HttpWatch.this)));
+                }
                 case "bye" -> emit(new WatchSignal.Bye(RollcallJson.readWhy(data)));
                 default -> {
                     // Newer servers may send other types.

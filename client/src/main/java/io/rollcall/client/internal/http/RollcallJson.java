@@ -8,6 +8,7 @@ import io.rollcall.client.WatchSignal;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.Standing;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.InstanceReader;
@@ -157,6 +158,21 @@ final class RollcallJson {
     /** Returns the first 200 characters of the reason in a {@code bye} event, or an empty text without a reason. */
     static String readWhy(byte[] json) {
         return Excerpt.of(Json.readObject(json, parser -> textField(parser, "why")), 200);
+    }
+
+    /** Reads a {@code standing} event. An unknown standing of a newer server is no reason to move. */
+    static Standing readStanding(byte[] json) {
+        return Standing.named(Json.readObject(json, parser -> textField(parser, "standing")))
+                .orElse(Standing.CURRENT);
+    }
+
+    /** Reads a {@code confirm} event. */
+    static String readReceipt(byte[] json) {
+        String receipt = Json.readObject(json, parser -> textField(parser, "receipt"));
+        if (!receipt.matches("[\\w-]{1,200}")) {
+            throw new MalformedDocumentException("the receipt is missing or invalid");
+        }
+        return receipt;
     }
 
     /** Returns the detail of a problem document, or an empty text without one. */

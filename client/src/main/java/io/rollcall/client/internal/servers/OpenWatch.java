@@ -6,6 +6,7 @@ import io.rollcall.client.ServerAddress;
 import io.rollcall.client.WatchSignal;
 import io.rollcall.client.internal.Supervisor;
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.Standing;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -22,7 +23,7 @@ public final class OpenWatch {
     private final ServerAddress server;
     private final Supervisor loop;
     private final Duration snapshotLimit;
-    private final BiConsumer<OpenWatch, WatchSignal> signals;
+    private BiConsumer<OpenWatch, WatchSignal> signals;
 
     private RegistryTransport.Stream stream = () -> {};
     private boolean open;
@@ -61,6 +62,15 @@ public final class OpenWatch {
         stream = interest == null
                 ? transport.watch(server, token, receiver)
                 : transport.follow(server, interest, token, receiver);
+    }
+
+    void connectIfBetter(RegistryTransport transport, Standing than, @Nullable Interest interest) {
+        stream = transport.watchIfBetter(server, than, interest, loop.callback(this::receive));
+    }
+
+    /** Gives all further signals to another receiver. */
+    public void handOver(BiConsumer<OpenWatch, WatchSignal> receiver) {
+        signals = receiver;
     }
 
     private void receive(WatchSignal signal) {

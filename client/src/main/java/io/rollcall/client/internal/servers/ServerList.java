@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The servers in this client's order of preference: those of its own zone first. The order within a zone is random, so
@@ -22,6 +23,9 @@ public final class ServerList {
     private final RandomGenerator random;
     private final Map<ServerAddress, Quarantine> quarantines = new HashMap<>();
     private volatile List<ServerAddress> preferred;
+
+    /** The order since the client has left a server that was behind; null for the usual order. */
+    private @Nullable List<ServerAddress> detour;
 
     /** {@code untilNanos} is a time of the loop's clock. */
     record Quarantine(int failures, Duration time, long untilNanos) {}
@@ -41,6 +45,22 @@ public final class ServerList {
     public void replace(List<ServerAddress> servers) {
         preferred = byPreference(servers, zone, random);
         quarantines.keySet().retainAll(preferred);
+        detour = null;
+    }
+
+    /** Sends all requests to the server that the watch has moved to, and last to the one that it has left. */
+    public void moved(ServerAddress from, ServerAddress to) {
+        quarantines.remove(to);
+        detour = to.equals(preferred.get(0))
+                ? null
+                : preferred.stream()
+                        .sorted(Comparator.comparingInt(server -> server.equals(to) ? -1 : server.equals(from) ? 1 : 0))
+                        .toList();
+    }
+
+    /** Whether a move has changed the usual order. */
+    public boolean isOnDetour() {
+        return detour != null;
     }
 
     private static List<ServerAddress> byPreference(List<ServerAddress> servers, String zone, RandomGenerator random) {
@@ -61,12 +81,13 @@ public final class ServerList {
      * quarantine ends soonest first: a server that has just failed is still better than none.
      */
     List<ServerAddress> inOrder(long nowNanos) {
-        return preferred.stream()
-                .sorted(Comparator.comparingLong(server -> {
-                    Quarantine current = quarantines.get(server);
-                    return current == null ? 0 : Math.max(0, current.untilNanos - nowNanos);
-                }))
-                .toList();
+        return (detour == null ? preferred : detour)
+                .stream()
+                        .sorted(Comparator.comparingLong(server -> {
+                            Quarantine current = quarantines.get(server);
+                            return current == null ? 0 : Math.max(0, current.untilNanos - nowNanos);
+                        }))
+                        .toList();
     }
 
     /** Records a success. Returns whether the server had failed before. */

@@ -72,6 +72,15 @@ public final class WatchServers {
         blocks.remove(server);
     }
 
+    public void moved(ServerAddress from, ServerAddress to) {
+        blocks.remove(to);
+        servers.moved(from, to);
+    }
+
+    public boolean isOnDetour() {
+        return servers.isOnDetour();
+    }
+
     public void clear() {
         blocks.clear();
     }

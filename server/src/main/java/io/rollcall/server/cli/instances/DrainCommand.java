@@ -51,8 +51,12 @@ public final class DrainCommand extends InstanceCommand {
             return 0;
         }
         console.out()
-                .println(instance.name() + " is out of service. Watchers that know of the drain: " + report.watchers()
+                .println(instance.name() + " is out of service. Watchers that know of the drain: " + report.confirmed()
                         + ".");
+        int sent = report.watchers() - report.confirmed();
+        if (sent > 0) {
+            console.out().println("Watchers that were sent the drain, and do not confirm: " + sent + ".");
+        }
         if (report.pollers() > 0) {
             console.out()
                     .println("Others ask from time to time. Wait another "
@@ -71,7 +75,7 @@ public final class DrainCommand extends InstanceCommand {
         }
         for (DrainDocument.Node node : report.nodes()) {
             String state = node.state();
-            if (state.equals("BEHIND") || state.equals("UNANSWERED")) {
+            if (state.equals("BEHIND") || (state.equals("UNANSWERED") && !node.dead())) {
                 missing.add("node " + Words.printable(node.name())
                         + (state.equals("BEHIND") ? " lacks the change" : " does not answer"));
             }

@@ -21,7 +21,7 @@ public final class MetricsFeature implements Feature {
                 new InstanceMetrics(core.entries(), node.reader()),
                 new LeaseMetrics(core.replica()),
                 new ConflictMetrics(core.replica().counters()),
-                new WatchMetrics(core.watches()),
+                new WatchMetrics(core.watches(), node.standing()),
                 new RaftMetrics(core.entries()),
                 new HealthCheckMetrics(core.entries()),
                 new LimitMetrics(node),

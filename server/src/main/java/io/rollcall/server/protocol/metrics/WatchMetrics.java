@@ -1,13 +1,23 @@
 package io.rollcall.server.protocol.metrics;
 
+import io.rollcall.client.model.Standing;
+import io.rollcall.server.cluster.OwnStanding;
+import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.registry.watch.WatchHub;
+import java.util.Locale;
 
 /** The clients that watch the registry. */
-record WatchMetrics(WatchHub watches) implements MetricGroup {
+record WatchMetrics(WatchHub watches, OwnStanding standing) implements MetricGroup {
     @Override
     public void read(MetricPage page) {
+        Metric standings = page.gauge(
+                "registry_standing", "1 for the standing of this node: current, old_entries or cut_off", "standing");
+        Standing announced = standing.announced();
+        for (Standing each : Standing.values()) {
+            standings.add(each == announced ? 1 : 0, each.name().toLowerCase(Locale.ROOT));
+        }
         int polls = watches.polls();
         page.gauge("registry_watchers", "Clients that watch, by stream (sse) or long poll (poll)", "kind")
                 .add(Math.max(0, watches.watchers() - polls), "sse")

@@ -156,7 +156,10 @@ public final class NacosPart implements Feature.Part {
 
         every(pushLoop, Duration.ofSeconds(1), hub::tick);
         every(leaseLoop, GrpcSessions.TICK, sessions::tick);
-        every(leaseLoop, ClientMoves.TICK, ClientMoves.start(sessions, node::mayBeRead, node.peers())::tick);
+        every(
+                leaseLoop,
+                ClientMoves.TICK,
+                ClientMoves.start(sessions, node::mayBeRead, node.standing(), node.peers())::tick);
         every(pushLoop, GrpcSessions.TICK, udp::expire);
         log.info("Nacos clients can use port {}, and gRPC at port {}", port(), port() + NacosFeature.GRPC_OFFSET);
     }

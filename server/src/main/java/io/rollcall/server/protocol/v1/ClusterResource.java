@@ -75,6 +75,7 @@ public record ClusterResource(NodeContext node) {
                 notReady.isEmpty() ? null : String.join("; ", notReady),
                 view.fenced(),
                 report.isAlone(),
+                node.standing().announced().name(),
                 new ClusterDocument.Mesh(missing.isEmpty(), report.summary(), missing),
                 view.nodes().stream().map(known -> node(known, view.self())).toList(),
                 view.peers().stream().map(peer -> peer(peer, report)).toList(),

@@ -32,7 +32,11 @@ public final class NativeApiFeature implements Feature {
                 peerHistory,
                 new AddressesResource(node),
                 new RenewalsResource(registry),
-                new WatchResource(node.core().watches(), node.http().workers().executor(WorkerPool.LONG_POLLS)),
+                new WatchResource(
+                        node.core().watches(),
+                        node.standing(),
+                        node.receipts(),
+                        node.http().workers().executor(WorkerPool.LONG_POLLS)),
                 new OverviewResource(registry, reader, history),
                 callers,
                 new ValuesResource(registry, reader),

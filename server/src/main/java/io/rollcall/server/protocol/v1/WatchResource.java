@@ -1,7 +1,12 @@
 package io.rollcall.server.protocol.v1;
 
+import static io.rollcall.client.internal.http.HttpTransport.CONFIRMS_HEADER;
+
 import io.rollcall.client.Interest;
+import io.rollcall.client.model.Standing;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.cluster.OwnStanding;
+import io.rollcall.server.cluster.ReceiptRelay;
 import io.rollcall.server.feature.http.AcceptedTypes;
 import io.rollcall.server.feature.http.HttpCallers;
 import io.rollcall.server.feature.http.Parameters;
@@ -23,7 +28,9 @@ import io.rollcall.server.registry.watch.WatchFilter;
 import io.rollcall.server.registry.watch.WatchHub;
 import io.rollcall.server.registry.watch.WatchRequest;
 import io.rollcall.server.registry.watch.WatchToken;
+import io.rollcall.server.registry.watch.receipts.Receipts;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -32,6 +39,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.Executor;
 import org.glassfish.grizzly.http.server.Request;
 import org.glassfish.grizzly.http.server.Response;
@@ -40,7 +48,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Starts watches: streams of events, or one answer after the next change (long polling). */
 @Path(NativeApiFeature.BASE + "/watch")
-public record WatchResource(WatchHub hub, Executor longPolls) implements DirectResource {
+public record WatchResource(WatchHub hub, OwnStanding standing, ReceiptRelay receipts, Executor longPolls)
+        implements DirectResource {
     /** The heap for each name in a filter, and for each character of the query, in all their copies. */
     private static final int NAME_BYTES = 128;
 
@@ -79,7 +88,32 @@ public record WatchResource(WatchHub hub, Executor longPolls) implements DirectR
         return start(request, WatchFilter.following(ContextPath.namespace(request.getRequest()), interest));
     }
 
+    /** The receipt shows which watcher confirms, so the route needs no more rights than a watch. */
+    @POST
+    @Path("confirm")
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, immediate = true)
+    public Reply confirm(Request request, byte[] body) {
+        UUID receipt = Optional.ofNullable(request.getParameter("receipt"))
+                .flatMap(Receipts::parse)
+                .orElseThrow(() -> ProblemException.badRequest("receipt must be the value from a confirm event"));
+        return receipts.take(receipt)
+                ? Reply.empty(204)
+                : Problem.overloaded("too many receipts wait for other nodes").reply();
+    }
+
+    private boolean isGoodEnough(@Nullable String betterThan) {
+        return betterThan == null
+                || standing.offered()
+                        .isBetterThan(Standing.named(betterThan)
+                                .orElseThrow(() ->
+                                        ProblemException.badRequest("better-than must be OLD_ENTRIES or CUT_OFF")));
+    }
+
     private @Nullable Reply start(Request request, WatchFilter filter) {
+        if (!isGoodEnough(request.getParameter("better-than"))) {
+            return Problem.notReady("the standing of this node is " + standing.offered() + "; watch another")
+                    .reply();
+        }
         InetAddress address = HttpCallers.client(request.getRequest()).address();
         WatchRequest asked = asked(request, filter, address == null ? InetAddress.getLoopbackAddress() : address);
         NIOConnection connection = (NIOConnection) request.getRequest().getConnection();
@@ -98,7 +132,8 @@ public record WatchResource(WatchHub hub, Executor longPolls) implements DirectR
         if (!response.isSuspended()) {
             response.suspend();
         }
-        if (filter.interest() != null && asked.patience() == null) {
+        if (asked.confirms() || (filter.interest() != null && asked.patience() == null)) {
+            // A drain must not wait for the confirmation of a client that has left.
             // A follower replaces its stream for each new name. The old ones must not count as watchers and callers.
             HangUps.detect(response, connection);
         }
@@ -128,7 +163,10 @@ public record WatchResource(WatchHub hub, Executor longPolls) implements DirectR
                 Admission.identity(request.getRequest()),
                 HttpCallers.claim(request.getRequest()),
                 Admission.whileCurrent(request.getRequest(), namespace),
-                RelayHeader.parse(request.getHeader(RelayHeader.NAME)));
+                RelayHeader.parse(request.getHeader(RelayHeader.NAME)),
+                !document
+                        && Parameters.flag(CONFIRMS_HEADER, request.getHeader(CONFIRMS_HEADER))
+                                .orElse(false));
     }
 
     private static NavigableSet<String> names(Request request, String parameter) {

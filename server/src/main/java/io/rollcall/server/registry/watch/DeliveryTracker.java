@@ -35,12 +35,12 @@ public final class DeliveryTracker {
 
     private final WatchHub hub;
     private final WatchSource source;
-    private final Others others;
+    private final Cluster others;
     private final Loop loop;
     private final AtomicLong numbers;
     private final List<Audience> audiences = new CopyOnWriteArrayList<>();
     /** Running and finished checks by the number of their query. */
-    private final Cache<Long, CompletableFuture<Delivery>> checks = Caffeine.newBuilder()
+    private final Cache<Long, Check> checks = Caffeine.newBuilder()
             .expireAfterWrite(CHECK_TIMEOUT.multipliedBy(2))
             .maximumSize(MAX_CHECKS)
             .build();
@@ -51,15 +51,43 @@ public final class DeliveryTracker {
         void ask(DeliveryQuery query, Consumer<Map<String, Optional<Watching>>> whenAll);
     }
 
+    /** What a drain needs to know of the other nodes. */
+    public interface Cluster extends Others {
+        /** The nodes that are known to be dead, by name, and for how long. */
+        Map<String, Duration> dead();
+
+        /** Asks each node for {@link DeliveryTracker#confirmed}. Nodes of earlier releases give no answer. */
+        void askConfirmed(long number, Consumer<Map<String, Integer>> whenAll);
+    }
+
     /**
      * The last answer of each node, and whether every node that is ready has delivered the change to all watchers.
      *
+     * @param confirmed the number of watchers that have confirmed the change, by node
+     * @param dead see {@link Cluster#dead}
      * @param assumedPoll the wait for the clients of a node that gave no answer
      */
-    public record Report(boolean complete, SortedMap<String, Optional<Watching>> nodes, Duration assumedPoll) {}
+    public record Report(
+            boolean complete,
+            SortedMap<String, Optional<Watching>> nodes,
+            Map<String, Integer> confirmed,
+            Map<String, Duration> dead,
+            Duration assumedPoll) {}
+
+    /** The delivery of one change to all audiences of this node. */
+    private record Check(List<Audience.Progress> parts) {
+        Delivery latest() {
+            return parts.stream().map(Audience.Progress::latest).reduce(Delivery.NONE, Delivery::plus);
+        }
+
+        CompletableFuture<Void> complete() {
+            return CompletableFuture.allOf(
+                    parts.stream().map(part -> part.complete).toArray(CompletableFuture<?>[]::new));
+        }
+    }
 
     /** @param firstNumber number before the first query; two nodes should not start with the same one */
-    public DeliveryTracker(WatchHub hub, WatchSource source, Others others, Loop loop, long firstNumber) {
+    public DeliveryTracker(WatchHub hub, WatchSource source, Cluster others, Loop loop, long firstNumber) {
         this.hub = hub;
         this.source = source;
         this.others = others;
@@ -90,9 +118,9 @@ public final class DeliveryTracker {
             }
         };
         loop.after(QUERY_INTERVAL, once);
-        CompletableFuture<Delivery> check = check(query);
+        Check check = check(query);
         if (check != null) {
-            var unused = check.thenRun(() -> loop.execute(once));
+            var unused = check.complete().thenRun(() -> loop.execute(once));
         }
     }
 
@@ -101,16 +129,45 @@ public final class DeliveryTracker {
         others.ask(query, said -> {
             TreeMap<String, Optional<Watching>> all = new TreeMap<>(said);
             all.put(source.node(), Optional.of(here));
-            boolean done = all.values().stream()
-                    .allMatch(one -> one.isPresent()
-                            && (one.get().state() == Watching.State.TOLD
-                                    || one.get().state() == Watching.State.NOT_READY));
+            Map<String, Duration> dead = others.dead();
+            boolean done = all.entrySet().stream()
+                    .allMatch(node ->
+                            node.getValue().map(DeliveryTracker::isDone).orElse(dead.containsKey(node.getKey())));
             if (done || loop.nanos() >= until) {
-                report.complete(new Report(done, all, hub.pollers().answerLifetime()));
+                countConfirmed(
+                        query,
+                        said,
+                        confirmed -> report.complete(new Report(
+                                done, all, confirmed, dead, hub.pollers().answerLifetime())));
             } else {
                 loop.after(QUERY_INTERVAL, () -> ask(query, until, report));
             }
         });
+    }
+
+    private static boolean isDone(Watching node) {
+        return node.state() == Watching.State.TOLD || node.state() == Watching.State.NOT_READY;
+    }
+
+    /** This is a separate question, because nodes of earlier releases refuse a {@link Watching} with another field. */
+    private void countConfirmed(
+            DeliveryQuery query, Map<String, Optional<Watching>> peers, Consumer<Map<String, Integer>> whenCounted) {
+        Consumer<Map<String, Integer>> addOwn = ofPeers -> {
+            Map<String, Integer> all = new TreeMap<>(ofPeers);
+            all.put(source.node(), confirmed(query.number()));
+            whenCounted.accept(all);
+        };
+        if (peers.values().stream().flatMap(Optional::stream).anyMatch(peer -> peer.watchers() > 0)) {
+            others.askConfirmed(query.number(), addOwn);
+        } else {
+            addOwn.accept(Map.of());
+        }
+    }
+
+    /** The number of this node's watchers that have confirmed the change of a query. */
+    public int confirmed(long number) {
+        Check check = checks.getIfPresent(number);
+        return check == null ? 0 : check.latest().confirmed();
     }
 
     /** Makes later checks wait for the subscribers of another protocol too. */
@@ -118,35 +175,33 @@ public final class DeliveryTracker {
         audiences.add(audience);
     }
 
-    private CompletableFuture<Delivery> whenDelivered(Namespace namespace) {
-        CompletableFuture<Delivery> all = CompletableFuture.completedFuture(new Delivery(0, 0));
-        for (Audience audience : audiences) {
-            all = all.thenCombine(audience.whenDelivered(namespace, CHECK_TIMEOUT), Delivery::plus);
-        }
-        return all;
+    private Check deliver(Namespace namespace) {
+        return new Check(audiences.stream()
+                .map(audience -> audience.deliver(namespace, CHECK_TIMEOUT))
+                .toList());
     }
 
     /** Answers a query: whether the watchers of this node have received the change. */
     public Watching watching(DeliveryQuery query) {
         Pollers.Polling polling =
                 source.mayBeRead() ? hub.pollers().count() : hub.pollers().countWhileRefusing();
-        CompletableFuture<Delivery> check = check(query);
+        Check check = check(query);
         Watching.State state = source.mayBeRead() ? Watching.State.BEHIND : Watching.State.NOT_READY;
         int watchers = 0;
         int behind = audiences.stream().mapToInt(Audience::watchers).sum();
         if (check != null) {
-            Delivery result = check.getNow(null);
-            state = result == null || result.behind() > 0 ? Watching.State.TELLING : Watching.State.TOLD;
-            watchers = result == null ? 0 : result.watchers();
-            behind = result == null ? behind : result.behind();
+            Delivery result = check.latest();
+            state = result.behind() > 0 ? Watching.State.TELLING : Watching.State.TOLD;
+            watchers = result.watchers();
+            behind = result.behind();
         }
         return new Watching(state, watchers, behind, polling.addresses(), polling.slowest());
     }
 
     /** Returns the check for a query, and starts it if necessary; null while this node lacks the change. */
-    private @Nullable CompletableFuture<Delivery> check(DeliveryQuery query) {
+    private @Nullable Check check(DeliveryQuery query) {
         return source.mayBeRead() && source.includes(query.upTo(), query.raft())
-                ? checks.get(query.number(), unused -> whenDelivered(query.namespace()))
+                ? checks.get(query.number(), unused -> deliver(query.namespace()))
                 : checks.getIfPresent(query.number());
     }
 }

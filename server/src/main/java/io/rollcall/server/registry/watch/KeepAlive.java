@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.watch;
 
+import io.rollcall.client.model.Standing;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,7 +31,7 @@ final class KeepAlive {
     }
 
     /** @param now the last round; null if there was none */
-    void tick(@Nullable Round now) {
+    void tick(@Nullable Round now, Standing standing, long nanos) {
         ticks++;
         boolean refreshesTokens = ticks / SLOTS % ROTATIONS_BETWEEN_TOKENS == 0;
         Map<WatcherGroup, byte[]> tokenFrames = new HashMap<>();
@@ -39,6 +40,12 @@ final class KeepAlive {
                 end.accept(watcher);
                 continue;
             }
+            if (watcher.confirmation.isOverdue(nanos)) {
+                // TCP gives up only after many minutes, and each drain would wait for this watcher until then.
+                watchers.disconnect(watcher);
+                continue;
+            }
+            writer.announce(watcher, standing);
             if (!writer.canWrite(watcher)) {
                 continue;
             }

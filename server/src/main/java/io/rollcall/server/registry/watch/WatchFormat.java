@@ -1,9 +1,11 @@
 package io.rollcall.server.registry.watch;
 
+import io.rollcall.client.model.Standing;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.server.registry.format.Pieces;
 import java.util.Arrays;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Supplier;
 
 /** The wire format of a watch. Pure functions. */
@@ -63,6 +65,14 @@ enum WatchFormat {
     static final byte[] BLANK = EurekaJson.utf8(" ");
 
     static final byte[] BYE = EurekaJson.utf8("event: bye\ndata: {\"why\":\"this node is stopping\"}\n\n");
+
+    static byte[] standing(Standing standing) {
+        return EurekaJson.utf8("event: standing\ndata: {\"standing\":\"" + standing + "\"}\n\n");
+    }
+
+    static byte[] confirm(UUID receipt) {
+        return EurekaJson.utf8("event: confirm\ndata: {\"receipt\":\"" + receipt + "\"}\n\n");
+    }
 
     /** Frames a list of changes. A watcher that received only some of the frames has {@code partialToken}. */
     abstract Frames.Framing changes(Supplier<String> partialToken, String token);

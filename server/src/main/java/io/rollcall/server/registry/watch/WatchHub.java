@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.Standing;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.config.Config;
@@ -8,6 +9,8 @@ import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.measurement.LimitHits;
 import io.rollcall.server.platform.measurement.TimeHistogram;
+import io.rollcall.server.registry.watch.receipts.Confirmation;
+import io.rollcall.server.registry.watch.receipts.Receipts;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -52,6 +55,7 @@ public final class WatchHub implements Audience {
     private final WatcherAdmission admission;
     private final Pollers pollers;
     private final CallerTable callers;
+    private final Receipts receipts;
     private final Watchers watchers;
     private final WatcherWriter writer;
     private final KeepAlive keepAlive;
@@ -59,6 +63,7 @@ public final class WatchHub implements Audience {
     private final AtomicBoolean roundRequested = new AtomicBoolean();
     private final LastRound lastRound = new LastRound();
 
+    private Standing standing = Standing.CURRENT;
     private long lastRoundAt;
     private boolean ticking;
 
@@ -69,7 +74,8 @@ public final class WatchHub implements Audience {
             Duration roundInterval,
             InstantSource wall,
             Config config,
-            CallerTable callers) {
+            CallerTable callers,
+            Receipts receipts) {
         this.source = source;
         this.json = json;
         this.loop = loop;
@@ -80,6 +86,7 @@ public final class WatchHub implements Audience {
         this.pollers = new Pollers(loop::nanos);
         this.watchers = new Watchers(admission);
         this.callers = callers;
+        this.receipts = receipts;
         callers.include((application, each) -> watchers.streams()
                 .forEach(stream -> stream.interests().forEach(interest -> each.accept(interest, stream))));
         this.writer = new WatcherWriter(watchers, loop, limitHits, this::join);
@@ -106,6 +113,18 @@ public final class WatchHub implements Audience {
 
     public Pollers pollers() {
         return pollers;
+    }
+
+    public Receipts receipts() {
+        return receipts;
+    }
+
+    /** Sends the standing of this node to all present and later streams. */
+    public void announce(Standing next) {
+        loop.execute(() -> {
+            standing = next;
+            watchers.all().forEach(watcher -> writer.announce(watcher, next));
+        });
     }
 
     public CallerTable callers() {
@@ -138,7 +157,8 @@ public final class WatchHub implements Audience {
     }
 
     public Watcher watch(WatchRequest request, WatcherConnection connection) {
-        Watcher watcher = new Watcher(request, connection, loop.nanos() + replicationWaitNanos(request));
+        Watcher watcher = new Watcher(
+                request, connection, new Confirmation(receipts), loop.nanos() + replicationWaitNanos(request));
         loop.execute(() -> start(watcher));
         return watcher;
     }
@@ -165,6 +185,7 @@ public final class WatchHub implements Audience {
             watcher.request.interests().forEach(interest -> callers.read(interest, patience));
         } else if (watcher.connection.canWrite()) {
             watcher.connection.write(WatchFormat.BEAT);
+            writer.announce(watcher, standing);
         }
         watchers.add(watcher);
         countRelay(watcher);
@@ -299,7 +320,7 @@ public final class WatchHub implements Audience {
         // Positions advance without visible changes, too. A round puts them into the tokens.
         requestRound();
         writer.disconnectLagging(longestLag);
-        keepAlive.tick(lastRound.get());
+        keepAlive.tick(lastRound.get(), standing, loop.nanos());
     }
 
     private void timeOut(Watcher watcher) {
@@ -317,8 +338,8 @@ public final class WatchHub implements Audience {
     }
 
     @Override
-    public CompletableFuture<Delivery> whenDelivered(Namespace namespace, Duration within) {
-        CompletableFuture<Delivery> result = new CompletableFuture<>();
+    public Progress deliver(Namespace namespace, Duration within) {
+        Progress result = new Progress(watchers());
         long until = loop.nanos() + within.toNanos();
         loop.execute(() -> {
             if (source.mayBeRead()) {
@@ -328,7 +349,7 @@ public final class WatchHub implements Audience {
             open.removeIf(watcher -> !source.reader()
                     .origins(watcher.request.filter().namespace())
                     .contains(namespace));
-            new DeliveryCheck(open, loop, until, result).start();
+            new DeliveryCheck(open, writer, loop, until, result).start();
         });
         return result;
     }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param claim null if its sender names no application
  * @param isAllowed whether its sender may still watch; a watch ends soon after it becomes false
  * @param relayDelay how long after a change the watcher's own callers may use the old list; zero if it has none
+ * @param confirms whether it returns the receipts of drains; false for a long poll
  */
 public record WatchRequest(
         WatchFilter filter,
@@ -28,7 +29,8 @@ public record WatchRequest(
         @Nullable Identity identity,
         CallerTable.@Nullable Claim claim,
         BooleanSupplier isAllowed,
-        Duration relayDelay) {
+        Duration relayDelay,
+        boolean confirms) {
     boolean isPoll() {
         return patience != null;
     }

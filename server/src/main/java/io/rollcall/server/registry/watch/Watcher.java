@@ -1,7 +1,9 @@
 package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.Standing;
 import io.rollcall.server.platform.memory.PinnedList;
+import io.rollcall.server.registry.watch.receipts.Confirmation;
 import java.util.Arrays;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Watcher {
     final WatchRequest request;
     final WatcherConnection connection;
+    final Confirmation confirmation;
     /** Until when it waits for this node to receive the writes that its token names, by the loop's clock. */
     final long replicationDeadline;
     /** Replaced by the group that all watchers with this filter and format share. */
@@ -43,13 +46,18 @@ public final class Watcher {
     /** When the first change was made that this watcher has not received, by the hub's clock; empty if there is none. */
     private OptionalLong changedAt = OptionalLong.empty();
 
+    /** The standing of this node as the watcher knows it. */
+    Standing knownStanding = Standing.CURRENT;
+
+    private long messages;
     private boolean joining = true;
     private boolean missedRound;
     private volatile boolean gone;
 
-    Watcher(WatchRequest request, WatcherConnection connection, long replicationDeadline) {
+    Watcher(WatchRequest request, WatcherConnection connection, Confirmation confirmation, long replicationDeadline) {
         this.request = request;
         this.connection = connection;
+        this.confirmation = confirmation;
         this.replicationDeadline = replicationDeadline;
         this.group = new WatcherGroup(request.filter(), request.isPoll() ? WatchFormat.DOCUMENT : WatchFormat.EVENTS);
         this.position = request.since();
@@ -69,6 +77,11 @@ public final class Watcher {
     @SuppressWarnings("ReferenceEquality") // a message replaces the token, also by an equal one
     boolean isNew() {
         return position == request.since();
+    }
+
+    /** The number of messages that were written completely. */
+    long messages() {
+        return messages;
     }
 
     boolean isCurrent() {
@@ -124,6 +137,7 @@ public final class Watcher {
         frame = null;
         release();
         timer.cancel();
+        confirmation.cancel();
     }
 
     void send(Frames<?> message, WatchToken next) {
@@ -162,6 +176,7 @@ public final class Watcher {
         if (frames != null) {
             frames = null;
             position = positionAfterFrames;
+            messages++;
         }
         return Progress.DONE;
     }

@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.Standing;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.measurement.LimitHits;
 import io.rollcall.server.platform.measurement.TimeHistogram;
@@ -72,6 +73,28 @@ final class WatcherWriter {
         if (!watcher.isGone()) {
             write(watcher);
         }
+    }
+
+    /** Sends the standing to a stream that does not know it, unless the stream is busy. */
+    void announce(Watcher watcher, Standing standing) {
+        if (watcher.knownStanding != standing && acceptsEvent(watcher)) {
+            watcher.knownStanding = standing;
+            watcher.connection.write(WatchFormat.standing(standing));
+        }
+    }
+
+    /** Asks a stream to confirm its messages, unless the stream is busy. */
+    void askToConfirm(Watcher watcher) {
+        if (acceptsEvent(watcher)) {
+            watcher.confirmation
+                    .ask(watcher.messages(), loop.nanos())
+                    .map(WatchFormat::confirm)
+                    .ifPresent(watcher.connection::write);
+        }
+    }
+
+    private boolean acceptsEvent(Watcher watcher) {
+        return !watcher.request.isPoll() && !watcher.isWriting() && canWrite(watcher);
     }
 
     boolean canWrite(Watcher watcher) {

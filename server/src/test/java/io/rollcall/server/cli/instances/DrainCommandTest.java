@@ -53,12 +53,14 @@ class DrainCommandTest {
         mock.stubFor(post(anyUrl())
                 .inScenario("drain")
                 .whenScenarioStateIs("told")
-                .willReturn(okJson("{\"complete\":true,\"watchers\":12,\"pollers\":0}")));
+                .willReturn(okJson("{\"complete\":true,\"watchers\":12,\"confirmed\":9,\"pollers\":0}")));
 
         CommandRun run = CommandRun.of("drain", "SHOP", "s-1", "--at", mock.baseUrl());
 
         assertThat(run.err().strip()).isEqualTo("Waiting: 2 of 12 watching clients, node b does not answer");
-        assertThat(run.out()).startsWith("SHOP s-1 is out of service. Watchers that know of the drain: 12.");
+        assertThat(run.out())
+                .startsWith("SHOP s-1 is out of service. Watchers that know of the drain: 9.")
+                .contains("Watchers that were sent the drain, and do not confirm: 3.");
     }
 
     @Test

@@ -45,6 +45,7 @@ class RouteAccessTest {
             read     GET /api/v1/version
             read     GET /api/v1/watch ?wait=1s
             read     GET /api/v1/watch/applications ?wait=1s
+            read     POST /api/v1/watch/confirm ?receipt=3f2b8c1e-7a54-4d09-9c66-0e1d5b7a2f48
             read     GET /metrics
             read     GET /openapi.json
             read     GET /page.json

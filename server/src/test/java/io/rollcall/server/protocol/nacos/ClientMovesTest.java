@@ -91,4 +91,29 @@ class ClientMovesTest {
             assertThat(all).allMatch(client -> client.unread().isEmpty());
         }
     }
+
+    @Test
+    void a_node_that_is_behind_asks_once_unless_all_are_behind(@TempDir Path folder) {
+        try (VirtualCluster cluster =
+                        new VirtualCluster(folder, 3).set("nacos.port=0").start();
+                NacosNode a = new NacosNode(cluster.node("a"))) {
+            GrpcClient client = a.connect();
+            cluster.nodes().forEach(each -> each.store.staleBecause("no leader"));
+            a.pass(20, client);
+            assertThat(client.unread()).isEmpty();
+
+            cluster.node("b").store.staleBecause("");
+            a.pass(40, client);
+            assertThat(client.unread()).containsExactly(RESET);
+
+            a.local.store.staleBecause("");
+            a.pass(5, client);
+            cluster.isolate(cluster.member("a"));
+            a.pass(10, client);
+            GrpcClient returned = a.connect();
+            a.pass(40, client, returned);
+            assertThat(client.unread()).containsExactly(RESET, RESET);
+            assertThat(returned.unread()).isEmpty();
+        }
+    }
 }

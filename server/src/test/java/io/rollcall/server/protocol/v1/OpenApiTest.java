@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -128,6 +129,8 @@ class OpenApiTest {
             new Call("GET", ONE + "/history", "/api/v1/instances/%20/p-1/history", "", 400),
             new Call("GET", "/api/v1/watch", "/api/v1/watch?wait=60s", "", 200),
             new Call("GET", "/api/v1/watch", "/api/v1/watch?since=none", "", 400),
+            new Call("POST", "/api/v1/watch/confirm", "/api/v1/watch/confirm?receipt=" + new UUID(1, 2), "", 204),
+            new Call("POST", "/api/v1/watch/confirm", "/api/v1/watch/confirm?receipt=none", "", 400),
             new Call("GET", "/api/v1/watch/applications", "/api/v1/watch/applications?names=a&all-names=true", "", 200),
             new Call("GET", "/api/v1/watch/applications", "/api/v1/watch/applications?apps=a", "", 400),
             new Call("DELETE", ONE, "/api/v1/instances/PAPER/p-1?ephemeral=true", "", 409),

@@ -157,7 +157,7 @@ class WatchAcrossNodesTest {
         assertThat(reader.shown()).containsOnlyKeys("SHOP/shop-0");
 
         reader = goOn(reader, 1, "");
-        assertThat(reader.events().get(0).type()).isEqualTo("changes");
+        assertThat(reader.events()).extracting(WatchReader.Event::type).startsWith("standing", "changes");
         assertThat(reader.shown()).containsOnlyKeys("SHOP/shop-1");
         reader = goOn(reader, 2, "");
         assertThat(reader.shown()).containsOnlyKeys("SHOP/shop-0");

@@ -59,6 +59,10 @@ public final class WatchReader implements AutoCloseable {
         this(port, query, "", Map.of(), "");
     }
 
+    static WatchReader confirming(int port) {
+        return new WatchReader(port, "", "Rollcall-Confirms: true\r\n", Map.of(), "");
+    }
+
     /** Watches with an {@code Authorization} header. */
     public WatchReader(int port, String query, String authorization) {
         this(port, query, "Authorization: " + authorization + "\r\n", Map.of(), "");

@@ -53,6 +53,7 @@ public final class MemoryStore implements PersistentStore {
     public volatile Disk disk = new Disk(-1, 0, 0, false);
 
     private volatile Fault fault = Fault.NONE;
+    private volatile String staleBecause = "";
     private volatile CompletableFuture<Void> answersFrom = CompletableFuture.completedFuture(null);
 
     public MemoryStore(String self, InstantSource clock) {
@@ -82,6 +83,11 @@ public final class MemoryStore implements PersistentStore {
         /** The member has stopped because its entries are not those of its group. */
         DIVERGED,
         CLOSED
+    }
+
+    /** Makes the status say that the entries may be old; an empty text ends that. */
+    public void staleBecause(String why) {
+        staleBecause = why;
     }
 
     public void simulate(Fault next) {
@@ -211,7 +217,7 @@ public final class MemoryStore implements PersistentStore {
                 -1,
                 disk,
                 new Counts(proposed.get(), proposed.get(), 0, 0, 0, 0, 0),
-                fault == Fault.DIVERGED ? new GroupView(Optional.empty(), Map.of(), 0, "", true) : GroupView.ALONE);
+                new GroupView(Optional.empty(), Map.of(), 0, staleBecause, fault == Fault.DIVERGED));
     }
 
     @Override

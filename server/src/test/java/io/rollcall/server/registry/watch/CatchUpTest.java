@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.replication.replica.ReaderPosition;
+import io.rollcall.server.registry.watch.receipts.Confirmation;
+import io.rollcall.server.registry.watch.receipts.Receipts;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -71,8 +74,17 @@ class CatchUpTest {
     private static Watcher watcher(WatchFilter filter, WatchToken since) {
         return new Watcher(
                 new WatchRequest(
-                        filter, since, null, InetAddress.getLoopbackAddress(), null, null, () -> true, Duration.ZERO),
+                        filter,
+                        since,
+                        null,
+                        InetAddress.getLoopbackAddress(),
+                        null,
+                        null,
+                        () -> true,
+                        Duration.ZERO,
+                        false),
                 new ScriptedConnection(),
+                new Confirmation(new Receipts(new SplittableRandom(1))),
                 0);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.Standing;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.RequestOrigin;
@@ -153,10 +154,10 @@ class WatchHubTest {
         rig.settle();
         rig.register("SHOP", "shop-1");
 
-        CompletableFuture<Audience.Delivery> delivery = rig.hub.whenDelivered(Namespace.PUBLIC, Duration.ofSeconds(10));
+        Audience.Progress delivery = rig.hub.deliver(Namespace.PUBLIC, Duration.ofSeconds(10));
         rig.settle();
 
-        assertThat(delivery).isCompletedWithValue(new Audience.Delivery(1, 0));
+        assertThat(delivery.latest()).isEqualTo(new Audience.Delivery(1, 0, 0));
         assertThat(rig.hub.pollers().count()).isEqualTo(new Pollers.Polling(1, Duration.ofSeconds(30)));
     }
 
@@ -186,14 +187,14 @@ class WatchHubTest {
         ScriptedConnection slow = rig.settledStream();
         slow.drained = false;
 
-        CompletableFuture<Audience.Delivery> delivery = rig.hub.whenDelivered(Namespace.PUBLIC, Duration.ofSeconds(10));
+        Audience.Progress delivery = rig.hub.deliver(Namespace.PUBLIC, Duration.ofSeconds(10));
         rig.pass(Duration.ofSeconds(9));
 
-        assertThat(delivery).isNotDone();
+        assertThat(delivery.complete).isNotDone();
         assertThat(slow.drainedCalls).isBetween(10, 200);
         slow.drained = true;
         rig.pass(Duration.ofMillis(200));
-        assertThat(delivery).isCompletedWithValue(new Audience.Delivery(1, 0));
+        assertThat(delivery.latest()).isEqualTo(new Audience.Delivery(1, 0, 0));
     }
 
     @Test
@@ -223,5 +224,23 @@ class WatchHubTest {
 
         assertThat(watcher.text()).containsOnlyOnce("while-full");
         assertThat(watcher.aborted).isFalse();
+    }
+
+    @Test
+    void present_busy_and_later_streams_hear_the_standing_once() {
+        ScriptedConnection present = rig.settledStream();
+        ScriptedConnection busy = rig.settledStream();
+        ScriptedConnection poll = rig.poll(present.token(), Duration.ofSeconds(30));
+        busy.accept(0);
+
+        rig.hub.announce(Standing.CUT_OFF);
+        ScriptedConnection later = rig.settledStream();
+        assertThat(List.of(present.text(), later.text())).allMatch(text -> text.contains("CUT_OFF"));
+        busy.accept(100);
+        rig.pass(Duration.ofSeconds(15));
+
+        assertThat(List.of(present, busy, later))
+                .allSatisfy(stream -> assertThat(stream.text()).containsOnlyOnce("CUT_OFF"));
+        assertThat(poll.text()).isBlank();
     }
 }

@@ -63,7 +63,8 @@ final class WatchRig {
                 WatchHub.ROUND_INTERVAL,
                 loop,
                 config,
-                core.watches().callers());
+                core.watches().callers(),
+                core.watches().receipts());
     }
 
     void register(String app, String id) {
@@ -75,7 +76,7 @@ final class WatchRig {
     }
 
     ScriptedConnection stream(WatchFilter filter, @Nullable WatchToken since) {
-        return watch(filter, since, null);
+        return watch(filter, since, null, false);
     }
 
     /** Returns a stream of all instances that has received its first list. */
@@ -85,17 +86,26 @@ final class WatchRig {
         return stream;
     }
 
-    ScriptedConnection poll(@Nullable WatchToken since, Duration wait) {
-        return watch(WatchFilter.ALL, since, wait);
+    ScriptedConnection confirmingStream(WatchFilter filter) {
+        ScriptedConnection stream = watch(filter, null, null, true);
+        settle();
+        return stream;
     }
 
-    private ScriptedConnection watch(WatchFilter filter, @Nullable WatchToken since, @Nullable Duration wait) {
+    ScriptedConnection poll(@Nullable WatchToken since, Duration wait) {
+        return watch(WatchFilter.ALL, since, wait, false);
+    }
+
+    private ScriptedConnection watch(
+            WatchFilter filter, @Nullable WatchToken since, @Nullable Duration wait, boolean confirms) {
         ScriptedConnection connection = new ScriptedConnection();
         InetAddress address = InetAddress.getLoopbackAddress();
         if (hub.admit(address).isPresent()) {
             throw new IllegalStateException("no room");
         }
-        hub.watch(new WatchRequest(filter, since, wait, address, null, null, () -> true, Duration.ZERO), connection);
+        hub.watch(
+                new WatchRequest(filter, since, wait, address, null, null, () -> true, Duration.ZERO, confirms),
+                connection);
         return connection;
     }
 

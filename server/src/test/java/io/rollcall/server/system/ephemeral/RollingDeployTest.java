@@ -108,8 +108,7 @@ class RollingDeployTest {
         assertThat(drained.complete()).isTrue();
         assertThat(drained.watchers()).isEqualTo(3);
         assertThat(drained.nodes()).isEqualTo(3);
-        // The nodes have sent the change, but a caller may not have read it yet.
-        callers.awaitKnown(1, 1, 1);
+
         callers.awaitCallsUnderWay();
         old.close();
         return new DeployedShop(old.key().app(), id, servers);

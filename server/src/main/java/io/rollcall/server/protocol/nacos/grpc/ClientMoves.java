@@ -1,7 +1,9 @@
 package io.rollcall.server.protocol.nacos.grpc;
 
+import io.rollcall.client.model.Standing;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.server.cluster.OwnStanding;
 import io.rollcall.server.cluster.PeerAnswers;
 import io.rollcall.server.cluster.PeerQuestion;
 import io.rollcall.server.cluster.Peers;
@@ -9,14 +11,16 @@ import io.rollcall.server.cluster.TextCodec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks clients of a running node to move: all of them while the node refuses lists, and some if it has more connections
- * than its peers. A client then connects to the next address of its list. Thread-safe.
+ * Asks clients of a running node to move: all of them while the node refuses lists, all of them once when it falls
+ * behind, and some if it has more connections than its peers. A client then connects to the next address of its list.
+ * Thread-safe.
  */
 public final class ClientMoves {
     private static final Logger log = LoggerFactory.getLogger(ClientMoves.class);
@@ -24,44 +28,77 @@ public final class ClientMoves {
     /** The interval at which {@link #tick} must be called. */
     public static final Duration TICK = Duration.ofSeconds(1);
 
-    /** A node gives no answer if it has no Nacos port, or refuses lists. */
-    private static final PeerQuestion<PeerQuestion.None, Integer> QUESTION = PeerQuestion.withoutParameters(
-            "nacos-connections",
-            TextCodec.of(
-                    String::valueOf,
-                    text -> text.matches("\\d{1,9}") ? Optional.of(Integer.valueOf(text)) : Optional.empty()));
+    /** A node gives no answer if it has no Nacos port, refuses lists, or is behind. */
+    private static final PeerQuestion<PeerQuestion.None, Integer> QUESTION =
+            PeerQuestion.withoutParameters("nacos-connections", TextCodec.COUNT);
 
     private final GrpcSessions sessions;
     private final BooleanSupplier mayBeRead;
+    private final OwnStanding standing;
     private final Peers peers;
     private final ConnectionBalance balance = new ConnectionBalance();
 
     /** Confined to the thread of {@link #tick}. */
     private long ticks;
 
-    private ClientMoves(GrpcSessions sessions, BooleanSupplier mayBeRead, Peers peers) {
+    /** Whether the clients were asked since the node fell behind. A client that returns knows no better node. */
+    private final AtomicBoolean hasAsked = new AtomicBoolean();
+
+    private ClientMoves(GrpcSessions sessions, BooleanSupplier mayBeRead, OwnStanding standing, Peers peers) {
         this.sessions = sessions;
         this.mayBeRead = mayBeRead;
+        this.standing = standing;
         this.peers = peers;
     }
 
     /** Begins to tell the peers the number of connections. */
-    public static ClientMoves start(GrpcSessions sessions, BooleanSupplier mayBeRead, Peers peers) {
+    public static ClientMoves start(
+            GrpcSessions sessions, BooleanSupplier mayBeRead, OwnStanding standing, Peers peers) {
         peers.questions()
-                .answer(QUESTION, none -> mayBeRead.getAsBoolean() ? Optional.of(sessions.count()) : Optional.empty());
-        return new ClientMoves(sessions, mayBeRead, peers);
+                .answer(
+                        QUESTION,
+                        none -> mayBeRead.getAsBoolean() && standing.offered() == Standing.CURRENT
+                                ? Optional.of(sessions.count())
+                                : Optional.empty());
+        return new ClientMoves(sessions, mayBeRead, standing, peers);
     }
 
     public void tick() {
+        if (standing.offered() == Standing.CURRENT) {
+            hasAsked.set(false);
+        }
         if (!mayBeRead.getAsBoolean()) {
             List<GrpcSession> staying = sessions.staying();
             if (!staying.isEmpty()) {
                 log.warn("this node refuses lists, and asks its Nacos clients to move; /health/ready says why");
             }
             staying.forEach(GrpcSession::askToMove);
+        } else if (standing.announced() != Standing.CURRENT) {
+            leaveForBetterNode();
         } else if (++ticks % ConnectionBalance.ROUND.toSeconds() == 0
                 && balance.beginRound(newestStart(), sessions.count())) {
             peers.questions().ask(QUESTION, PeerQuestion.None.NONE, Runnable::run, this::shed);
+        }
+    }
+
+    private void leaveForBetterNode() {
+        if (standing.announced() == Standing.CUT_OFF) {
+            askAllOnce();
+        } else if (!hasAsked.get() && sessions.count() > 0) {
+            // All nodes may have old entries at once.
+            peers.questions().ask(QUESTION, PeerQuestion.None.NONE, Runnable::run, current -> {
+                if (!current.byNode().isEmpty()) {
+                    askAllOnce();
+                }
+            });
+        }
+    }
+
+    private void askAllOnce() {
+        if (!hasAsked.getAndSet(true)) {
+            List<GrpcSession> staying = sessions.staying();
+            log.info("asking {} Nacos clients to move, because this node is behind", staying.size());
+            staying.forEach(GrpcSession::askToMove);
         }
     }
 

@@ -16,7 +16,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
@@ -180,8 +179,8 @@ public final class PushHub implements Audience {
     }
 
     @Override
-    public CompletableFuture<Delivery> whenDelivered(Namespace namespace, Duration atMost) {
-        CompletableFuture<Delivery> result = new CompletableFuture<>();
+    public Progress deliver(Namespace namespace, Duration atMost) {
+        Progress result = new Progress(watchers());
         long until = loop.nanos() + atMost.toNanos();
         loop.execute(() -> {
             queue.waiting(namespace).stream().filter(PassOn.class::isInstance).forEach(Runnable::run);
@@ -193,11 +192,11 @@ public final class PushHub implements Audience {
         return result;
     }
 
-    private void check(Set<Subscriber> behind, int all, long until, CompletableFuture<Delivery> result) {
+    private void check(Set<Subscriber> behind, int all, long until, Progress result) {
         behind.removeIf(Subscriber::isCurrent);
-        if (behind.isEmpty() || loop.nanos() >= until) {
-            result.complete(new Delivery(Math.max(0, all - behind.size()), behind.size()));
-        } else {
+        int confirmed = all - behind.size();
+        result.update(new Delivery(confirmed, confirmed, behind.size()));
+        if (!behind.isEmpty() && loop.nanos() < until) {
             loop.after(Duration.ofMillis(20), () -> check(behind, all, until, result));
         }
     }

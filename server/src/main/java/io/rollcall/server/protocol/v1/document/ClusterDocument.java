@@ -24,6 +24,7 @@ public record ClusterDocument(
         @Nullable String notReadyBecause,
         boolean fenced,
         boolean alone,
+        @Nullable String standing,
         @JsonProperty(required = true) Mesh mesh,
         List<Node> nodes,
         List<Peer> peers,

@@ -7,37 +7,60 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The answer to a drain request: the clients of each node, and how many still lack the change. */
+/**
+ * The answer to a drain request: the clients of each node, and how many still lack the change.
+ *
+ * @param watchers the sum of {@code confirmed} and {@code sent}, which nodes of earlier releases do not report
+ */
 public record DrainDocument(
         @JsonProperty(required = true) boolean complete,
         int watchers,
+        int confirmed,
+        int sent,
         int behind,
         int pollers,
         long slowestPollMillis,
         List<Node> nodes) {
-    public record Node(String name, String state, int watchers, int behind, int pollers) {}
+    public record Node(String name, String state, boolean dead, int watchers, int confirmed, int behind, int pollers) {}
 
     /** Sums up what the nodes say. */
     public static DrainDocument of(DeliveryTracker.Report report) {
-        List<Watching> answers =
-                report.nodes().values().stream().flatMap(Optional::stream).toList();
+        List<Node> nodes = report.nodes().entrySet().stream()
+                .map(node -> node(node.getKey(), node.getValue(), report))
+                .toList();
+        int watchers = nodes.stream().mapToInt(Node::watchers).sum();
+        int confirmed = nodes.stream().mapToInt(Node::confirmed).sum();
         return new DrainDocument(
                 report.complete(),
-                answers.stream().mapToInt(Watching::watchers).sum(),
-                answers.stream().mapToInt(Watching::behind).sum(),
-                answers.stream().mapToInt(Watching::pollers).sum(),
-                report.nodes().values().stream()
-                        .map(one -> one.map(Watching::slowestPoll).orElse(report.assumedPoll()))
+                watchers,
+                confirmed,
+                watchers - confirmed,
+                nodes.stream().mapToInt(Node::behind).sum(),
+                nodes.stream().mapToInt(Node::pollers).sum(),
+                report.nodes().entrySet().stream()
+                        .map(node ->
+                                node.getValue().map(Watching::slowestPoll).orElse(assumedPoll(node.getKey(), report)))
                         .mapToLong(Duration::toMillis)
                         .max()
                         .orElse(0),
-                report.nodes().entrySet().stream()
-                        .map(node -> node(node.getKey(), node.getValue()))
-                        .toList());
+                nodes);
     }
 
-    private static Node node(String name, Optional<Watching> answer) {
-        return answer.map(said -> new Node(name, said.state().name(), said.watchers(), said.behind(), said.pollers()))
-                .orElseGet(() -> new Node(name, "UNANSWERED", 0, 0, 0));
+    /** The pollers of a dead node send their next request to another node, which then counts them. */
+    private static Duration assumedPoll(String node, DeliveryTracker.Report report) {
+        Duration rest = report.assumedPoll().minus(report.dead().getOrDefault(node, Duration.ZERO));
+        return rest.isNegative() ? Duration.ZERO : rest;
+    }
+
+    private static Node node(String name, Optional<Watching> answer, DeliveryTracker.Report report) {
+        if (answer.isEmpty()) {
+            boolean isDead = report.dead().containsKey(name);
+            // The command names no wait without a poller.
+            int pollers = isDead && !assumedPoll(name, report).isZero() ? 1 : 0;
+            return new Node(name, "UNANSWERED", isDead, 0, 0, 0, pollers);
+        }
+        Watching said = answer.get();
+        int confirmed = Math.min(said.watchers(), report.confirmed().getOrDefault(name, 0));
+        return new Node(name, said.state().name(), false, said.watchers(), confirmed, said.behind(), said.pollers());
     }
 }

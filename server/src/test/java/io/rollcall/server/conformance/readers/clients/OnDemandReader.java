@@ -94,7 +94,7 @@ final class OnDemandReader implements ListReader, RegistryTransport {
                         document.path("snapshot").asBoolean() ? "snapshot" : "changes",
                         ((ObjectNode) document).put("complete", true),
                         token);
-        new HttpWatch(loop, Integer.MAX_VALUE, FailureListener.NONE, signals)
+        new HttpWatch(loop, Integer.MAX_VALUE, FailureListener.NONE, signals, (receipt, from) -> {})
                 .decode(ByteBuffer.wrap(EurekaJson.utf8(overview + event)));
     }
 

@@ -58,7 +58,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         see("#instances tbody th", "a-1", "o-1");
         confirm();
 
-        see("#outcome", "o-1: All clients know that it is out of service. You can stop it.");
+        see("#outcome", "o-1: All clients were sent the change. You can stop it.");
         see("#instances .mark", "drained");
         assertThat(status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         assertThat(node.stored(above).status()).isEqualTo(InstanceStatus.UP);

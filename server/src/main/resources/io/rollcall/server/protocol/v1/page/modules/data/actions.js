@@ -66,13 +66,13 @@ export function drainProgress(instance) {
   const drained = drains.get(pathOf(instance));
   if (drained === undefined) return null;
   if (!drained.report.complete) {
-    const late = drained.report.nodes.filter(({ state }) => state !== "TOLD").map(({ name }) => name);
+    const late = drained.report.nodes.filter(({ state, dead }) => state !== "TOLD" && !dead).map(({ name }) => name);
     return { mark: "drain unconfirmed", text: `Clients of these nodes may still call it: ${late.join(", ")}.` };
   }
   const seconds = Math.ceil((drained.doneAt - Date.now()) / 1000);
   return seconds > 0
     ? { mark: `draining, wait ${seconds} s`, text: `Clients that poll need ${seconds} s more. Do not stop it yet.` }
-    : { mark: "drained", text: "All clients know that it is out of service. You can stop it." };
+    : { mark: "drained", text: "All clients were sent the change. You can stop it." };
 }
 
 /** @param {Instance} instance */

@@ -1,0 +1,80 @@
+package io.rollcall.server.cluster;
+
+import io.rollcall.client.model.Standing;
+import io.rollcall.replication.peer.ClusterView;
+import io.rollcall.replication.peer.PeerLinks;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The {@link Standing} of this node, from its last few checks. Watchers hear the best result of these checks, and clients
+ * of other nodes the worst. So no client moves for a short fault, or because two nodes notice the same fault a second apart.
+ *
+ * <p>One thread checks, and any thread may read.
+ */
+public final class OwnStanding {
+
+    private static final Logger log = LoggerFactory.getLogger(OwnStanding.class);
+
+    private static final int KEPT_CHECKS = 3;
+
+    private final Consumer<Standing> whenChanged;
+    private volatile List<Standing> results = Collections.nCopies(KEPT_CHECKS, Standing.CURRENT);
+    private long checks;
+
+    public OwnStanding(Consumer<Standing> whenChanged) {
+        this.whenChanged = whenChanged;
+    }
+
+    /** What the node tells its watchers. */
+    public Standing announced() {
+        return Collections.min(results);
+    }
+
+    /** What the node tells a client that looks for a better node. */
+    public Standing offered() {
+        return Collections.max(results);
+    }
+
+    /**
+     * Must be called once a second while the node is synchronized.
+     *
+     * @param staleBecause why the persistent entries may be old; empty if they are up to date
+     */
+    public void check(ClusterView view, String staleBecause) {
+        Standing before = announced();
+        Standing found = isInMinority(view)
+                ? Standing.CUT_OFF
+                : staleBecause.isEmpty() ? Standing.CURRENT : Standing.OLD_ENTRIES;
+        checks++;
+        // The replicator has already waited before it says that no peer calls this node.
+        results = view.replicatorReady()
+                ? Stream.concat(results.stream().skip(1), Stream.of(found)).toList()
+                : Collections.nCopies(KEPT_CHECKS, Standing.CUT_OFF);
+        if (announced() != before) {
+            whenChanged.accept(announced());
+            logChange();
+        }
+    }
+
+    private boolean isInMinority(ClusterView view) {
+        // Peers need some seconds to call a node that has just started.
+        boolean isNew = checks < PeerLinks.SILENT_AFTER.toSeconds();
+        return PeerCensus.of(view).isMinority(isNew ? PeerCensus.Contact.ONE_WAY : PeerCensus.Contact.BOTH_WAYS);
+    }
+
+    private void logChange() {
+        switch (announced()) {
+            case CURRENT -> log.info("this node tells its watchers that it is up to date again");
+            case OLD_ENTRIES ->
+                log.warn(
+                        "this node tells its watchers that its persistent entries may be old; look at rollcall raft status");
+            case CUT_OFF ->
+                log.warn("this node tells its watchers that it is cut off from most nodes; look at rollcall cluster");
+        }
+    }
+}

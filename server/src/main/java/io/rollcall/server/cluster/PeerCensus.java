@@ -1,0 +1,72 @@
+package io.rollcall.server.cluster;
+
+import io.rollcall.replication.peer.ClusterView;
+import io.rollcall.replication.peer.PeerReply;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+
+/** The other nodes by name, each with the best contact that any of its addresses has. */
+record PeerCensus(Map<String, Contact> nodes) {
+
+    enum Contact {
+        BOTH_WAYS,
+        /** The node answers, and sends no requests. */
+        ONE_WAY,
+        /** The node may be alive, and take writes. */
+        NONE,
+        /** The node refuses connections, and will soon count as dead unless it shows a sign of life. */
+        REFUSING,
+        DEAD
+    }
+
+    static PeerCensus of(ClusterView view) {
+        Map<String, Contact> nodes = new TreeMap<>();
+        for (ClusterView.Peer peer : view.peers()) {
+
+            contact(peer)
+                    .ifPresent(contact -> nodes.merge(
+                            peer.name(), contact, BinaryOperator.<Contact>minBy(Comparator.naturalOrder())));
+        }
+        nodes.remove(view.self().name());
+        return new PeerCensus(nodes);
+    }
+
+    private static Optional<Contact> contact(ClusterView.Peer peer) {
+        return switch (peer.link()) {
+            case UP -> Optional.of(Contact.BOTH_WAYS);
+            case ONE_WAY -> Optional.of(Contact.ONE_WAY);
+            case DOWN -> Optional.of(withoutAnswer(peer));
+            case SELF, DUPLICATE, NEW -> Optional.empty();
+        };
+    }
+
+    private static Contact withoutAnswer(ClusterView.Peer peer) {
+        return switch (peer.life()) {
+            case DEAD -> Contact.DEAD;
+            case CALLING -> Contact.NONE;
+            case UNKNOWN -> peer.cause() == PeerReply.Cause.REFUSED ? Contact.REFUSING : Contact.NONE;
+        };
+    }
+
+    List<String> with(Contact contact) {
+        return nodes.keySet().stream()
+                .filter(name -> nodes.get(name) == contact)
+                .toList();
+    }
+
+    /** Whether this node and those with at least this contact are fewer than the other nodes that may be alive. */
+    boolean isMinority(Contact least) {
+        long reached = withAtLeast(least);
+        return 1 + reached < withAtLeast(Contact.NONE) - reached;
+    }
+
+    private long withAtLeast(Contact least) {
+        return nodes.values().stream()
+                .filter(contact -> contact.compareTo(least) <= 0)
+                .count();
+    }
+}

@@ -1,0 +1,64 @@
+package io.rollcall.server.registry.watch.receipts;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts how many of its messages one watcher has confirmed. A receipt follows the messages in the stream, so its return
+ * confirms all of them. Confined to the hub's loop.
+ */
+public final class Confirmation {
+
+    /** A client returns a receipt only once, and that request may fail. */
+    private static final Duration REPEAT_AFTER = Duration.ofSeconds(2);
+
+    /** A client replaces a silent stream after 25 s, so it has left this one by then. */
+    private static final Duration OVERDUE_AFTER = Duration.ofSeconds(30);
+
+    private final Receipts receipts;
+    private long confirmed;
+    private @Nullable Awaited awaited;
+    private long lastAskedAt;
+
+    private record Awaited(UUID receipt, long messages, long since) {}
+
+    public Confirmation(Receipts receipts) {
+        this.receipts = receipts;
+    }
+
+    /** Whether the watcher has confirmed this number of messages. */
+    public boolean covers(long messages) {
+        if (awaited != null && !receipts.isOpen(awaited.receipt)) {
+            confirmed = awaited.messages;
+            awaited = null;
+        }
+        return confirmed >= messages;
+    }
+
+    /** Returns the receipt to send after this number of messages; empty if one was sent a moment ago. */
+    public Optional<UUID> ask(long messages, long nowNanos) {
+        if (awaited == null) {
+            awaited = new Awaited(receipts.issue(), messages, nowNanos);
+        } else if (nowNanos - lastAskedAt < REPEAT_AFTER.toNanos()) {
+            return Optional.empty();
+        }
+        lastAskedAt = nowNanos;
+        return Optional.of(awaited.receipt);
+    }
+
+    public boolean isOverdue(long nowNanos) {
+        return awaited != null
+                && receipts.isOpen(awaited.receipt)
+                && nowNanos - awaited.since >= OVERDUE_AFTER.toNanos();
+    }
+
+    /** Frees the receipt of a watcher that has left. */
+    public void cancel() {
+        if (awaited != null) {
+            receipts.take(awaited.receipt);
+            awaited = null;
+        }
+    }
+}
