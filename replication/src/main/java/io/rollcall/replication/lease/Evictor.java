@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /**
  * Decides at each tick which leases end. Each namespace has its own {@link NamespaceEvictor}, so that the instances that
@@ -28,7 +27,7 @@ public final class Evictor {
 
     private final LeaseBook book;
     private final boolean selfPreservation;
-    private final Predicate<Lease> isSpared;
+    private final Sparing sparing;
 
     /** The namespaces with expired or recently evicted leases. */
     private final TreeMap<Namespace, NamespaceEvictor> namespaces = new TreeMap<>();
@@ -37,11 +36,20 @@ public final class Evictor {
     private volatile SortedMap<Namespace, Protection> active = new TreeMap<>();
     private volatile Protection all = Protection.NONE;
 
-    /** {@code isSpared} finds leases that must not end, because their renewals may go to a silent node. */
-    public Evictor(LeaseBook book, boolean selfPreservation, Predicate<Lease> isSpared) {
+    /** Finds leases that must not end, because their renewals may go to a silent node. */
+    public interface Sparing {
+        boolean spares(Lease lease);
+
+        /** False if no lease needs to be examined. */
+        default boolean maySpareAny() {
+            return true;
+        }
+    }
+
+    public Evictor(LeaseBook book, boolean selfPreservation, Sparing sparing) {
         this.book = book;
         this.selfPreservation = selfPreservation;
-        this.isSpared = isSpared;
+        this.sparing = sparing;
     }
 
     /** Ends the expired leases, unless there are too many, and returns their instances. */
@@ -51,6 +59,7 @@ public final class Evictor {
                 && namespaces.values().stream().noneMatch(NamespaceEvictor::isReleased)) {
             return List.of();
         }
+        forgetNoLongerDue(now);
         namespaces.values().forEach(each -> each.begin(now));
         List<InstanceKey> evicted = new ArrayList<>();
         for (Lease due : book.takeDue(now)) {
@@ -62,10 +71,12 @@ public final class Evictor {
                     .computeIfAbsent(Namespace.of(due.key()), first -> new NamespaceEvictor(book, selfPreservation))
                     .add(due);
         }
-        namespaces.values().forEach(each -> each.setAside(isSpared));
+        namespaces.values().forEach(each -> each.setAside(sparing));
         boolean isAnyOverdue = namespaces.values().stream().anyMatch(NamespaceEvictor::hasOverdue);
         lastLook = isAnyOverdue ? now : lastLook;
-        Map<Namespace, Integer> missing = isAnyOverdue ? book.missingRenewals(now, NamespaceEvictor.WINDOW) : Map.of();
+        boolean needsMissing =
+                namespaces.entrySet().stream().anyMatch(each -> each.getValue().needsMissing(book.size(each.getKey())));
+        Map<Namespace, Integer> missing = needsMissing ? book.missingRenewals(now, NamespaceEvictor.WINDOW) : Map.of();
 
         namespaces.forEach((namespace, each) ->
                 evicted.addAll(each.decide(book.size(namespace), missing.getOrDefault(namespace, 0), now, wallMillis)));
@@ -74,12 +85,23 @@ public final class Evictor {
         return evicted;
     }
 
+    private void forgetNoLongerDue(long now) {
+        book.takeNoLongerDue(now, lease -> {
+            NamespaceEvictor evictor = namespaces.get(Namespace.of(lease.key()));
+            if (evictor != null) {
+                evictor.remove(lease);
+            }
+        });
+    }
+
     private void report() {
         SortedMap<Namespace, Protection> now = new TreeMap<>();
         namespaces.forEach((namespace, each) -> now.put(namespace, each.protection()));
         now.values().removeIf(protection -> !protection.active());
+        if (!now.equals(active)) {
+            all = now.isEmpty() ? Protection.NONE : joined(now);
+        }
         active = now;
-        all = now.isEmpty() ? Protection.NONE : joined(now);
     }
 
     /** Gives the reason of the namespace that has been protected longest. */
@@ -88,8 +110,8 @@ public final class Evictor {
                 Collections.min(active.entrySet(), Comparator.comparingLong(each -> each.getValue()
                         .sinceMillis()));
         String where = first.getKey().isPublic() ? "" : "in the namespace " + first.getKey() + ", ";
-        List<InstanceKey> held =
-                active.values().stream().flatMap(each -> each.held().stream()).toList();
+        HeldKeys held =
+                HeldKeys.joined(active.values().stream().map(Protection::held).toList());
         return new Protection(
                 true, first.getValue().sinceMillis(), where + first.getValue().reason(), held, List.of());
     }
@@ -111,11 +133,10 @@ public final class Evictor {
         return active.getOrDefault(namespace, Protection.NONE);
     }
 
-    /** The expired leases that self-preservation holds. */
-    public List<Lease> held() {
-        return namespaces.values().stream()
-                .flatMap(each -> each.held().stream())
-                .toList();
+    /** The expired leases of an application that self-preservation holds. */
+    public List<Lease> held(String application) {
+        NamespaceEvictor evictor = namespaces.get(Namespace.ofStored(application));
+        return evictor == null ? List.of() : evictor.held(application);
     }
 
     /**
@@ -133,8 +154,9 @@ public final class Evictor {
      *     few now: the last instances of other applications would otherwise follow
      */
     public void heldEnded(long now, Set<Namespace> timedOut) {
+        forgetNoLongerDue(now);
         namespaces.forEach((namespace, each) -> {
-            each.heldEnded(now);
+            each.heldEnded();
             if (timedOut.contains(namespace)) {
                 each.keepRemaining();
             }

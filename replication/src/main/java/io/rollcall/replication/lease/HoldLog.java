@@ -1,8 +1,7 @@
 package io.rollcall.replication.lease;
 
-import io.rollcall.client.model.InstanceKey;
 import java.time.Duration;
-import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -89,11 +88,7 @@ public final class HoldLog {
 
     private static String held(Protection protection) {
         int count = protection.held().size();
-        List<String> apps = protection.held().stream()
-                .map(InstanceKey::app)
-                .distinct()
-                .sorted()
-                .toList();
+        Set<String> apps = protection.held().applications();
         return count
                 + (count == 1 ? " instance of " : " instances of ")
                 + apps.stream().limit(NAMED_APPLICATIONS).collect(Collectors.joining(", "))

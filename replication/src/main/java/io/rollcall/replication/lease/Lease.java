@@ -33,6 +33,9 @@ public final class Lease {
     /** Whether an import or an operator started this lease, and no client has renewed it. Self-preservation ignores it. */
     private volatile boolean unconfirmed;
 
+    /** Whether the owner of the book has found this lease expired, and must learn of its next renewal or its end. */
+    private volatile boolean overdue;
+
     /** Whether a Eureka peer has ever forwarded a request of this instance to this node. */
     private volatile boolean forwardedBefore;
 
@@ -119,6 +122,25 @@ public final class Lease {
     /** When the instance first registered, by the {@link ActiveClock}; 0 if that is unknown. */
     public long arrivedAt() {
         return arrival == null ? 0 : arrival.at();
+    }
+
+    /** Returns whether the lease has expired. If so, each later renewal finds the mark. */
+    boolean markIfOverdue(long now) {
+        if (dueAt() > now) {
+            return false;
+        }
+        overdue = true;
+        // A renewal before the mark has not seen it.
+        return dueAt() <= now;
+    }
+
+    /** Removes the mark, and returns whether it was set. */
+    boolean takeOverdueMark() {
+        if (!overdue) {
+            return false;
+        }
+        overdue = false;
+        return true;
     }
 
     boolean isFiled() {

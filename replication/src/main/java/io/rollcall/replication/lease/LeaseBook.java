@@ -9,8 +9,11 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +36,10 @@ public final class LeaseBook {
     private final ConcurrentHashMap<InstanceKey, Lease> leases = new ConcurrentHashMap<>();
     private final TreeMap<Long, Slot> wheel = new TreeMap<>();
     private final Map<Namespace, Integer> sizes = new HashMap<>();
+
+    /** Overdue leases that were renewed or have left the book. No tick needs to examine the other overdue leases. */
+    private final Queue<Lease> changedOverdue = new ConcurrentLinkedQueue<>();
+
     private final long mostNanos;
     private final boolean eurekaDouble;
 
@@ -64,6 +71,25 @@ public final class LeaseBook {
     private void removed(Lease lease) {
         count(lease, -1);
         takeOut(lease);
+        noteIfOverdue(lease);
+    }
+
+    private void noteIfOverdue(Lease lease) {
+        if (lease.takeOverdueMark()) {
+            changedOverdue.add(lease);
+        }
+    }
+
+    /** Passes on the leases from {@link #takeDue} that are no longer overdue, and files the renewed ones again. */
+    void takeNoLongerDue(long now, Consumer<Lease> action) {
+        for (Lease lease = changedOverdue.poll(); lease != null; lease = changedOverdue.poll()) {
+            if (!isCurrent(lease)) {
+                action.accept(lease);
+            } else if (!lease.markIfOverdue(now)) {
+                file(lease);
+                action.accept(lease);
+            }
+        }
     }
 
     /** All leases, for reports. Any thread may iterate over them. */
@@ -112,6 +138,7 @@ public final class LeaseBook {
             // Another thread may still hold the replaced lease; its renewal must fail instead of reporting success.
             replaced.end();
             takeOut(replaced);
+            noteIfOverdue(replaced);
         }
         lease.setHome(true);
         file(lease);
@@ -136,7 +163,9 @@ public final class LeaseBook {
 
     /** Renews a lease, and returns false if it has ended. Any thread may call this method. */
     public boolean renew(Lease lease, long now) {
-        return lease.renew(now + datedAhead(lease));
+        boolean isRenewed = lease.renew(now + datedAhead(lease));
+        noteIfOverdue(lease);
+        return isRenewed;
     }
 
     /** Nanoseconds by which renewals are dated ahead to double a lease. */
@@ -177,7 +206,7 @@ public final class LeaseBook {
         return leases.get(lease.key()) == lease;
     }
 
-    /** Removes the expired leases from the wheel. The caller must file those again that it does not evict. */
+    /** Removes the expired leases from the wheel. They return to it through {@link #takeNoLongerDue}. */
     List<Lease> takeDue(long now) {
         List<Lease> due = new ArrayList<>();
         List<Lease> left = new ArrayList<>();
@@ -185,7 +214,7 @@ public final class LeaseBook {
             for (Lease lease : wheel.pollFirstEntry().getValue().leases()) {
                 lease.slotRemoved();
                 if (isCurrent(lease)) {
-                    (lease.dueAt() <= now ? due : left).add(lease);
+                    (lease.markIfOverdue(now) ? due : left).add(lease);
                 }
             }
         }

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * Decides which expired leases of one namespace end.
@@ -31,14 +31,19 @@ public final class NamespaceEvictor {
     private final LeaseBook book;
     private final boolean selfPreservation;
 
-    private final List<Lease> overdue = new ArrayList<>();
+    private final OverdueLeases overdue = new OverdueLeases();
     /** Expired leases whose renewals may go to a silent node. */
-    private final List<Lease> waiting = new ArrayList<>();
+    private final Set<Lease> waiting = new LinkedHashSet<>();
 
     /** Overdue leases that stay although they are few, see {@link #keepRemaining}. */
     private final Set<Lease> kept = new HashSet<>();
 
     private final ArrayDeque<Long> evictedAt = new ArrayDeque<>();
+
+    /** The last count of leases that end within {@link #WINDOW} and have missed a renewal. */
+    private int missing;
+
+    private boolean hasNewOverdue;
     private boolean released;
 
     private long lastTooMany;
@@ -49,27 +54,57 @@ public final class NamespaceEvictor {
         this.selfPreservation = selfPreservation;
     }
 
-    /** Begins a tick: returns the leases to the book that were renewed since the last one. */
+    /** Begins a tick. */
     void begin(long now) {
-        overdue.addAll(waiting);
-        waiting.clear();
-        forgetRevived(now);
+        hasNewOverdue = false;
         while (!evictedAt.isEmpty() && evictedAt.peek() < now - WINDOW.toNanos()) {
             evictedAt.remove();
         }
     }
 
     void add(Lease expired) {
-        overdue.add(expired);
+        if (!waiting.contains(expired)) {
+            overdue.add(expired);
+            hasNewOverdue = true;
+        }
     }
 
-    /** Leaves expired leases out of this tick. */
-    void setAside(Predicate<Lease> isSpared) {
-        overdue.removeIf(lease -> isSpared.test(lease) && waiting.add(lease));
+    /** Forgets a lease that was renewed, or has left the book. */
+    void remove(Lease lease) {
+        overdue.remove(lease);
+        waiting.remove(lease);
+        kept.remove(lease);
+    }
+
+    /** Leaves the spared leases out of this tick. */
+    void setAside(Evictor.Sparing sparing) {
+        for (Lease lease :
+                waiting.stream().filter(each -> !sparing.spares(each)).toList()) {
+            waiting.remove(lease);
+            add(lease);
+        }
+        if (sparing.maySpareAny()) {
+            for (Lease lease : overdue.stream().filter(sparing::spares).toList()) {
+                overdue.remove(lease);
+                waiting.add(lease);
+            }
+        }
     }
 
     boolean hasOverdue() {
         return !overdue.isEmpty();
+    }
+
+    /**
+     * Whether the missed renewals must be counted, which visits most leases. If the overdue leases alone are too many, only
+     * the text of the reason depends on the count. It is then repeated only while more instances fail.
+     */
+    boolean needsMissing(int leases) {
+        return selfPreservation
+                && hasOverdue()
+                && (hasNewOverdue
+                        || missing > 0
+                        || !isTooMany(overdue.size() + evictedAt.size(), leases + evictedAt.size()));
     }
 
     /** Whether nothing is left to remember. */
@@ -81,11 +116,12 @@ public final class NamespaceEvictor {
      * Ends the expired leases, unless there are too many, and returns their instances.
      *
      * @param leases the number of the namespace's leases in the book
-     * @param missing how many of them end within {@link #WINDOW} and have missed a renewal
+     * @param missingNow how many of them end within {@link #WINDOW} and have missed a renewal
      */
-    List<InstanceKey> decide(int leases, int missing, long now, long wallMillis) {
+    List<InstanceKey> decide(int leases, int missingNow, long now, long wallMillis) {
+        missing = missingNow;
         if (overdue.isEmpty()) {
-            protection = Protection.NONE;
+            hold("", wallMillis);
             released = false;
             return List.of();
         }
@@ -127,36 +163,21 @@ public final class NamespaceEvictor {
         return protection;
     }
 
-    /** The expired leases that self-preservation holds. */
-    List<Lease> held() {
-        return protection.active() ? List.copyOf(overdue) : List.of();
+    /** The expired leases of an application that self-preservation holds. */
+    List<Lease> held(String application) {
+        return protection.active() ? overdue.of(application) : List.of();
     }
 
     /** Updates the {@link #protection()} after held leases have ended. */
-    void heldEnded(long now) {
+    void heldEnded() {
         if (protection.active()) {
-            forgetRevived(now);
             hold(protection.reason(), protection.sinceMillis());
         }
     }
 
     /** Holds the present leases even if they become few. */
     void keepRemaining() {
-        kept.addAll(overdue);
-    }
-
-    private void forgetRevived(long now) {
-        overdue.removeIf(lease -> {
-            boolean current = book.isCurrent(lease);
-            if (current && lease.dueAt() <= now) {
-                return false;
-            }
-            kept.remove(lease);
-            if (current) {
-                book.file(lease);
-            }
-            return true;
-        });
+        overdue.stream().forEach(kept::add);
     }
 
     private static String reason(int going, int vouched) {
@@ -170,7 +191,7 @@ public final class NamespaceEvictor {
     /** Reports the overdue leases as held, if there are any. */
     private void hold(String reason, long wallMillis) {
         Protection before = protection;
-        List<InstanceKey> held = overdue.stream().map(Lease::key).toList();
+        HeldKeys held = overdue.keys();
         protection = held.isEmpty()
                 ? Protection.NONE
                 : new Protection(true, before.active() ? before.sinceMillis() : wallMillis, reason, held, List.of());
@@ -181,10 +202,8 @@ public final class NamespaceEvictor {
             kept.clear();
         }
         List<InstanceKey> evicted = new ArrayList<>();
-        for (Lease lease : overdue) {
-            if (kept.contains(lease)) {
-                continue;
-            }
+        for (Lease lease : overdue.stream().filter(each -> !kept.contains(each)).toList()) {
+            overdue.remove(lease);
             if (book.expire(lease, now)) {
                 evicted.add(lease.key());
                 if (!released) {
@@ -194,7 +213,7 @@ public final class NamespaceEvictor {
                 book.file(lease);
             }
         }
-        overdue.retainAll(kept);
+
         released = false;
         return evicted;
     }

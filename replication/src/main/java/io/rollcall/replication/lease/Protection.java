@@ -13,12 +13,10 @@ import java.util.List;
  * @param held the instances that are kept although their lease has expired
  * @param silentHomes silent nodes whose instances stay listed; may be present while {@code active} is false
  */
-public record Protection(
-        boolean active, long sinceMillis, String reason, List<InstanceKey> held, List<SilentHome> silentHomes) {
-    public static final Protection NONE = new Protection(false, 0, "", List.of(), List.of());
+public record Protection(boolean active, long sinceMillis, String reason, HeldKeys held, List<SilentHome> silentHomes) {
+    public static final Protection NONE = new Protection(false, 0, "", HeldKeys.NONE, List.of());
 
     public Protection {
-        held = List.copyOf(held);
         silentHomes = List.copyOf(silentHomes);
     }
 

@@ -1,8 +1,15 @@
 package io.rollcall.replication.replica;
 
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.lease.HeldKeys;
 import io.rollcall.replication.lease.Protection;
+import io.rollcall.replication.record.NodeId;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Removes the expired records of a {@link Replica}, unless self-preservation holds them. Thread-safe. */
 public final class Expiry {
@@ -59,7 +66,34 @@ public final class Expiry {
         return parts.preservation.report(namespace);
     }
 
-    /** The instances that stay listed although their leases have expired. Takes no lock. */
+    /** The held instances whose home is this node. Takes no lock. */
+    public HeldKeys heldHere() {
+        return parts.preservation.heldHere();
+    }
+
+    /** Whether {@link #protection()} has an instance. Takes no lock. */
+    public boolean isHeld(InstanceKey key) {
+        return heldHere().contains(key)
+                || untilHeldForSilence(key).filter(Duration::isZero).isPresent();
+    }
+
+    /** The time until an instance is listed only because its home is silent; empty if that home is not silent. Takes no lock. */
+    public Optional<Duration> untilHeldForSilence(InstanceKey key) {
+        return parts.silentHomes.untilHeld(key);
+    }
+
+    /** The silent homes whose instances stay listed, each with the running time of its last vouch. Takes no lock. */
+    public Map<NodeId, Long> silences() {
+        return parts.silentHomes.held().stream()
+                .collect(Collectors.toMap(home -> home, parts.state.vouches()::vouchedAt));
+    }
+
+    /** Reports each change of a listed instance or of its home. The follower runs under the lock, so it must only note the key. */
+    public void onChange(Consumer<InstanceKey> follower) {
+        parts.state.live().onChange(follower);
+    }
+
+    /** The instances that stay listed although their leases have expired. Takes no lock, but examines all while a home is silent. */
     public Protection protection() {
         return parts.preservation.report();
     }

@@ -44,6 +44,11 @@ public final class LeaseReport {
         return Duration.ofNanos(Math.max(end - state.now(), 0));
     }
 
+    /** Returns the running time since another home last vouched for its instances. */
+    public Duration sinceVouch(NodeId home) {
+        return Duration.ofNanos(state.now() - state.vouches().vouchedAt(home));
+    }
+
     private long aliveAt(Lease lease) {
         return Math.max(otherHome(lease).map(state.vouches()::vouchedAt).orElse(0L), lease.renewedAt());
     }

@@ -139,8 +139,9 @@ public final class ReplicaParts {
         streams = new PeerStreams(state, publisher, coverage, cluster, identity, merger, shortfall);
         takeovers = new TakeoverRules(state, publisher, writer, cluster, identity);
         claims = new ReplacementClaims(state, cluster);
-        Evictor evictor = new Evictor(leases, settings.selfPreservation(), routes::spares);
+        Evictor evictor = new Evictor(leases, settings.selfPreservation(), routes);
         HeldInstances held = new HeldInstances(state, writer, evictor, claims);
+        live.onChange(held::changed);
         preservation = new SelfPreservation(state, writer, silentHomes, cluster, evictor, held);
 
         renewals = new Renewals(state, writer, identity, takeovers, remembered, notifier);

@@ -103,6 +103,59 @@ class EvictorTest {
     }
 
     @Test
+    void a_tick_without_a_change_examines_no_held_lease() {
+        Evictor alone = new Evictor(book, true, new Evictor.Sparing() {
+            @Override
+            public boolean spares(Lease lease) {
+                throw new AssertionError("examined " + lease.key());
+            }
+
+            @Override
+            public boolean maySpareAny() {
+                return false;
+            }
+        });
+        startMany(20, 0);
+        alone.tick(90 * SECOND, 5);
+        Protection first = alone.protection();
+
+        alone.tick(91 * SECOND, 6);
+
+        assertThat(first.held()).hasSize(20);
+        assertThat(alone.protection()).isSameAs(first);
+    }
+
+    @Test
+    void each_renewal_of_a_held_lease_is_noticed_also_after_one_that_came_too_late() {
+        startMany(20, 0);
+        Lease lease = start(20, 0);
+        evictor.tick(90 * SECOND, 5);
+
+        book.renew(lease, SECOND);
+        evictor.tick(91 * SECOND, 6);
+        assertThat(evictor.protection().held()).hasSize(21);
+
+        book.renew(lease, 91 * SECOND);
+        evictor.tick(92 * SECOND, 7);
+        assertThat(evictor.protection().held()).hasSize(20).doesNotContain(lease.key());
+
+        evictor.tick(181 * SECOND, 8);
+        assertThat(evictor.protection().held()).hasSize(21);
+    }
+
+    @Test
+    void a_held_lease_that_is_published_again_counts_once() {
+        startMany(20, 0);
+        Lease lease = start(20, 0);
+        evictor.tick(90 * SECOND, 5);
+
+        book.adopt(lease);
+        evictor.tick(91 * SECOND, 6);
+
+        assertThat(evictor.protection().reason()).startsWith("21 of 21 ");
+    }
+
+    @Test
     void switched_off_it_evicts_whatever_is_due() {
         startMany(100, 0);
         assertThat(new Evictor(book, false, lease -> false).tick(90 * SECOND, 1))

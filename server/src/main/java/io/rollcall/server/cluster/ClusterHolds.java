@@ -2,11 +2,8 @@ package io.rollcall.server.cluster;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.replication.lease.Protection;
+import io.rollcall.replication.lease.HeldKeys;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.replication.replica.state.InstanceKind;
-import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Config;
@@ -21,8 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Tells its followers once a second which instances are held, at any node. Without a follower, it does nothing. Confined to
@@ -42,14 +37,21 @@ public final class ClusterHolds {
      * @param byHomes those whose home has missed their renewals
      * @param all also those that are listed only because their home is silent
      * @param isComplete false if a home holds more instances than it can report
+     * @param changed at least the applications whose holds, instances or homes have changed since the last call
      */
-    public record Held(Map<StoredName, Set<String>> byHomes, Map<StoredName, Set<String>> all, boolean isComplete) {}
+    public record Held(
+            Map<StoredName, Set<String>> byHomes,
+            Map<StoredName, Set<String>> all,
+            boolean isComplete,
+            Set<StoredName> changed) {
+        static final Held NONE = new Held(Map.of(), Map.of(), true, Set.of());
+    }
 
     private final RegistryCore core;
     private final boolean hasFallbacks;
     private final boolean hasPeers;
     private final List<Consumer<Held>> followers = new ArrayList<>();
-    private volatile List<InstanceKey> heldByHomes = List.of();
+    private volatile Held last = Held.NONE;
     private volatile boolean isKnown;
 
     public ClusterHolds(RegistryCore core, Config config) {
@@ -57,7 +59,11 @@ public final class ClusterHolds {
         hasPeers = !config.get(Keys.PEERS).isEmpty();
         hasFallbacks = !config.get(Keys.FALLBACK).isEmpty();
         if (hasFallbacks) {
-            follow(held -> core.reader().setHeld(held.all()));
+            follow(held -> {
+                if (!held.all().equals(last.all())) {
+                    core.reader().setHeld(held.all());
+                }
+            });
         }
     }
 
@@ -73,29 +79,33 @@ public final class ClusterHolds {
 
         Loop loop = environment.loop("held-instances");
         HeldReports reports = new HeldReports(peers, loop);
+        HoldTracker tracker = new HoldTracker(core, reports);
+        // The replica reports new homes, and the feed reports persistent entries.
+        core.replica().expiry().onChange(tracker::note);
+        core.reader().changes().subscribe(tracker::note);
         peers.questions().answer(HeldReports.QUESTION, reports::answer);
-        peers.questions().answer(QUESTION, none -> Optional.of(heldByHomes)
+        peers.questions().answer(QUESTION, none -> Optional.of(heldByHomes())
                 .filter(held -> !held.isEmpty())
                 .map(held -> HeldReport.of("", held, any -> false)));
         isKnown = !hasPeers;
-        loop.execute(() -> askWhenSynced(peers, reports, loop));
+        loop.execute(() -> askWhenSynced(peers, reports, tracker, loop));
     }
 
-    private void askWhenSynced(Peers peers, HeldReports reports, Loop loop) {
+    private void askWhenSynced(Peers peers, HeldReports reports, HoldTracker tracker, Loop loop) {
         if (isKnown) {
-            tick(reports, loop);
+            tick(tracker, loop);
         } else if (!core.replica().isSynced()) {
-            loop.after(SYNC_POLL, () -> askWhenSynced(peers, reports, loop));
+            loop.after(SYNC_POLL, () -> askWhenSynced(peers, reports, tracker, loop));
         } else {
             peers.questions().ask(QUESTION, PeerQuestion.None.NONE, loop::execute, answers -> {
                 Map<NodeId, Set<InstanceKey>> byHome = new HashMap<>();
                 answers.byNode().values().stream()
                         .flatMap(report -> report.keys().stream())
-                        .forEach(key -> home(key)
+                        .forEach(key -> tracker.home(key)
                                 .ifPresent(home -> byHome.computeIfAbsent(home, first -> new HashSet<>())
                                         .add(key)));
                 byHome.forEach(reports::assume);
-                tick(reports, loop);
+                tick(tracker, loop);
             });
         }
     }
@@ -105,57 +115,18 @@ public final class ClusterHolds {
         return isKnown || !hasFallbacks;
     }
 
-    private void tick(HeldReports reports, Loop loop) {
-        loop.after(TICK, () -> tick(reports, loop));
-        Protection protection = core.registry().protection();
-        Set<InstanceKey> here = Set.copyOf(protection.held());
-        Map<NodeId, HeldReport> byHome = reports.update(
-                here,
-                application -> upInstances(application)
-                        .filter(key -> isAt(key, core.replica().self()))
-                        .allMatch(here::contains),
-                (home, report) -> listed(home, report).findAny().isPresent());
-        List<InstanceKey> held = new ArrayList<>();
-        byHome.forEach((home, report) -> listed(home, report).forEach(held::add));
-        heldByHomes = held;
-        Stream<InstanceKey> ofSilent = protection.silentHomes().stream().flatMap(home -> home.held().stream());
-        Held now = new Held(
-                ids(held.stream()),
-                ids(Stream.concat(held.stream(), ofSilent)),
-                byHome.values().stream().noneMatch(HeldReport::isTooLong));
+    private void tick(HoldTracker tracker, Loop loop) {
+        loop.after(TICK, () -> tick(tracker, loop));
+        Held now = tracker.update(loop.nanos());
         followers.forEach(follower -> follower.accept(now));
+        last = now;
         isKnown = true;
     }
 
-    /** A report counts only while its node is the home, because an instance may have moved. */
-    private Stream<InstanceKey> listed(NodeId home, HeldReport report) {
-        return Stream.concat(
-                        report.keys().stream(), report.applications().stream().flatMap(this::upInstances))
-                .filter(key -> isAt(key, home));
-    }
-
-    private Stream<InstanceKey> upInstances(StoredName application) {
-        return core.reader().own().instances(application).stream()
-                .filter(instance -> instance.status() == InstanceStatus.UP)
-                .map(LiveInstance::key);
-    }
-
-    private boolean isAt(InstanceKey key, NodeId node) {
-        return home(key).equals(Optional.of(node));
-    }
-
-    /** Empty for an instance that is persistent, remembered or gone. */
-    private Optional<NodeId> home(InstanceKey key) {
-        return Optional.ofNullable(core.registry().registered(key))
-                .filter(instance -> instance.kind() == InstanceKind.EPHEMERAL)
-                .map(LiveInstance::lease)
-                .flatMap(lease -> lease.isHome()
-                        ? Optional.of(core.replica().self())
-                        : core.registry().leases().otherHome(lease));
-    }
-
-    private static Map<StoredName, Set<String>> ids(Stream<InstanceKey> keys) {
-        return keys.collect(
-                Collectors.groupingBy(StoredName::of, Collectors.mapping(InstanceKey::id, Collectors.toSet())));
+    private HeldKeys heldByHomes() {
+        return HeldKeys.copyOf(last.byHomes().entrySet().stream()
+                .flatMap(each -> each.getValue().stream()
+                        .map(id -> new InstanceKey(each.getKey().text(), id)))
+                .toList());
     }
 }

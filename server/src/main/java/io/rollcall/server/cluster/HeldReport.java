@@ -5,17 +5,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.Json;
 import io.rollcall.client.wire.MalformedDocumentException;
+import io.rollcall.replication.lease.HeldKeys;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
-import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -26,9 +29,9 @@ import org.slf4j.LoggerFactory;
  * @param isTooLong whether the node holds more instances than a report may name; it then names only applications
  * @param applications those of which the node holds each instance that is UP and has its home there
  */
-record HeldReport(String stamp, Set<InstanceKey> keys, boolean isTooLong, Set<StoredName> applications) {
+record HeldReport(String stamp, HeldKeys keys, boolean isTooLong, Set<StoredName> applications) {
     /** Belongs to no node. As an answer, it says that the asker has the current report. */
-    static final HeldReport NONE = new HeldReport("", Set.of(), false, Set.of());
+    static final HeldReport NONE = new HeldReport("", HeldKeys.NONE, false, Set.of());
 
     private static final String UNCHANGED = "unchanged";
 
@@ -39,19 +42,13 @@ record HeldReport(String stamp, Set<InstanceKey> keys, boolean isTooLong, Set<St
     private static final int MAX_CHARACTERS = 1_000_000;
 
     /** @param isHeldWhole selects the {@link #applications} */
-    static HeldReport of(String stamp, Collection<InstanceKey> held, Predicate<StoredName> isHeldWhole) {
-        if (held.stream()
-                        .mapToLong(key -> 10 + key.app().length() + key.id().length())
-                        .sum()
-                <= MAX_CHARACTERS) {
-            return new HeldReport(stamp, Set.copyOf(held), false, Set.of());
+    static HeldReport of(String stamp, HeldKeys held, Predicate<StoredName> isHeldWhole) {
+        if (fits(held)) {
+            return new HeldReport(stamp, held, false, Set.of());
         }
         Set<StoredName> whole = new HashSet<>();
         long characters = 0;
-        for (StoredName application : held.stream()
-                .map(InstanceKey::app)
-                .distinct()
-                .sorted()
+        for (StoredName application : held.applications().stream()
                 .map(StoredName::new)
                 .filter(isHeldWhole)
                 .toList()) {
@@ -60,7 +57,33 @@ record HeldReport(String stamp, Set<InstanceKey> keys, boolean isTooLong, Set<St
                 whole.add(application);
             }
         }
-        return new HeldReport(stamp, Set.of(), true, whole);
+        return new HeldReport(stamp, HeldKeys.NONE, true, whole);
+    }
+
+    private static boolean fits(HeldKeys held) {
+        long characters = 0;
+        for (InstanceKey key : held) {
+            characters += 10 + key.app().length() + key.id().length();
+            if (characters > MAX_CHARACTERS) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The applications for which the two reports differ. */
+    Stream<StoredName> changedSince(HeldReport before) {
+        Stream<StoredName> whole = applications.equals(before.applications)
+                ? Stream.empty()
+                : Stream.concat(applications.stream(), before.applications.stream())
+                        .filter(name -> applications.contains(name) != before.applications.contains(name));
+        return Stream.concat(keys.changedSince(before.keys).map(StoredName::new), whole);
+    }
+
+    /** Takes an instance whose home has made this report. */
+    boolean holds(LiveInstance instance) {
+        return keys.contains(instance.key())
+                || (instance.status() == InstanceStatus.UP && applications.contains(StoredName.of(instance.key())));
     }
 
     boolean hasContentOf(HeldReport other) {
@@ -81,14 +104,17 @@ record HeldReport(String stamp, Set<InstanceKey> keys, boolean isTooLong, Set<St
     static HeldReport parse(String text) {
         JsonNode report = Json.<JsonNode>readObject(text.getBytes(UTF_8), Trees.MAPPER::readTree);
         JsonNode held = report.path("held");
-        Set<InstanceKey> keys = IntStream.range(0, held.size() / 2)
+        List<InstanceKey> keys = IntStream.range(0, held.size() / 2)
                 .mapToObj(pair -> new InstanceKey(
                         held.path(2 * pair).asText(), held.path(2 * pair + 1).asText()))
-                .collect(Collectors.toUnmodifiableSet());
+                .toList();
         Set<StoredName> applications = new HashSet<>();
         report.path("applications").forEach(name -> applications.add(new StoredName(name.asText())));
         return new HeldReport(
-                report.path("stamp").asText(), keys, report.path("tooLong").asBoolean(), applications);
+                report.path("stamp").asText(),
+                HeldKeys.copyOf(keys),
+                report.path("tooLong").asBoolean(),
+                applications);
     }
 
     /** Loads the mapper only when a peer reports. */

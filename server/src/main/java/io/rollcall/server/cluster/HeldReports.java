@@ -2,6 +2,7 @@ package io.rollcall.server.cluster;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.lease.HeldKeys;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.cluster.KnownNode;
@@ -43,6 +44,7 @@ final class HeldReports {
 
     private volatile HeldReport own = HeldReport.NONE;
     private long reports;
+    private long updates;
     private boolean isAsking;
 
     HeldReports(Peers peers, Loop loop) {
@@ -50,18 +52,22 @@ final class HeldReports {
         this.loop = loop;
     }
 
-    /**
-     * Replaces this node's report, asks for newer ones, and returns all known ones by their home.
-     *
-     * @param isInUse whether this node still lists an instance of a report with that home
-     */
-    Map<NodeId, HeldReport> update(
-            Set<InstanceKey> heldHere, Predicate<StoredName> isHeldWhole, BiPredicate<NodeId, HeldReport> isInUse) {
-        ClusterView view = peers.view();
-        HeldReport now = HeldReport.of(stampStart(view.self()) + ++reports + ">", heldHere, isHeldWhole);
+    /** Replaces this node's report. */
+    void report(HeldKeys heldHere, Predicate<StoredName> isHeldWhole) {
+        HeldReport now = HeldReport.of(stampStart(peers.view().self()) + ++reports + ">", heldHere, isHeldWhole);
         if (!now.hasContentOf(own)) {
             own = now;
         }
+    }
+
+    /**
+     * Asks for newer reports, and returns all known ones by their home.
+     *
+     * @param isInUse whether this node still lists an instance of a report with that home
+     */
+    Map<NodeId, HeldReport> update(BiPredicate<NodeId, HeldReport> isInUse) {
+        ClusterView view = peers.view();
+        updates++;
         others.entrySet().removeIf(known -> {
             Optional<KnownNode> home = view.nodes().stream()
                     .filter(node -> node.id().equals(known.getKey()) && isHeard(node))
@@ -80,7 +86,7 @@ final class HeldReports {
     }
 
     private boolean isHeard(KnownNode node) {
-        return reports > FIRST_UPDATES
+        return updates > FIRST_UPDATES
                 && node.sinceVouched().filter(age -> age.compareTo(RECENT) < 0).isPresent();
     }
 
@@ -90,7 +96,7 @@ final class HeldReports {
 
     /** Takes what a third node knows of a home, until that home reports itself. */
     void assume(NodeId home, Set<InstanceKey> held) {
-        others.putIfAbsent(home, new HeldReport("", held, false, Set.of()));
+        others.putIfAbsent(home, new HeldReport("", HeldKeys.copyOf(held), false, Set.of()));
     }
 
     private void ask() {

@@ -256,6 +256,11 @@ public final class Registry {
         return replica.expiry().protection();
     }
 
+    /** Whether {@link #protection()} has an instance. */
+    public boolean isHeld(InstanceKey key) {
+        return replica.expiry().isHeld(key);
+    }
+
     public Protection protection(Namespace namespace) {
         return replica.expiry().protection(namespace);
     }

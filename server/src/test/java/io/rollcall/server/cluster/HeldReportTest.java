@@ -3,6 +3,7 @@ package io.rollcall.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.lease.HeldKeys;
 import io.rollcall.server.platform.StoredName;
 import java.util.List;
 import java.util.Set;
@@ -14,8 +15,9 @@ class HeldReportTest {
     void a_peer_reads_the_keys_with_their_namespaces() {
         List<InstanceKey> held = List.of(new InstanceKey("DEV/ORDERS", "\"Zürich\""), new InstanceKey("CART", "1"));
 
-        assertThat(HeldReport.parse(HeldReport.of("7", held, any -> true).text()))
-                .isEqualTo(new HeldReport("7", Set.copyOf(held), false, Set.of()));
+        assertThat(HeldReport.parse(
+                        HeldReport.of("7", HeldKeys.copyOf(held), any -> true).text()))
+                .isEqualTo(new HeldReport("7", HeldKeys.copyOf(held), false, Set.of()));
     }
 
     @Test
@@ -24,7 +26,8 @@ class HeldReportTest {
                 .mapToObj(number -> new InstanceKey("ORDERS", "x".repeat(200) + number))
                 .toList();
 
-        assertThat(HeldReport.parse(HeldReport.of("7", held, any -> true).text()))
-                .isEqualTo(new HeldReport("7", Set.of(), true, Set.of(new StoredName("ORDERS"))));
+        assertThat(HeldReport.parse(
+                        HeldReport.of("7", HeldKeys.copyOf(held), any -> true).text()))
+                .isEqualTo(new HeldReport("7", HeldKeys.NONE, true, Set.of(new StoredName("ORDERS"))));
     }
 }

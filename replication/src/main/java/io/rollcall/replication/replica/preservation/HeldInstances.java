@@ -5,6 +5,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Arrival;
 import io.rollcall.replication.lease.Evictor;
+import io.rollcall.replication.lease.HeldKeys;
 import io.rollcall.replication.lease.HoldLog;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.TombstoneReason;
@@ -15,24 +16,26 @@ import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.wire.PeerAnswer.Verdicts.Verdict;
 import io.rollcall.replication.wire.PeerRequest.Claims.Claim;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Evicts instances that self-preservation holds: each one that a new instance of its application has replaced, and
- * those that were held for {@code ReplicaSettings.longestHold}. Guarded by the {@code Replica}'s lock.
+ * those that were held for {@code ReplicaSettings.longestHold}. A round examines only the applications that have changed, or
+ * that wait for a time or a verdict. Guarded by the {@code Replica}'s lock.
  */
 public final class HeldInstances {
-    /** A round examines all listed instances, so the pause between two grows with their number. */
+    /** A round may examine all listed instances, so the pause between two grows with their number. */
     private static final Duration PAUSE_PER_INSTANCE = Duration.ofNanos(10_000);
 
     /** How many instances of other homes one round asks about, to find one of an application that renews. */
@@ -45,6 +48,14 @@ public final class HeldInstances {
     private final RecordWriter writer;
     private final Evictor evictor;
     private final ReplacementClaims claims;
+
+    /** The keys of the listed instances by application. Null while nothing is held, so that it costs nothing then. */
+    private @Nullable Map<String, Set<InstanceKey>> listed;
+
+    /** When to examine each application again. One that is missing waits for a change. */
+    private final Map<String, Long> dueAt = new TreeMap<>();
+
+    private HeldKeys lastHeld = HeldKeys.NONE;
     private long nextRound;
 
     public HeldInstances(ReplicaState state, RecordWriter writer, Evictor evictor, ReplacementClaims claims) {
@@ -60,6 +71,25 @@ public final class HeldInstances {
         writer.remove(state.table().requireInstance(key), TombstoneReason.EVICT);
     }
 
+    /** Must be called after each change of a listed instance. */
+    public void changed(InstanceKey key) {
+        if (listed == null) {
+            return;
+        }
+        Set<InstanceKey> keys = listed.computeIfAbsent(key.app(), first -> new HashSet<>());
+        if (state.live().listed(key) != null) {
+            keys.add(key);
+        } else {
+            keys.remove(key);
+        }
+        if (keys.isEmpty()) {
+            listed.remove(key.app());
+        }
+        if (lastHeld.applications().contains(key.app())) {
+            dueAt.put(key.app(), state.now());
+        }
+    }
+
     void tick(HoldLog holdLog) {
         long now = state.now();
         if (now < nextRound) {
@@ -67,6 +97,10 @@ public final class HeldInstances {
         }
         if (evictor.protection().active()) {
             round(now, holdLog);
+        } else {
+            listed = null;
+            dueAt.clear();
+            lastHeld = HeldKeys.NONE;
         }
         claims.endRound();
     }
@@ -74,19 +108,32 @@ public final class HeldInstances {
     private void round(long now, HoldLog holdLog) {
         nextRound =
                 now + PAUSE_PER_INSTANCE.toNanos() * state.live().allListed().size();
-        TreeMap<String, List<Lease>> held = evictor.held().stream()
-                .collect(Collectors.groupingBy(lease -> lease.key().app(), TreeMap::new, Collectors.toList()));
-        Map<String, List<Lease>> others = othersThatAreUp(held.keySet(), now);
+        HeldKeys nowHeld = evictor.protection().held();
+        nowHeld.changedSince(lastHeld).forEach(app -> dueAt.put(app, now));
+        lastHeld = nowHeld;
+        List<String> due = dueAt.entrySet().stream()
+                .filter(app -> app.getValue() <= now)
+                .map(Map.Entry::getKey)
+                .toList();
         int replaced = 0;
         int timedOut = 0;
         Set<Namespace> withTimedOut = new HashSet<>();
-        for (Map.Entry<String, List<Lease>> app : held.entrySet()) {
-            List<Lease> up = others.getOrDefault(app.getKey(), List.of());
-            replaced += evictReplaced(app.getValue(), up, now);
-            int ended = evictTimedOut(app.getValue(), up, now);
+        for (String app : due) {
+            dueAt.remove(app);
+            List<Lease> held = evictor.held(app);
+            if (held.isEmpty()) {
+                continue;
+            }
+            List<Lease> all = listedAsUp(app);
+            nextLook(held, all).ifPresent(at -> dueAt.put(app, at));
+            List<Lease> up = all.stream()
+                    .filter(lease -> !lease.isHome() || lease.dueAt() > now)
+                    .toList();
+            replaced += evictReplaced(held, up, now);
+            int ended = evictTimedOut(held, up, now);
             timedOut += ended;
             if (ended > 0) {
-                withTimedOut.add(Namespace.ofStored(app.getKey()));
+                withTimedOut.add(Namespace.ofStored(app));
             }
         }
         if (replaced + timedOut > 0) {
@@ -95,18 +142,37 @@ public final class HeldInstances {
         holdLog.removed(replaced, timedOut, 0);
     }
 
-    /** Returns the instances of these applications that are listed as UP, except those that have expired here. */
-    private Map<String, List<Lease>> othersThatAreUp(Collection<String> apps, long now) {
-        Map<String, List<Lease>> byApp = new HashMap<>();
-        apps.forEach(app -> byApp.put(app, new ArrayList<>()));
-        for (LiveInstance instance : state.live().allListed()) {
-            List<Lease> ofApp = byApp.get(instance.key().app());
-            Lease lease = instance.lease();
-            if (ofApp != null && instance.status() == InstanceStatus.UP && (!lease.isHome() || lease.dueAt() > now)) {
-                ofApp.add(lease);
-            }
+    private List<Lease> listedAsUp(String app) {
+        if (listed == null) {
+            listed = state.live().allListed().stream()
+                    .map(LiveInstance::key)
+                    .collect(Collectors.groupingBy(
+                            InstanceKey::app, HashMap::new, Collectors.toCollection(HashSet::new)));
         }
-        return byApp;
+        return listed.getOrDefault(app, Set.of()).stream()
+                .map(state.live()::require)
+                .filter(instance -> instance.status() == InstanceStatus.UP)
+                .map(LiveInstance::lease)
+                .toList();
+    }
+
+    /** The first time at which a held instance may be replaced or time out, unless its application changes. */
+    private OptionalLong nextLook(List<Lease> held, List<Lease> up) {
+        List<Lease> others =
+                up.stream().filter(lease -> !lastHeld.contains(lease.key())).toList();
+        long earliest = held.stream().mapToLong(this::earliestReplacement).min().orElseThrow();
+        LongStream replacements = others.stream()
+                .filter(lease -> mayReplace(lease.arrival(), earliest))
+                .mapToLong(lease -> lease.arrivedAt() + lease.duration().toNanos());
+        long limit = state.settings().longestHold().toNanos();
+        LongStream timeOuts = limit == 0 || others.isEmpty()
+                ? LongStream.empty()
+                : held.stream().mapToLong(lease -> lease.dueAt() + limit);
+        return LongStream.concat(replacements, timeOuts).min();
+    }
+
+    private static boolean mayReplace(@Nullable Arrival arrival, long earliest) {
+        return arrival != null && arrival.isOpen() && arrival.at() >= earliest;
     }
 
     /** Gives each held instance the oldest replacement that fits, which leaves the most for the other ones. */
@@ -138,7 +204,7 @@ public final class HeldInstances {
         while (earliest < now && candidates.hasNext()) {
             Lease candidate = candidates.next();
             Arrival arrival = candidate.arrival();
-            if (arrival == null || !arrival.isOpen() || arrival.at() < earliest) {
+            if (arrival == null || !mayReplace(arrival, earliest)) {
                 continue;
             }
             Verdict verdict = claims.ask(new Claim(candidate.key(), Duration.ofNanos(now - earliest)));

@@ -3,6 +3,7 @@ package io.rollcall.replication.replica.preservation;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Evictor;
+import io.rollcall.replication.lease.HeldKeys;
 import io.rollcall.replication.lease.HoldLog;
 import io.rollcall.replication.lease.NamespaceEvictor;
 import io.rollcall.replication.lease.Protection;
@@ -94,6 +95,11 @@ public final class SelfPreservation {
     public void releaseSilentHomes() {
         released.addAll(preserved);
         silentHomes.release();
+    }
+
+    /** Any thread may call this. */
+    public HeldKeys heldHere() {
+        return evictor.protection().held();
     }
 
     public Protection report() {

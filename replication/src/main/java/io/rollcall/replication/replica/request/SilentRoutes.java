@@ -1,5 +1,6 @@
 package io.rollcall.replication.replica.request;
 
+import io.rollcall.replication.lease.Evictor;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.RenewalRoute;
 import io.rollcall.replication.replica.state.ReplicaState;
@@ -9,7 +10,7 @@ import io.rollcall.replication.replica.state.SilentHomes;
  * Finds the expired leases that must not end, because their renewals may go to a silent node: the client waits for that
  * node, or reaches it across a split. Guarded by the {@code Replica}'s lock.
  */
-public record SilentRoutes(ReplicaState state, SilentHomes silentHomes) {
+public record SilentRoutes(ReplicaState state, SilentHomes silentHomes) implements Evictor.Sparing {
     /**
      * A route counts if it was used within this many leases before the silence. A client that picks one of three nodes
      * for each of its 30 renewals in that time omits a given node once in 200,000 times.
@@ -19,6 +20,12 @@ public record SilentRoutes(ReplicaState state, SilentHomes silentHomes) {
     /** A client that first came during the silence has moved here once it has renewed for this many leases. */
     private static final int MOVED_AFTER_LEASES = 2;
 
+    @Override
+    public boolean maySpareAny() {
+        return silentHomes.hasRecentSilence();
+    }
+
+    @Override
     public boolean spares(Lease lease) {
         // A node that falls silent again and again must not keep a dead instance.
         return state.now() - lease.dueAt() < state.settings().silentHome().toNanos()

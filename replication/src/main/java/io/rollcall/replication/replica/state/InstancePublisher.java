@@ -46,6 +46,8 @@ public record InstancePublisher(
                 state.count(ReplicationCounter.SHOWN, key);
             }
             state.live().list(now);
+        } else {
+            state.live().changed(key);
         }
     }
 

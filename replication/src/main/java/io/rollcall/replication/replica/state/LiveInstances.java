@@ -6,10 +6,13 @@ import io.rollcall.replication.record.Footprint;
 import io.rollcall.replication.record.NodeId;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,7 @@ public final class LiveInstances {
     private final AtomicLong rememberedBytes = new AtomicLong();
     private final HomeCounts hiddenByHome = new HomeCounts();
     private final ChangeListener listener;
+    private final List<Consumer<InstanceKey>> followers = new CopyOnWriteArrayList<>();
 
     /** Number and time of changes to the listed instances that no write identifies. Hiding is not included. */
     private long unnamedChanges;
@@ -41,6 +45,15 @@ public final class LiveInstances {
 
     public LiveInstances(ChangeListener listener) {
         this.listener = listener;
+    }
+
+    /** Reports each change of a listed instance, also one that readers do not see, such as a new home. */
+    public void onChange(Consumer<InstanceKey> follower) {
+        followers.add(follower);
+    }
+
+    void changed(InstanceKey key) {
+        followers.forEach(follower -> follower.accept(key));
     }
 
     /** Returns the instance if it is listed, otherwise null. Any thread may call this. */
@@ -122,6 +135,7 @@ public final class LiveInstances {
         // In this order, so that a reader without the lock always finds one of the two.
         takeRemembered(instance.key());
         listener.changed(instance);
+        changed(instance.key());
     }
 
     /** Hides an instance, and returns whether it was listed. */
@@ -157,6 +171,7 @@ public final class LiveInstances {
         }
         if (gone != null) {
             listener.changed(gone.deleted(wallMillis));
+            changed(key);
         }
         return gone != null;
     }

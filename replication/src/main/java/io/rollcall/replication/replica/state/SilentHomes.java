@@ -13,6 +13,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -152,6 +153,11 @@ public final class SilentHomes {
         return last != null && now - last.at <= graceNanos ? last.since : NOT_SILENT;
     }
 
+    /** False if {@link #silentSince} finds no silence for any node. */
+    public boolean hasRecentSilence() {
+        return !found.isEmpty() || !ended.isEmpty();
+    }
+
     /** Until when the instances of a home stay listed because of its silence; 0 if it is not silent, or was released. */
     long heldUntil(NodeId home) {
         Found known = found.get(home);
@@ -265,6 +271,17 @@ public final class SilentHomes {
 
     private Instant wall(long nanos) {
         return state.wall().instant().plusNanos(nanos - state.now()).truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    /** The time until the {@link #report} has a listed instance; empty if its home is not silent. Any thread may call this. */
+    public Optional<Duration> untilHeld(InstanceKey key) {
+        LiveInstance instance = found.isEmpty() ? null : state.live().listed(key);
+        InstanceRecord record = instance == null ? null : state.table().live(key);
+        if (instance == null || record == null || heldUntil(record.version().home()) == 0) {
+            return Optional.empty();
+        }
+        long aliveUntil = vouches.aliveUntil(record.version().home(), instance.lease());
+        return Optional.of(Duration.ofNanos(Math.max(0, aliveUntil + 1 - state.now())));
     }
 
     /** The instances that are listed only because their home is silent. Any thread may call this. */

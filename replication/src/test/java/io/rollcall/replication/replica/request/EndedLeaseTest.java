@@ -60,7 +60,7 @@ class EndedLeaseTest {
 
     private List<InstanceKey> held() {
         home.passSeconds(1);
-        return home.replica.expiry().protection().held();
+        return List.copyOf(home.replica.expiry().protection().held());
     }
 
     @ParameterizedTest

@@ -1,11 +1,9 @@
 package io.rollcall.server.protocol.v1;
 
 import io.rollcall.client.model.Instance;
-import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.replication.lease.Lease;
-import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
@@ -14,16 +12,12 @@ import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.health.CheckState;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Describes instances with their leases. Create one for each report: it copies the list of held instances. */
+/** Describes instances with their leases. */
 public final class InstanceReport {
     private final Registry registry;
-    /** Sorted. A set would take ten times the heap. */
-    private final List<InstanceKey> held;
 
     private final boolean showsAuthors;
 
@@ -31,12 +25,6 @@ public final class InstanceReport {
     public InstanceReport(Registry registry, boolean showsAuthors) {
         this.showsAuthors = showsAuthors;
         this.registry = registry;
-        Protection protection = registry.protection();
-        this.held = Stream.concat(
-                        protection.held().stream(),
-                        protection.silentHomes().stream().flatMap(silent -> silent.held().stream()))
-                .sorted()
-                .toList();
     }
 
     /** Describes each instance when it is read, so that a large application is never in memory as a whole. */
@@ -70,7 +58,7 @@ public final class InstanceReport {
                                 .map(CheckState::says)
                                 .orElse(null)
                         : null,
-                Collections.binarySearch(held, shown.key()) >= 0,
+                registry.isHeld(shown.key()),
                 shown.kind() == InstanceKind.REMEMBERED,
                 leases.isRenewedOnlyByEurekaPeers(lease),
                 instance.metadata(),

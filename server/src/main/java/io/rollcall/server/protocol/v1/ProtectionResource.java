@@ -18,6 +18,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import org.glassfish.grizzly.http.server.Request;
 
@@ -49,8 +50,9 @@ public record ProtectionResource(Registry registry) {
                 silent);
     }
 
-    private static List<ProtectionDocument.Held> held(List<InstanceKey> keys) {
-        return new MappedList<>(keys, key -> new ProtectionDocument.Held(Namespace.shown(key.app()), key.id()));
+    private static List<ProtectionDocument.Held> held(Collection<InstanceKey> keys) {
+        return new MappedList<>(
+                List.copyOf(keys), key -> new ProtectionDocument.Held(Namespace.shown(key.app()), key.id()));
     }
 
     /** Evicts the held instances at the next tick, and hides those of silent nodes. */

@@ -22,6 +22,9 @@ final class Aliases {
     /** The heap of an instance that has an alias, apart from the characters of its id. */
     private static final int ID_BYTES = 100;
 
+    /** The heap of an ending while the hashes are collected and sorted. */
+    private static final int ENDING_BYTES = 16;
+
     /** DNS has no longer names, so no query asks for a longer ending. */
     private static final int LONGEST_ENDING = 255;
 
@@ -47,10 +50,10 @@ final class Aliases {
             }
         }
         IntStream.Builder hashes = IntStream.builder();
-        addEndings(application, hashes);
+        addEndings(application, hashes, grant);
         for (Map.Entry<String, Set<String>> alias : ids.entrySet()) {
             hashes.add(alias.getKey().hashCode());
-            addEndings(alias.getKey(), hashes);
+            addEndings(alias.getKey(), hashes, grant);
             if (alias.getValue().size() == instances.size()) {
                 long freed = alias.setValue(Set.of()).stream()
                         .mapToLong(Aliases::idBytes)
@@ -67,8 +70,9 @@ final class Aliases {
         return ID_BYTES + 2L * id.length();
     }
 
-    private static void addEndings(String name, IntStream.Builder hashes) {
+    private static void addEndings(String name, IntStream.Builder hashes, Grant grant) {
         for (int dot = name.indexOf('.', name.length() - LONGEST_ENDING); dot >= 0; dot = name.indexOf('.', dot + 1)) {
+            grant.take(ENDING_BYTES);
             hashes.add(name.substring(dot).hashCode());
         }
     }

@@ -2,19 +2,21 @@ package io.rollcall.server.protocol.nacos.lease;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.cluster.ClusterHolds;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.read.RegistryReader;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Finds the instances that Nacos clients get as unhealthy: those that self-preservation holds at any node, while at least
@@ -29,7 +31,13 @@ public final class UnhealthyInstances {
     private final RegistryReader reader;
 
     /** The ids, by application. */
-    private volatile Map<StoredName, Set<String>> unhealthy = Map.of();
+    private final Map<StoredName, Set<String>> unhealthy = new ConcurrentHashMap<>();
+
+    /** The other homes on whose vouches the results depend. */
+    private final Set<NodeId> homes = new HashSet<>();
+
+    /** Whether the last results stay valid until an application changes or a home falls silent. */
+    private boolean isSettled;
 
     public UnhealthyInstances(Registry registry, RegistryReader reader) {
         this.registry = registry;
@@ -42,37 +50,55 @@ public final class UnhealthyInstances {
 
     /** Reports each application whose result has changed, once {@link #of} has it. */
     public void update(ClusterHolds.Held held, Consumer<String> changed) {
-        Map<StoredName, Set<String>> before = unhealthy;
-        Map<StoredName, Set<String>> now = held.isComplete() ? find(held.byHomes()) : Map.of();
-        unhealthy = now;
-        Stream.concat(before.keySet().stream(), now.keySet().stream())
-                .filter(application -> !Objects.equals(before.get(application), now.get(application)))
-                .map(StoredName::text)
-                .sorted()
-                .forEach(changed);
+        Map<StoredName, Set<String>> byHomes = held.isComplete() ? held.byHomes() : Map.of();
+        Set<StoredName> due = new HashSet<>(held.changed());
+        if (!isSettled || !held.isComplete() || homes.stream().anyMatch(this::isSilent)) {
+            due.addAll(unhealthy.keySet());
+            due.addAll(byHomes.keySet());
+            homes.clear();
+        }
+        isSettled = held.isComplete();
+        Set<String> differing = new TreeSet<>();
+        for (StoredName application : due) {
+            Set<String> ids = byHomes.get(application);
+            boolean differs = (ids != null && isHalfRenewing(application, ids))
+                    ? !ids.equals(unhealthy.put(application, ids))
+                    : unhealthy.remove(application) != null;
+            if (differs) {
+                differing.add(application.text());
+            }
+        }
+        differing.forEach(changed);
     }
 
-    private Map<StoredName, Set<String>> find(Map<StoredName, Set<String>> held) {
-        Map<StoredName, Set<String>> found = new HashMap<>();
-        held.forEach((application, ids) -> {
-            List<LiveInstance> instances = reader.own().instances(application);
-            List<LiveInstance> renewing = instances.stream()
-                    .filter(instance -> !ids.contains(instance.key().id()) && renews(instance))
-                    .toList();
-            if (2 * renewing.size() >= instances.size()
-                    && renewing.stream().anyMatch(instance -> instance.status() == InstanceStatus.UP)) {
-                found.put(application, ids);
-            }
-        });
-        return found;
+    private boolean isHalfRenewing(StoredName application, Set<String> held) {
+        List<LiveInstance> instances = reader.own().instances(application);
+        List<LiveInstance> renewing = instances.stream()
+                .filter(instance -> !held.contains(instance.key().id()) && renews(instance))
+                .toList();
+        return 2 * renewing.size() >= instances.size()
+                && renewing.stream().anyMatch(instance -> instance.status() == InstanceStatus.UP);
+    }
+
+    private boolean isSilent(NodeId home) {
+        return registry.leases().sinceVouch(home).compareTo(SILENT_AFTER) >= 0;
     }
 
     /** For an instance that is not held. One without a home is only remembered from before a restart. */
     private boolean renews(LiveInstance instance) {
         Lease lease = instance.lease();
-        return lease.isHome()
-                || !instance.kind().expires()
-                || (registry.leases().otherHome(lease).isPresent()
-                        && registry.leases().sinceRenewal(lease).compareTo(SILENT_AFTER) < 0);
+        if (lease.isHome() || !instance.kind().expires()) {
+            return true;
+        }
+        Optional<NodeId> home = registry.leases().otherHome(lease);
+        if (home.isEmpty()) {
+            return false;
+        }
+        homes.add(home.get());
+        if (!isSilent(home.get())) {
+            return true;
+        }
+        isSettled = false;
+        return registry.leases().sinceRenewal(lease).compareTo(SILENT_AFTER) < 0;
     }
 }

@@ -34,6 +34,7 @@ import io.rollcall.server.registry.view.Endpoint;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -218,7 +219,7 @@ final class LocalAnswers {
             Instant since,
             @Nullable Instant until,
             String reason,
-            List<InstanceKey> keys) {
+            Collection<InstanceKey> keys) {
         List<ProtectionDocument.Held> held = keys.stream()
                 .limit(MOST_HELD)
                 .map(key -> new ProtectionDocument.Held(Namespace.shown(key.app()), key.id()))

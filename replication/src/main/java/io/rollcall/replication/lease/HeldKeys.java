@@ -1,0 +1,96 @@
+package io.rollcall.replication.lease;
+
+import io.rollcall.client.model.InstanceKey;
+import java.util.AbstractSet;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of held instances, sorted. Immutable. A changed copy shares the applications that have not changed, so a
+ * comparison of the two skips their instances.
+ */
+public final class HeldKeys extends AbstractSet<InstanceKey> {
+    public static final HeldKeys NONE = new HeldKeys(new TreeMap<>());
+
+    /** Each list is sorted, and none is empty. */
+    private final SortedMap<String, List<InstanceKey>> byApplication;
+
+    private final int size;
+
+    private HeldKeys(SortedMap<String, List<InstanceKey>> byApplication) {
+        this.byApplication = byApplication;
+        this.size = byApplication.values().stream().mapToInt(List::size).sum();
+    }
+
+    public static HeldKeys copyOf(Collection<InstanceKey> keys) {
+        return keys instanceof HeldKeys same
+                ? same
+                : NONE.with(keys.stream().collect(Collectors.groupingBy(InstanceKey::app)));
+    }
+
+    /** The parts must have no application in common. */
+    static HeldKeys joined(List<HeldKeys> parts) {
+        SortedMap<String, List<InstanceKey>> all = new TreeMap<>();
+        parts.forEach(part -> all.putAll(part.byApplication));
+        return new HeldKeys(all);
+    }
+
+    /** Replaces the keys of some applications. */
+    HeldKeys with(Map<String, List<InstanceKey>> changed) {
+        if (changed.isEmpty()) {
+            return this;
+        }
+        SortedMap<String, List<InstanceKey>> next = new TreeMap<>(byApplication);
+        changed.forEach((application, keys) -> {
+            if (keys.isEmpty()) {
+                next.remove(application);
+            } else {
+                next.put(application, keys.stream().sorted().distinct().toList());
+            }
+        });
+        return new HeldKeys(next);
+    }
+
+    /** The stored names, sorted. */
+    public Set<String> applications() {
+        return Collections.unmodifiableSet(byApplication.keySet());
+    }
+
+    /** The applications whose keys differ. */
+    @SuppressWarnings("ReferenceEquality") // only a shortcut
+    public Stream<String> changedSince(HeldKeys before) {
+        return before == this
+                ? Stream.empty()
+                : Stream.concat(
+                        applications().stream().filter(name -> !keysOf(name).equals(before.keysOf(name))),
+                        before.applications().stream().filter(name -> !byApplication.containsKey(name)));
+    }
+
+    private List<InstanceKey> keysOf(String application) {
+        return byApplication.getOrDefault(application, List.of());
+    }
+
+    @Override
+    public boolean contains(@Nullable Object other) {
+        return other instanceof InstanceKey key && Collections.binarySearch(keysOf(key.app()), key) >= 0;
+    }
+
+    @Override
+    public Iterator<InstanceKey> iterator() {
+        return byApplication.values().stream().flatMap(List::stream).iterator();
+    }
+
+    @Override
+    public int size() {
+        return size;
+    }
+}

@@ -1,0 +1,67 @@
+package io.rollcall.replication.lease;
+
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Expired leases by application, each in the order of their expiry. Guarded by the replica's lock. */
+final class OverdueLeases {
+    private final Map<String, Set<Lease>> byApplication = new LinkedHashMap<>();
+
+    /** The applications for which {@link #keys} is outdated. */
+    private final Set<String> changed = new HashSet<>();
+
+    private HeldKeys keys = HeldKeys.NONE;
+    private int size;
+
+    void add(Lease lease) {
+        if (byApplication
+                .computeIfAbsent(lease.key().app(), first -> new LinkedHashSet<>())
+                .add(lease)) {
+            size++;
+            changed.add(lease.key().app());
+        }
+    }
+
+    void remove(Lease lease) {
+        String application = lease.key().app();
+        Set<Lease> leases = byApplication.get(application);
+        if (leases != null && leases.remove(lease)) {
+            size--;
+            changed.add(application);
+            if (leases.isEmpty()) {
+                byApplication.remove(application);
+            }
+        }
+    }
+
+    int size() {
+        return size;
+    }
+
+    boolean isEmpty() {
+        return size == 0;
+    }
+
+    Stream<Lease> stream() {
+        return byApplication.values().stream().flatMap(Set::stream);
+    }
+
+    List<Lease> of(String application) {
+        return List.copyOf(byApplication.getOrDefault(application, Set.of()));
+    }
+
+    /** The same object until a lease is added or removed. */
+    HeldKeys keys() {
+        keys = keys.with(changed.stream()
+                .collect(Collectors.toMap(
+                        name -> name, name -> of(name).stream().map(Lease::key).toList())));
+        changed.clear();
+        return keys;
+    }
+}

@@ -1,0 +1,219 @@
+package io.rollcall.server.cluster;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.lease.HeldKeys;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.Expiry;
+import io.rollcall.replication.replica.state.InstanceKind;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.registry.RegistryCore;
+import io.rollcall.server.registry.read.OwnInstances;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Works out which instances are held, from the reports of their homes and from the silent homes. An update examines only the
+ * applications for which something has changed. Confined to the loop of {@link ClusterHolds}, except for {@link #note}.
+ */
+final class HoldTracker {
+    /** Limits the heap of {@link #noted} to a few MiB. Beyond it, an update examines all applications. */
+    private static final int MAX_NOTED = 4_096;
+
+    private final RegistryCore core;
+    private final Expiry expiry;
+    private final HeldReports reports;
+
+    /** The applications whose instances have changed since the last update. */
+    private final Set<StoredName> noted = ConcurrentHashMap.newKeySet();
+
+    private final AtomicBoolean lacksNotes = new AtomicBoolean();
+
+    /** See {@link HeldReport#applications}. */
+    private final Set<StoredName> heldWhole = new HashSet<>();
+
+    /** When the next lease of an application ends whose home is silent, by the loop's clock. */
+    private final Map<StoredName, Long> dueAt = new HashMap<>();
+
+    private HeldKeys here = HeldKeys.NONE;
+    private Map<NodeId, HeldReport> byHome = Map.of();
+    private Map<NodeId, Long> silences = Map.of();
+    private ClusterHolds.Held held = ClusterHolds.Held.NONE;
+
+    HoldTracker(RegistryCore core, HeldReports reports) {
+        this.core = core;
+        this.expiry = core.replica().expiry();
+        this.reports = reports;
+    }
+
+    /** Must be called after each change of an instance or of its home. It does not block. */
+    void note(InstanceKey key) {
+        if (noted.size() < MAX_NOTED) {
+            noted.add(StoredName.of(key));
+        } else {
+            lacksNotes.set(true);
+        }
+    }
+
+    ClusterHolds.Held update(long nanos) {
+        Set<StoredName> changed = new HashSet<>(noted);
+        changed.forEach(noted::remove);
+        Map<NodeId, Long> silencesBefore = silences;
+        silences = expiry.silences();
+        if (lacksNotes.getAndSet(false) || !silences.equals(silencesBefore)) {
+            addAllApplications(changed);
+        }
+        dueAt.forEach((application, at) -> {
+            if (nanos - at >= 0) {
+                changed.add(application);
+            }
+        });
+        updateOwnReport(changed);
+        updateReports(changed);
+
+        Map<StoredName, Set<String>> byHomes = new HashMap<>();
+        Map<StoredName, Set<String>> all = new HashMap<>();
+        for (StoredName application : changed) {
+            dueAt.remove(application);
+            List<LiveInstance> instances =
+                    mayBeHeld(application) ? core.reader().own().instances(application) : List.of();
+            Set<String> reported = ids(instances, this::isReported);
+            byHomes.put(application, reported);
+            all.put(application, silences.isEmpty() ? reported : withSilentHomes(reported, instances, nanos));
+        }
+        held = new ClusterHolds.Held(
+                replaced(held.byHomes(), byHomes),
+                replaced(held.all(), all),
+                byHome.values().stream().noneMatch(HeldReport::isTooLong),
+                changed);
+        return held;
+    }
+
+    private void addAllApplications(Set<StoredName> changed) {
+        changed.addAll(held.all().keySet());
+        OwnInstances own = core.reader().own();
+        for (Namespace namespace : own.namespaces().keySet()) {
+            own.applications(namespace).forEach(name -> changed.add(StoredName.of(namespace, name)));
+        }
+    }
+
+    /** Adds the applications whose holds have changed at this node. */
+    private void updateOwnReport(Set<StoredName> changed) {
+        HeldKeys before = here;
+        here = expiry.heldHere();
+        List<StoredName> differing =
+                here.changedSince(before).map(StoredName::new).toList();
+        changed.addAll(differing);
+        boolean isOutdated = !differing.isEmpty();
+        for (StoredName application : changed) {
+            isOutdated |= isHeldWhole(application) ? heldWhole.add(application) : heldWhole.remove(application);
+        }
+        if (isOutdated) {
+            reports.report(here, heldWhole::contains);
+        }
+    }
+
+    private boolean isHeldWhole(StoredName application) {
+        return here.applications().contains(application.text())
+                && upInstances(application)
+                        .filter(key -> isAt(key, core.replica().self()))
+                        .allMatch(here::contains);
+    }
+
+    /** Adds the applications for which a report has changed. */
+    private void updateReports(Set<StoredName> changed) {
+        Map<NodeId, HeldReport> before = byHome;
+        byHome = reports.update(this::isInUse);
+        Stream.concat(before.keySet().stream(), byHome.keySet().stream())
+                .distinct()
+                .flatMap(home -> byHome.getOrDefault(home, HeldReport.NONE)
+                        .changedSince(before.getOrDefault(home, HeldReport.NONE)))
+                .forEach(changed::add);
+    }
+
+    private boolean isInUse(NodeId home, HeldReport report) {
+        return Stream.concat(
+                        report.keys().stream(), report.applications().stream().flatMap(this::upInstances))
+                .anyMatch(key -> isAt(key, home));
+    }
+
+    private boolean mayBeHeld(StoredName application) {
+        return !silences.isEmpty()
+                || byHome.values().stream()
+                        .anyMatch(report -> report.applications().contains(application)
+                                || report.keys().applications().contains(application.text()));
+    }
+
+    /** A report counts only while its node is the home, because an instance may have moved. */
+    private boolean isReported(LiveInstance instance) {
+        return home(instance.key())
+                .map(byHome::get)
+                .filter(report -> report.holds(instance))
+                .isPresent();
+    }
+
+    /** Adds the instances that are listed only because their home is silent, and notes when the next one will be. */
+    private Set<String> withSilentHomes(Set<String> reported, List<LiveInstance> instances, long nanos) {
+        Set<String> all = new HashSet<>(reported);
+        for (LiveInstance instance : instances) {
+            expiry.untilHeldForSilence(instance.key()).ifPresent(left -> {
+                if (left.isZero()) {
+                    all.add(instance.key().id());
+                } else {
+                    dueAt.merge(StoredName.of(instance.key()), nanos + left.toNanos(), Math::min);
+                }
+            });
+        }
+        return all;
+    }
+
+    private Stream<InstanceKey> upInstances(StoredName application) {
+        return core.reader().own().instances(application).stream()
+                .filter(instance -> instance.status() == InstanceStatus.UP)
+                .map(LiveInstance::key);
+    }
+
+    private boolean isAt(InstanceKey key, NodeId node) {
+        return home(key).equals(Optional.of(node));
+    }
+
+    /** Empty for an instance that is persistent, remembered or gone. */
+    Optional<NodeId> home(InstanceKey key) {
+        return Optional.ofNullable(core.registry().registered(key))
+                .filter(instance -> instance.kind() == InstanceKind.EPHEMERAL)
+                .map(LiveInstance::lease)
+                .flatMap(lease -> lease.isHome()
+                        ? Optional.of(core.replica().self())
+                        : core.registry().leases().otherHome(lease));
+    }
+
+    private static Set<String> ids(List<LiveInstance> instances, Predicate<LiveInstance> wanted) {
+        return instances.stream()
+                .filter(wanted)
+                .map(instance -> instance.key().id())
+                .collect(Collectors.toSet());
+    }
+
+    /** Keeps each object whose content is the same, so that followers compare it at no cost. */
+    private static Map<StoredName, Set<String>> replaced(
+            Map<StoredName, Set<String>> before, Map<StoredName, Set<String>> found) {
+        found.entrySet().removeIf(each -> each.getValue().equals(before.getOrDefault(each.getKey(), Set.of())));
+        if (found.isEmpty()) {
+            return before;
+        }
+        Map<StoredName, Set<String>> next = new HashMap<>(before);
+        found.forEach((application, ids) -> next.compute(application, (same, old) -> ids.isEmpty() ? null : ids));
+        return next;
+    }
+}
