@@ -139,7 +139,7 @@ class MirrorTest {
     }
 
     private static long digest(LocalNode node) {
-        return node.node.reader().list(Namespace.PUBLIC).digest(any -> true);
+        return node.node.reader().list(Namespace.PUBLIC).digest();
     }
 
     private static Instance large(String app, int number) {

@@ -6,6 +6,7 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.memory.PinnedList;
 import io.rollcall.server.registry.compose.ComposedViews;
+import io.rollcall.server.registry.view.ApplicationChange;
 import io.rollcall.server.registry.view.ApplicationIndex;
 import io.rollcall.server.registry.view.ApplicationView;
 import io.rollcall.server.registry.view.Block;
@@ -13,9 +14,7 @@ import io.rollcall.server.registry.view.BlockCache;
 import io.rollcall.server.registry.view.Endpoint;
 import io.rollcall.server.registry.view.ListVersion;
 import io.rollcall.server.registry.view.RegistryView;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -151,13 +150,13 @@ public final class CallerList {
         return view.version();
     }
 
-    /** A hash of the accepted applications. Nodes that show the same have the same hash. */
-    public long digest(Predicate<StoredName> wanted) {
-        return view.digest(name -> wanted.test(new StoredName(name)));
+    /** A hash of all instances. Nodes that show the same have the same hash. */
+    public long digest() {
+        return view.digest();
     }
 
     /** The same for the applications with these names. */
-    long digestOf(Set<String> applications) {
+    public long digestOf(Set<String> applications) {
         return existing(applications).mapToLong(ApplicationView::digest).sum();
     }
 
@@ -167,6 +166,7 @@ public final class CallerList {
 
     private Stream<ApplicationView> existing(Set<String> applications) {
         return applications.stream()
+                .filter(name -> !name.isBlank())
                 .flatMap(name -> Stream.ofNullable(application(name)))
                 .distinct();
     }
@@ -185,29 +185,9 @@ public final class CallerList {
         return view.blocks(name -> wanted.test(new StoredName(name)));
     }
 
-    /**
-     * The stored keys in this namespace for which {@link #find} may differ from an earlier list. If an application has
-     * another origin now, they include all its instances in both lists.
-     *
-     * @param reported the keys that the {@code ChangeFeed} has reported between the two lists
-     */
-    public Set<InstanceKey> changedSince(CallerList before, Map<Namespace, Set<InstanceKey>> reported) {
-        List<Namespace> origins = views.origins(namespace);
-        if (origins.size() == 1) {
-            return reported.getOrDefault(namespace, Set.of());
-        }
-        Set<InstanceKey> changed = new LinkedHashSet<>();
-        for (Namespace origin : origins) {
-            reported.getOrDefault(origin, Set.of()).forEach(key -> changed.add(localKey(key)));
-        }
-        // A change of one application can switch another one, which has the same virtual address.
-        view.applications().changesSince(before.view.applications()).forEach(change -> change.ids()
-                .forEach(id -> changed.add(namespace.key(change.name(), id))));
-        return changed;
-    }
-
-    private InstanceKey localKey(InstanceKey key) {
-        return namespace.contains(key) ? key : namespace.key(Namespace.shown(key.app()), key.id());
+    /** What differs from an earlier list of this namespace. The cost is that of the changed applications. */
+    List<ApplicationChange> changesSince(CallerList before) {
+        return view.applications().changesSince(before.view.applications());
     }
 
     private @Nullable ApplicationView application(String name) {

@@ -5,6 +5,8 @@ import io.rollcall.client.Interest;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.Json;
+import io.rollcall.server.registry.view.ApplicationChange;
+import io.rollcall.server.registry.view.ApplicationView;
 import io.rollcall.server.registry.view.Block;
 import java.io.IOException;
 import java.util.Collection;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The list of one namespace at one moment, for watchers that follow some names. It computes each part once. Not thread-safe. */
@@ -27,9 +30,30 @@ public final class FollowedList {
 
     private byte @Nullable [] allNames;
 
-    public FollowedList(CallerList list, Predicate<String> isFollowed) {
+    FollowedList(CallerList list, Predicate<String> isFollowed) {
         this.list = list;
         this.isFollowed = isFollowed;
+    }
+
+    /** Hands the aliases over to a later list, which then need not visit all applications. */
+    FollowedList next(CallerList later, List<ApplicationChange> changes, Predicate<String> isFollowedLater) {
+        FollowedList next = new FollowedList(later, isFollowedLater);
+        Map<String, Set<String>> known = aliases;
+        aliases = null;
+        if (known != null) {
+            for (ApplicationChange change : changes) {
+                next.followedNames(change.name(), otherVips(change.before()))
+                        .forEach(name -> applicationsOf(known, name).remove(change.name()));
+                next.addAliases(known, change.name(), otherVips(change.now()));
+            }
+        }
+        next.aliases = known;
+        return next;
+    }
+
+    /** Must be called if a name is followed that was not followed in the previous list. */
+    public void forgetAliases() {
+        aliases = null;
     }
 
     /** A hash of at least the wanted instances. Nodes that show the same have the same hash. */
@@ -50,13 +74,29 @@ public final class FollowedList {
     private Map<String, Set<String>> aliases() {
         if (aliases == null) {
             Map<String, Set<String>> found = new HashMap<>();
-            list.forEachOtherVips((application, vips) -> Interest.namesOf(application, new Vips(vips, null))
-                    .filter(isFollowed)
-                    .forEach(name -> found.computeIfAbsent(name, first -> new HashSet<>())
-                            .add(application)));
+            list.forEachOtherVips((application, vips) -> addAliases(found, application, List.of(vips)));
             aliases = found;
         }
         return aliases;
+    }
+
+    private void addAliases(Map<String, Set<String>> to, String application, List<String> vips) {
+        followedNames(application, vips)
+                .forEach(name -> applicationsOf(to, name).add(application));
+    }
+
+    private Stream<String> followedNames(String application, List<String> vips) {
+        return vips.stream()
+                .flatMap(each -> Interest.namesOf(application, new Vips(each, null)))
+                .filter(isFollowed);
+    }
+
+    private static Set<String> applicationsOf(Map<String, Set<String>> aliases, String name) {
+        return aliases.computeIfAbsent(name, first -> new HashSet<>());
+    }
+
+    private static List<String> otherVips(@Nullable ApplicationView application) {
+        return application == null ? List.of() : application.otherVips();
     }
 
     /** The JSON of the event {@code registry}. */

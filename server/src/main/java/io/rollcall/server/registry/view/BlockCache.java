@@ -24,6 +24,11 @@ public final class BlockCache {
     private volatile long maxBytes;
     private int trims;
 
+    /** The result of the last count, and the sum of the versions of its views. A node at rest need not count again. */
+    private long countedBytes;
+
+    private long countedVersions;
+
     /** Whether a block may keep a new form. */
     boolean admit(long formBytes) {
         if (bytes.get() >= maxBytes) {
@@ -44,9 +49,13 @@ public final class BlockCache {
         if (++trims % COUNT_INTERVAL != 0 && before <= newMaxBytes / 4 * 3) {
             return;
         }
+        Collection<RegistryView> all = views.get();
+        long versions = all.stream().mapToLong(RegistryView::version).sum();
+        if (versions == countedVersions && before == countedBytes && before <= newMaxBytes) {
+            return;
+        }
         Set<Block> counted = Collections.newSetFromMap(new IdentityHashMap<>());
         long kept = 0;
-        Collection<RegistryView> all = views.get();
         List<ApplicationIndex> indexes = new ArrayList<>();
         all.forEach(view -> indexes.add(view.applications()));
         all.forEach(view ->
@@ -67,5 +76,7 @@ public final class BlockCache {
             }
         }
         bytes.addAndGet(kept - before);
+        countedBytes = kept;
+        countedVersions = versions;
     }
 }

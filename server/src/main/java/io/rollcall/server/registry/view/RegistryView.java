@@ -82,12 +82,9 @@ public record RegistryView(long version, ApplicationIndex applications, RecentCh
         return found == null ? null : Namespace.ofStored(found.name());
     }
 
-    /** A hash of the accepted applications. Nodes that show the same have the same hash. */
-    public long digest(Predicate<String> wanted) {
-        return applications.all().stream()
-                .filter(application -> wanted.test(application.name()))
-                .mapToLong(ApplicationView::digest)
-                .sum();
+    /** A hash of all instances. Nodes that show the same have the same hash. */
+    public long digest() {
+        return applications.all().stream().mapToLong(ApplicationView::digest).sum();
     }
 
     public @Nullable LiveInstance get(InstanceKey key) {

@@ -4,7 +4,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.replica.LockedReplica;
 import io.rollcall.replication.replica.MissedChanges;
 import io.rollcall.replication.replica.ReaderPosition;
-import io.rollcall.server.registry.persistent.PersistentEntries;
+import io.rollcall.server.registry.read.WatchedList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -24,9 +24,9 @@ final class CatchUp {
     private static final int MAX_POSITIONS = 8;
 
     /** A watcher that missed more instances gets a full snapshot. */
-    private static final int MAX_MISSED = 20_000;
+    static final int MAX_MISSED = 20_000;
 
-    private final PersistentEntries entries;
+    private final WatchSource source;
     private final WatchJson json;
     /** Current time in minutes since the epoch. */
     private final long minute;
@@ -36,8 +36,8 @@ final class CatchUp {
 
     private record Resumed(WatchToken since, WatcherGroup group) {}
 
-    CatchUp(PersistentEntries entries, WatchJson json, long minute) {
-        this.entries = entries;
+    CatchUp(WatchSource source, WatchJson json, long minute) {
+        this.source = source;
         this.json = json;
         this.minute = minute;
     }
@@ -53,13 +53,17 @@ final class CatchUp {
             return;
         }
         if (at.filter() == watcher.group.fingerprint && Math.abs(minute - at.minute()) <= MAX_TOKEN_AGE_MINUTES) {
-            // Each follower has another position, so thousands of them would search after the end of a node.
-            if (watcher.group.filter.interest() == null || !watcher.isNew()) {
+            if (!isNewFollower(watcher)) {
                 missed.put(at.position(), MissedChanges.EVERYTHING);
             }
         } else {
             watcher.moveTo(null);
         }
+    }
+
+    /** Each follower has another position, so thousands of them would search after the end of a node. */
+    private static boolean isNewFollower(Watcher watcher) {
+        return watcher.group.filter.interest() != null && watcher.isNew();
     }
 
     /** Runs under the replica's lock. */
@@ -78,24 +82,32 @@ final class CatchUp {
     }
 
     /** The changes between a token and a round; empty if the watcher needs a full snapshot. */
-    Optional<Frames<WatchFilter.Change>> since(WatchToken since, WatcherGroup group, Round now) {
+    Optional<Frames<WatchFilter.Change>> since(WatchToken since, Watcher watcher, Round now) {
+        WatcherGroup group = watcher.group;
         if (since.hasSameContent(group.token(now))) {
             return Optional.of(group.missed(Set.of(), since, now, json));
         }
-        if (now.list(group.filter.namespace()).isDerived()) {
-            WatchToken current = group.token(now);
-            return since.filter() == current.filter() && since.hasSamePosition(current)
-                    ? Optional.of(group.missed(Set.of(), since, now, json))
-                    : Optional.empty();
+        if (isNewFollower(watcher) || since.filter() != group.token(now).filter()) {
+            return Optional.empty();
+        }
+        return frames.computeIfAbsent(new Resumed(since, group), unused -> keys(since, group, now)
+                .map(keys -> group.missed(keys, since, now, json)));
+    }
+
+    private Optional<Set<InstanceKey>> keys(WatchToken since, WatcherGroup group, Round now) {
+        WatchedList watched = now.watched(group.filter.namespace());
+        if (watched.list().isDerived()) {
+            boolean hasSameDigest = group.filter.interest() == null
+                    && since.raftAll() == group.token(now).raftAll();
+            return hasSameDigest ? Optional.of(Set.of()) : source.log().since(since.listHash(), watched);
         }
         if (isAhead(since, group, now) || !(missed.get(since.position()) instanceof MissedChanges.These these)) {
             return Optional.empty();
         }
-        return frames.computeIfAbsent(new Resumed(since, group), unused -> entries.changedSince(since.raftAll())
-                .map(persistent -> {
-                    Set<InstanceKey> keys = new LinkedHashSet<>(these.keys());
-                    keys.addAll(persistent);
-                    return group.missed(keys, since, now, json);
-                }));
+        return source.entries().changedSince(since.raftAll()).map(persistent -> {
+            Set<InstanceKey> keys = new LinkedHashSet<>(these.keys());
+            keys.addAll(persistent);
+            return keys;
+        });
     }
 }

@@ -22,6 +22,7 @@ final class GroupIndex {
     private final Set<WatcherGroup> withoutNames = new LinkedHashSet<>();
     private final Set<WatcherGroup> wantAllNames = new LinkedHashSet<>();
     private int size;
+    private boolean hasNewNames;
 
     /**
      * The part of a round that may concern a group.
@@ -33,6 +34,7 @@ final class GroupIndex {
 
     void add(WatcherGroup group) {
         size++;
+        hasNewNames |= !group.filter.names().map(byName.keySet()::containsAll).orElse(true);
         group.filter
                 .names()
                 .ifPresentOrElse(
@@ -56,6 +58,13 @@ final class GroupIndex {
                 })));
     }
 
+    /** Whether a name was added since the last call. */
+    boolean takeNewNames() {
+        boolean had = hasNewNames;
+        hasNewNames = false;
+        return had;
+    }
+
     boolean isEmpty() {
         return size == 0;
     }
@@ -67,7 +76,7 @@ final class GroupIndex {
     /** Passes the changes between two rounds to the groups that they may concern. The action may remove groups. */
     void share(CallerList before, Round round, Consumer<Share> action) {
         CallerList now = round.list(before.namespace());
-        Set<InstanceKey> keys = now.changedSince(before, round.keys());
+        Set<InstanceKey> keys = round.watched(before.namespace()).changed();
         if (keys.isEmpty()) {
             return;
         }

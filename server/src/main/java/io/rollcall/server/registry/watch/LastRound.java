@@ -31,7 +31,7 @@ final class LastRound {
         if (round != null && blocks == null) {
             blocks = round.pins()
                     .ofBlocks(round.lists().values().stream()
-                            .flatMap(list -> list.blocks(application -> true).stream())
+                            .flatMap(watched -> watched.list().blocks(application -> true).stream())
                             .toList());
             pin = blocks.pin();
         }

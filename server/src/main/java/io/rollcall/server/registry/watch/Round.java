@@ -1,19 +1,18 @@
 package io.rollcall.server.registry.watch;
 
-import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.ReaderPosition;
 import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.read.FollowedList;
 import io.rollcall.server.registry.read.ViewPins;
+import io.rollcall.server.registry.read.WatchedList;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 
 /**
  * The visible instances at one moment, and the keys of those that changed since the previous round.
  *
- * @param lists of the namespaces that had watchers
+ * @param lists of the namespaces that have watchers, and derived ones that had watchers recently
  * @param pins for messages with instances of these lists
  * @param position the position of the view in the streams of ephemeral entries
  * @param raft log position of the last change to persistent entries in the view
@@ -22,9 +21,7 @@ import java.util.Set;
  */
 record Round(
         long number,
-        Map<Namespace, Set<InstanceKey>> keys,
-        Map<Namespace, CallerList> lists,
-        Map<Namespace, FollowedList> followed,
+        Map<Namespace, WatchedList> lists,
         ViewPins pins,
         ReaderPosition position,
         long raft,
@@ -32,10 +29,14 @@ record Round(
         long changedAt) {
 
     FollowedList followed(Namespace namespace) {
-        return Objects.requireNonNull(followed.get(namespace));
+        return watched(namespace).followed();
     }
 
     CallerList list(Namespace namespace) {
+        return watched(namespace).list();
+    }
+
+    WatchedList watched(Namespace namespace) {
         return Objects.requireNonNull(lists.get(namespace));
     }
 }

@@ -250,7 +250,7 @@ public final class WatchHub implements Audience {
 
     private void sendRound() {
         long minute = wall.millis() / 60_000;
-        CatchUp catchUp = new CatchUp(source.entries(), new WatchJson(json), minute);
+        CatchUp catchUp = new CatchUp(source, new WatchJson(json), minute);
         List<Watcher> joining = new ArrayList<>();
         while (joining.size() < MAX_JOINING && !catchUp.isFull() && !joinQueue.isEmpty()) {
             Watcher next = joinQueue.remove();
@@ -261,9 +261,9 @@ public final class WatchHub implements Audience {
         }
         watchers.runOrDisconnect(joining, () -> {
             Round before = lastRound.get();
-            Round now = source.capture(watchers.byNamespace(), catchUp, minute);
+            Round now = source.capture(before, watchers.byNamespace(), catchUp, minute, loop.nanos());
             lastRound.set(now);
-            if (before != null && !now.keys().isEmpty()) {
+            if (before != null) {
                 new RoundSender(before, now, watchers, writer, json).send();
             }
             for (Watcher watcher : joining) {
@@ -290,7 +290,7 @@ public final class WatchHub implements Audience {
         watcher.joined();
         WatcherGroup group = watcher.group;
         Optional<Frames<WatchFilter.Change>> missed =
-                since == null ? Optional.empty() : catchUp.since(since, group, now);
+                since == null ? Optional.empty() : catchUp.since(since, watcher, now);
         if (missed.isEmpty()) {
             WatcherGroup.Snapshot snapshot = group.snapshot(now, loop.nanos(), new WatchJson(json));
             watcher.moveTo(null);
@@ -311,7 +311,7 @@ public final class WatchHub implements Audience {
             return;
         }
         loop.after(KeepAlive.TICK, this::tick);
-        if (admission.count() == 0) {
+        if (admission.count() == 0 && !source.isLogging()) {
             lastRound.set(null);
             return;
         }

@@ -1,38 +1,48 @@
 package io.rollcall.server.registry.watch;
 
-import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.ReaderPosition;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.read.CallerList;
-import io.rollcall.server.registry.read.FollowedList;
+import io.rollcall.server.registry.read.ChangeLog;
 import io.rollcall.server.registry.read.RegistryReader;
+import io.rollcall.server.registry.read.WatchedList;
 import io.rollcall.server.registry.view.ViewPublisher;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The view that watchers follow, with its position in every write stream. Collects the keys of changed instances until
- * the next {@link Round}. Thread-safe, except for {@link #capture}.
+ * The view that watchers follow, with its position in every write stream. Thread-safe, except for {@link #capture} and
+ * {@link #log}, which are confined to the hub's loop.
  */
 public final class WatchSource {
+    /** A derived list stays in the rounds after its last watcher, so that the log has what a long poll misses in a pause. */
+    private static final int MINUTES_WITHOUT_WATCHERS = 2;
+
+    private static final int MAX_WITHOUT_WATCHERS = 64;
+
     private final ViewPublisher publisher;
     private final RegistryReader reader;
     private final Replica replica;
     private final PersistentEntries entries;
     private final BooleanSupplier mayBeRead;
-    /** Guarded by the lock of {@link ViewPublisher#locked}, under which the view changes. */
-    private Map<Namespace, Set<InstanceKey>> changedKeys = new HashMap<>();
+    private final ChangeLog log;
 
-    /** When the first of these keys was added. Guarded by the same lock. */
-    private long changedAt;
+    /** The minute in which each derived namespace last had a watcher, oldest first. */
+    private final Map<Namespace, Long> lastWatched = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** The time of the first change since the last round. Guarded by the lock of {@link ViewPublisher#locked}. */
+    private OptionalLong changedAt = OptionalLong.empty();
 
     private long rounds;
 
@@ -48,16 +58,14 @@ public final class WatchSource {
         this.replica = replica;
         this.entries = entries;
         this.mayBeRead = mayBeRead;
+        this.log = new ChangeLog(publisher.budget(), CatchUp.MAX_MISSED);
     }
 
-    /** Starts to collect changed keys while {@code wanted}, and runs {@code whenChanged} after each change. */
+    /** Runs {@code whenChanged} after each change, while {@code wanted}. */
     void follow(BooleanSupplier wanted, LongSupplier nanos, Runnable whenChanged) {
         publisher.changes().subscribe(key -> {
             if (wanted.getAsBoolean()) {
-                changedAt = changedKeys.isEmpty() ? nanos.getAsLong() : changedAt;
-                changedKeys
-                        .computeIfAbsent(Namespace.of(key), first -> new LinkedHashSet<>())
-                        .add(key);
+                changedAt = changedAt.isPresent() ? changedAt : OptionalLong.of(nanos.getAsLong());
                 whenChanged.run();
             }
         });
@@ -84,39 +92,65 @@ public final class WatchSource {
         return new Vector(new TreeMap<>(Map.of(replica.self(), replica.peering().lastSeq())));
     }
 
-    /**
-     * Takes the collected keys, the view, and its position at one moment, at which {@code catchUp} also searches for
-     * missed changes. Confined to the hub's loop.
-     */
-    Round capture(Map<Namespace, GroupIndex> watched, CatchUp catchUp, long minute) {
+    ChangeLog log() {
+        return log;
+    }
+
+    /** Takes the lists and their position at one moment, at which {@code catchUp} also searches for missed changes. */
+    Round capture(
+            @Nullable Round before, Map<Namespace, GroupIndex> watched, CatchUp catchUp, long minute, long nanos) {
+        // This first read does the work of a large switch, so that writers do not wait for it.
+        Map<Namespace, CallerList> lists = read(watched.keySet(), minute);
+        Map<Namespace, WatchedList> next = new HashMap<>();
         Round[] captured = new Round[1];
-        long number = ++rounds;
         replica.readLocked(snapshot -> {
             catchUp.find(snapshot);
             ReaderPosition position = snapshot.position();
-            // Last, so that a failure above does not lose the changed keys.
             publisher.locked(() -> {
-                Map<Namespace, CallerList> lists = new HashMap<>();
-                Map<Namespace, FollowedList> followed = new HashMap<>();
-                watched.forEach((namespace, index) -> {
-                    CallerList list = reader.list(namespace);
-                    lists.put(namespace, list);
-                    followed.put(namespace, new FollowedList(list, index::has));
-                });
+                lists.replaceAll((namespace, earlier) -> reader.list(namespace));
                 captured[0] = new Round(
-                        number,
-                        changedKeys,
-                        lists,
-                        followed,
-                        reader.pins(),
-                        position,
-                        entries.seq(),
-                        minute,
-                        changedAt);
-                changedKeys = new HashMap<>();
+                        ++rounds, next, reader.pins(), position, entries.seq(), minute, changedAt.orElse(nanos));
+                changedAt = OptionalLong.empty();
             });
         });
+        lists.forEach((namespace, list) -> next.put(
+                namespace,
+                step(before == null ? null : before.lists().get(namespace), list, watched.get(namespace), minute)));
+        log.trim(lastWatched.isEmpty() ? Long.MAX_VALUE : minute - CatchUp.MAX_TOKEN_AGE_MINUTES);
         return captured[0];
+    }
+
+    private Map<Namespace, CallerList> read(Set<Namespace> watched, long minute) {
+        Map<Namespace, CallerList> lists = new LinkedHashMap<>();
+        watched.forEach(namespace -> lists.put(namespace, reader.list(namespace)));
+        lists.values().stream()
+                .filter(CallerList::isDerived)
+                .forEach(list -> lastWatched.put(list.namespace(), minute));
+        lastWatched
+                .values()
+                .removeIf(last -> Math.abs(minute - last) > MINUTES_WITHOUT_WATCHERS
+                        || lastWatched.size() > watched.size() + MAX_WITHOUT_WATCHERS);
+        lastWatched.keySet().forEach(namespace -> lists.computeIfAbsent(namespace, reader::list));
+        return lists;
+    }
+
+    private WatchedList step(@Nullable WatchedList before, CallerList list, @Nullable GroupIndex groups, long minute) {
+        Predicate<String> isFollowed = name -> groups != null && groups.has(name);
+        boolean hasNewNames = groups != null && groups.takeNewNames();
+        if (before == null) {
+            return WatchedList.first(list, isFollowed);
+        }
+        if (hasNewNames) {
+            before.followed().forgetAliases();
+        }
+        WatchedList now = before.next(list, isFollowed);
+        log.add(before, now, minute);
+        return now;
+    }
+
+    /** Whether rounds must go on without watchers. Confined to the hub's loop. */
+    boolean isLogging() {
+        return !lastWatched.isEmpty();
     }
 
     /** Whether the view includes these writes; {@code raft} is 0 without a change to a persistent entry. */

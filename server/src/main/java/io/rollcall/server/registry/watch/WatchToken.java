@@ -49,12 +49,26 @@ public record WatchToken(int filter, long minute, ReaderPosition position, long 
 
     /**
      * The token of a namespace that borrows or belongs to a remote. No write stream describes such a view, so the token
-     * has a hash of its content in place of the log positions. Its holder gets a snapshot if the content differs. The
-     * filter's hash is inverted, so that a node without these settings sends a snapshot too.
+     * has a hash of its content in place of the log positions. The filter's hash is inverted, so that a node
+     * without these settings sends a snapshot too.
      */
     static WatchToken ofContent(int filter, long minute, long digest) {
         ReaderPosition none = new ReaderPosition(0, 0, new TreeMap<>(), new TreeSet<>(), 0);
         return new WatchToken(~filter, minute, none, digest >>> 1, digest >>> 1);
+    }
+
+    /**
+     * Adds the hash of a whole derived list, in a field that such a token does not need. Earlier releases therefore read the
+     * token. Without a filter, the field stays 0, as they write it.
+     */
+    WatchToken withListHash(long hash) {
+        var marked = new ReaderPosition(
+                position.node(), position.unnamed(), position.writers(), position.silent(), hash ^ raftAll ^ content);
+        return new WatchToken(filter, minute, marked, raftAll, raftMost, content);
+    }
+
+    long listHash() {
+        return position.retired() ^ raftAll ^ content;
     }
 
     public String text() {

@@ -5,6 +5,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.memory.PinnedList;
 import io.rollcall.server.registry.read.CallerList;
+import io.rollcall.server.registry.read.WatchedList;
 import io.rollcall.server.registry.view.Block;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -55,15 +56,17 @@ final class WatcherGroup {
     }
 
     private WatchToken newToken(Round round) {
-        CallerList list = round.list(filter.namespace());
+        WatchedList watched = round.watched(filter.namespace());
+        CallerList list = watched.list();
         Interest interest = filter.interest();
+        WatchToken token = position(round);
         if (interest != null) {
-            return position(round)
-                    .withContent(round.followed(filter.namespace()).digest(interest));
+            token = token.withContent(watched.followed().digest(interest));
+        } else if (list.isDerived()) {
+            long digest = filter.apps().isEmpty() ? watched.digest() : list.digestOf(filter.apps());
+            token = WatchToken.ofContent(fingerprint, round.minute(), digest);
         }
-        return list.isDerived()
-                ? WatchToken.ofContent(fingerprint, round.minute(), list.digest(filter::wantsApplication))
-                : position(round);
+        return list.isDerived() ? token.withListHash(watched.hash()) : token;
     }
 
     private WatchToken position(Round round) {

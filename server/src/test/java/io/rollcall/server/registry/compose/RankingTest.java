@@ -16,7 +16,9 @@ import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.read.Query;
 import io.rollcall.server.registry.read.RegistryReader;
+import io.rollcall.server.registry.read.WatchedList;
 import io.rollcall.server.registry.routing.Backends;
+import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.ViewFixtures;
 import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.testkit.Instances;
@@ -42,6 +44,8 @@ class RankingTest {
     private final RegistryReader reader = new RegistryReader(publisher, views, lease -> 7, 64 << 20);
     private final RemoteNamespace west = views.remote(new Namespace("west"));
     private final RemoteNamespace north = views.remote(new Namespace("north"));
+
+    private Doubts doubts = Doubts.NONE;
 
     private static Instance at(String app, String ip) {
         return Backends.at(app, ip, ip, 80);
@@ -163,7 +167,9 @@ class RankingTest {
             publisher.expireChanges();
 
             CallerList now = reader.list(Namespace.PUBLIC);
-            Set<InstanceKey> changed = now.changedSince(before, Map.of());
+            Set<InstanceKey> changed = WatchedList.first(before, name -> false)
+                    .next(now, name -> false)
+                    .changed();
             for (String app : APPS) {
                 for (int number = 0; number < 2; number++) {
                     InstanceKey key = new InstanceKey(app, "10.0.0." + number);
@@ -181,12 +187,42 @@ class RankingTest {
         }
     }
 
+    @Test
+    void many_steps_lead_to_the_same_list_as_a_single_one() {
+        RandomGenerator random = ViewFixtures.seeded(61);
+        for (int round = 0; round < 2_000; round++) {
+            for (int changes = random.nextInt(1, 4); changes > 0; changes--) {
+                change(random);
+            }
+            nanos.addAndGet(Duration.ofSeconds(random.nextInt(150)).toNanos());
+            publisher.expireChanges();
+
+            List<RegistryView> lent = List.of(views.lent(west.name()), views.lent(north.name()));
+            Layer offer = new Layer(lent.size(), new HeapBudget(1L << 30));
+            Layer.Listener none = (borrowing, choice, isUnreported) -> {};
+            offer.step(new AllSources(RegistryView.EMPTY, lent, doubts, List.of("DB")), 0, 0, none);
+            Layer fresh = new Layer(offer);
+            fresh.step(new AllSources(publisher.own(Namespace.PUBLIC), lent, doubts, List.of("DB")), 0, 0, none);
+            for (String app : APPS) {
+                assertThat(views.current(Namespace.PUBLIC).instances(app))
+                        .as("round %d", round)
+                        .isEqualTo(fresh.state().view().instances(app));
+            }
+        }
+    }
+
+    private void doubt(Doubts next) {
+        doubts = next;
+        views.setHeld(next.held());
+        List.of(west, north).forEach(remote -> remote.setStale(next.stale().contains(remote.name())));
+    }
+
     private void change(RandomGenerator random) {
         Instance instance = at(APPS.get(random.nextInt(3)), "10.0.0." + random.nextInt(2));
         RemoteNamespace remote = random.nextBoolean() ? west : north;
         switch (random.nextInt(8)) {
-            case 0 -> remote.setStale(random.nextBoolean());
-            case 1 -> views.setHeld(Map.of(new StoredName(instance.app()), Set.of(instance.id())));
+            case 0 -> doubt(doubts.withStale(remote.name(), random.nextBoolean()));
+            case 1 -> doubt(new Doubts(Map.of(new StoredName(instance.app()), Set.of(instance.id())), doubts.stale()));
             case 2 -> remote.remove(instance.key());
             case 3, 4 -> publisher.changed(live(instance).deleted(1));
             default ->

@@ -15,7 +15,6 @@ import io.rollcall.server.registry.view.ViewFixtures;
 import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.testkit.Instances;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,12 +70,14 @@ class CallerListTest {
         show(WEST, "far", InstanceStatus.UP);
         show(DEV, "down", InstanceStatus.DOWN);
         CallerList before = list();
-        InstanceKey first = show(DEV, "first", InstanceStatus.UP);
+        show(DEV, "first", InstanceStatus.UP);
 
-        assertThat(list().changedSince(before, Map.of(DEV, Set.of(first))))
+        assertThat(WatchedList.first(before, name -> false)
+                        .next(list(), name -> false)
+                        .changed())
                 .allMatch(Namespace.PUBLIC::contains)
                 .map(InstanceKey::id)
-                .containsExactlyInAnyOrder("far", "down", "first");
+                .containsExactly("down", "first", "far");
     }
 
     @ParameterizedTest

@@ -53,7 +53,7 @@ class CatchUpTest {
     @Test
     void a_round_searches_once_for_each_position_and_accepts_few_different_positions() {
         WatchToken before = tokenBeforeChanges();
-        CatchUp round = new CatchUp(rig.entries, new WatchJson(rig.json), before.minute());
+        CatchUp round = new CatchUp(rig.core.source(), new WatchJson(rig.json), before.minute());
         for (int i = 0; i < 500; i++) {
             WatchFilter filter = WatchRig.vips("vip-" + i);
             int fingerprint = filter.text().hashCode();

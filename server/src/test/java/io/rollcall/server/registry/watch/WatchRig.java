@@ -10,7 +10,6 @@ import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.compose.ComposedViews;
-import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.ManualLoop;
 import java.net.InetAddress;
@@ -28,7 +27,7 @@ final class WatchRig {
     final WatchHub hub;
     final Replica replica;
     final ComposedViews views;
-    final PersistentEntries entries;
+    final RegistryCore core;
     Function<LiveInstance, byte[]> json =
             shown -> utf8("{\"id\":\"" + shown.key().id() + "\"}");
 
@@ -45,7 +44,7 @@ final class WatchRig {
     WatchRig(long heapBytes, String fallback) {
         Config config = Config.of(
                 Map.of("limits.watchers", "100000", "limits.watchers-per-address", "100000", "fallback", fallback));
-        RegistryCore core = RegistryCore.create(
+        core = RegistryCore.create(
                 config,
                 new NodeId("rig", loop.millis()),
                 new RegistryCore.Inputs(
@@ -54,7 +53,6 @@ final class WatchRig {
                 () -> mayBeRead);
         replica = core.replica();
         views = core.views();
-        entries = core.entries();
         // A hub of its own, because the tests decide how an instance is rendered.
         hub = new WatchHub(
                 core.source(),

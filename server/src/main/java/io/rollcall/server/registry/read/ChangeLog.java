@@ -1,0 +1,92 @@
+package io.rollcall.server.registry.read;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.platform.memory.Share;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The changed keys of recent steps between derived lists, for watchers that have missed some. A step names both lists by their
+ * {@link WatchedList#hash}, so it also holds for a token of another node. Not thread-safe.
+ */
+public final class ChangeLog {
+    /** It also bounds the time of a search. */
+    private static final long MAX_BYTES = 8 << 20;
+
+    /** Without the characters of the namespace. */
+    private static final int STEP_BYTES = 150;
+
+    /** Without the characters of the names. */
+    private static final int KEY_BYTES = 110;
+
+    private final HeapBudget budget;
+    private final int maxKeys;
+
+    /** Newest first. */
+    private final Deque<Step> steps = new ArrayDeque<>();
+
+    private long bytes;
+
+    private record Step(Namespace namespace, long from, long to, List<InstanceKey> keys, long minute, long bytes) {}
+
+    /** @param maxKeys the most keys that a watcher gets in place of a snapshot */
+    public ChangeLog(HeapBudget budget, int maxKeys) {
+        this.budget = budget;
+        this.maxKeys = maxKeys;
+    }
+
+    public void add(WatchedList before, WatchedList now, long minute) {
+        if (before.hash() == now.hash() || now.changed().size() > maxKeys) {
+            return;
+        }
+        Namespace namespace = now.list().namespace();
+        long size = STEP_BYTES
+                + namespace.name().length()
+                + now.changed().stream()
+                        .mapToLong(key ->
+                                KEY_BYTES + 2L * (key.app().length() + key.id().length()))
+                        .sum();
+        steps.addFirst(new Step(namespace, before.hash(), now.hash(), List.copyOf(now.changed()), minute, size));
+        bytes += size;
+        budget.take(Share.DELTAS, size);
+        trim(Long.MIN_VALUE);
+    }
+
+    /** Drops the steps before a minute, and the oldest ones beyond the limit. The deltas keep most of their share. */
+    public void trim(long oldestMinute) {
+        while (!steps.isEmpty()
+                && (steps.getLast().minute < oldestMinute
+                        || bytes > Math.min(MAX_BYTES, budget.capacity(Share.DELTAS) / 4))) {
+            long size = steps.removeLast().bytes;
+            bytes -= size;
+            budget.giveBack(Share.DELTAS, size);
+        }
+    }
+
+    /** The keys that may differ between the list with a hash and {@code now}; empty if they are unknown or too many. */
+    public Optional<Set<InstanceKey>> since(long hash, WatchedList now) {
+        List<Step> path = new ArrayList<>();
+        long reached = now.hash();
+        for (Iterator<Step> older = steps.iterator(); reached != hash; ) {
+            if (!older.hasNext()) {
+                return Optional.empty();
+            }
+            Step step = older.next();
+            if (step.to == reached && step.namespace.equals(now.list().namespace())) {
+                path.add(step);
+                reached = step.from;
+            }
+        }
+        Set<InstanceKey> keys = new LinkedHashSet<>();
+        path.forEach(step -> keys.addAll(step.keys));
+        return keys.size() > maxKeys ? Optional.empty() : Optional.of(keys);
+    }
+}

@@ -1,0 +1,50 @@
+package io.rollcall.server.registry.read;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.server.registry.view.ApplicationChange;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * A list together with the keys in which it differs from the previous one. The keys follow from the two lists alone, so they
+ * cannot miss a change, whatever its cause.
+ *
+ * @param changed stored keys in the namespace of the list
+ * @param digest that of {@link CallerList#digest} if the list is derived, and otherwise 0
+ */
+public record WatchedList(CallerList list, Set<InstanceKey> changed, long digest, FollowedList followed) {
+    public static WatchedList first(CallerList list, Predicate<String> isFollowed) {
+        return new WatchedList(
+                list, Set.of(), list.isDerived() ? list.digest() : 0, new FollowedList(list, isFollowed));
+    }
+
+    /** Takes the step to a later list, at the cost of the changed applications. */
+    public WatchedList next(CallerList later, Predicate<String> isFollowed) {
+        List<ApplicationChange> changes = later.changesSince(list);
+        Set<InstanceKey> keys = new LinkedHashSet<>();
+        for (ApplicationChange change : changes) {
+            String application = later.namespace().stored(change.name());
+            change.ids().forEach(id -> keys.add(new InstanceKey(application, id)));
+        }
+        return new WatchedList(later, keys, digestOf(later, changes), followed.next(later, changes, isFollowed));
+    }
+
+    private long digestOf(CallerList later, List<ApplicationChange> changes) {
+        if (!later.isDerived()) {
+            return 0;
+        }
+        return digest == 0
+                ? later.digest()
+                : digest
+                        + changes.stream()
+                                .mapToLong(ApplicationChange::digestDifference)
+                                .sum();
+    }
+
+    /** The 63 bits of the digest by which tokens and the {@link ChangeLog} name this list. */
+    public long hash() {
+        return digest >>> 1;
+    }
+}
