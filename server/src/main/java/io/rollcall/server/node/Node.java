@@ -232,6 +232,7 @@ public final class Node implements NodeContext, AutoCloseable {
             }
             if (++ticks % TICKS_A_SECOND == 0) {
                 core.publisher().expireChanges();
+                core.watches().callers().trim();
                 core.reader().trim();
                 shortage.check();
                 checkPeers();

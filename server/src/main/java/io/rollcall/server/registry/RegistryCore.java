@@ -43,8 +43,6 @@ public record RegistryCore(
         WatchSource source,
         WatchHub watches,
         HeapBudget budget) {
-    /** Remembered reads get a hundredth of the heap, up to this size. */
-    private static final long MAX_CALLER_BYTES = 32 << 20;
 
     /**
      * Clocks, random numbers, threads and memory.
@@ -121,7 +119,7 @@ public record RegistryCore(
         registry.replicatesToEureka(!config.get(Keys.EUREKA_PEERS).isEmpty());
         registry.permissions().protectCopies(views::isInRemote);
         WatchSource source = new WatchSource(publisher, reader, replica, entries, mayBeRead);
-        CallerTable callers = new CallerTable(env.nanos, Math.min(env.heapBytes / 100, MAX_CALLER_BYTES));
+        CallerTable callers = new CallerTable(env.nanos, budget);
         WatchHub watches = new WatchHub(
                 source,
                 reader.eureka()::shownEntity,

@@ -3,8 +3,12 @@ package io.rollcall.server.registry.watch;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.platform.memory.Share;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Knows which clients of this node ask for which names: the subscribers, and those that have read lately. Thread-safe. A
  * repeated read takes no lock.
+ *
+ * <p>In a full table, a named read displaces readers of the whole list, because those say nothing about what they call.
  */
 public final class CallerTable {
     /** The name that a reader of the whole list asks for. */
@@ -33,12 +39,19 @@ public final class CallerTable {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
     private static final long SWEEP_INTERVAL = 10 * SECOND;
 
-    private final Map<Interest, Read> reads = new ConcurrentHashMap<>();
+    /** The table has a hundredth of the heap outside the budget, up to this size, so a full registry cannot empty it. */
+    private static final long MAX_BASE_BYTES = 32 << 20;
+
+    private final Reads named = new Reads();
+    private final Reads ofWholeList = new Reads();
     private final List<Subscribers> subscribers = new CopyOnWriteArrayList<>();
     private final LongSupplier nanos;
-    private final long maxBytes;
+    private final LongSupplier capacity;
 
-    /** Written under the lock of this object, like the keys of {@link #reads}. */
+    /** The capacity at the last {@link #trim}. */
+    private volatile long maxBytes;
+
+    /** Written under the lock of this object, like the keys of the reads. */
     private volatile long bytes;
 
     private volatile long sweptAt;
@@ -130,6 +143,10 @@ public final class CallerTable {
                     + Objects.hashCode(application());
         }
 
+        private boolean isNamed() {
+            return !name.equals(ALL);
+        }
+
         private long bytes() {
             return READ_BYTES + 2L * name.length() + namespace.name().length() + Claim.bytes(claim);
         }
@@ -150,12 +167,52 @@ public final class CallerTable {
     /** Times by the node's clock, in nanoseconds. */
     private record Read(long at, long forgetAt) {}
 
-    public CallerTable(LongSupplier nanos, long maxBytes) {
+    /** The reads of one kind. The methods need the table's lock. */
+    private final class Reads {
+        final Map<Interest, Read> last = new ConcurrentHashMap<>();
+
+        /** Kept between calls, because a new iterator would pass all emptied slots again. */
+        private Iterator<Interest> nextToDrop = Collections.emptyIterator();
+
+        void forgetOld(long now) {
+            last.forEach((interest, read) -> {
+                if (now - read.forgetAt > 0 && last.remove(interest, read)) {
+                    release(interest);
+                }
+            });
+        }
+
+        void dropDownTo(long tableBytes, long now) {
+            while (bytes > tableBytes && !last.isEmpty()) {
+                if (!nextToDrop.hasNext()) {
+                    nextToDrop = last.keySet().iterator();
+                }
+                Interest interest = nextToDrop.next();
+                if (last.remove(interest) != null) {
+                    release(interest);
+                    incompleteUntil = now + MEMORY.toNanos();
+                }
+            }
+        }
+    }
+
+    public CallerTable(LongSupplier nanos, HeapBudget budget) {
+        this(nanos, () -> baseBytes(budget) + budget.capacity(Share.CALLERS));
+        long base = baseBytes(budget);
+        budget.report(Share.CALLERS, () -> Math.max(0, bytes - base));
+    }
+
+    CallerTable(LongSupplier nanos, LongSupplier capacity) {
         this.nanos = nanos;
-        this.maxBytes = maxBytes;
+        this.capacity = capacity;
+        maxBytes = capacity.getAsLong();
         sweptAt = nanos.getAsLong();
         incompleteUntil = sweptAt;
         lacksLastRunUntil = sweptAt;
+    }
+
+    private static long baseBytes(HeapBudget budget) {
+        return Math.min(budget.heapBytes() / 100, MAX_BASE_BYTES);
     }
 
     public void include(Subscribers more) {
@@ -170,6 +227,7 @@ public final class CallerTable {
     public void read(Interest interest, Duration lasts) {
         long now = nanos.getAsLong();
         long forgetAt = now + lasts.toNanos() + MEMORY.toNanos();
+        Map<Interest, Read> reads = readsLike(interest);
         Read known = reads.get(interest);
         if (known == null) {
             add(interest, new Read(now, forgetAt));
@@ -178,12 +236,17 @@ public final class CallerTable {
         }
     }
 
+    private Map<Interest, Read> readsLike(Interest interest) {
+        return (interest.isNamed() ? named : ofWholeList).last;
+    }
+
     private void add(Interest interest, Read read) {
         if (interest.name.length() > InstanceKey.MAX_LENGTH) {
             return;
         }
         boolean isSweepDue = read.at - sweptAt >= SWEEP_INTERVAL;
-        if (!((isSweepDue || hasRoom(interest)) && store(interest, read))) {
+        boolean mayDisplace = interest.isNamed() && !ofWholeList.last.isEmpty();
+        if (!((isSweepDue || mayDisplace || hasRoom(interest)) && store(interest, read))) {
             incompleteUntil = read.at + MEMORY.toNanos();
         }
     }
@@ -194,20 +257,39 @@ public final class CallerTable {
 
     private synchronized boolean store(Interest interest, Read read) {
         if (read.at - sweptAt >= SWEEP_INTERVAL) {
-            sweptAt = read.at;
-            reads.forEach((old, last) -> {
-                if (read.at - last.forgetAt > 0 && reads.remove(old, last)) {
-                    bytes -= old.bytes();
-                }
-            });
+            sweep(read.at);
+        }
+        if (interest.isNamed()) {
+            ofWholeList.dropDownTo(maxBytes - interest.bytes(), read.at);
         }
         if (!hasRoom(interest)) {
             return false;
         }
-        if (reads.put(interest, read) == null) {
+        if (readsLike(interest).put(interest, read) == null) {
             bytes += interest.bytes();
         }
         return true;
+    }
+
+    private synchronized void release(Interest interest) {
+        bytes -= interest.bytes();
+    }
+
+    private void sweep(long now) {
+        sweptAt = now;
+        named.forgetOld(now);
+        ofWholeList.forgetOld(now);
+    }
+
+    /** Fits the table to its capacity, which falls as the registry grows. Must be called regularly. */
+    public synchronized void trim() {
+        long now = nanos.getAsLong();
+        maxBytes = capacity.getAsLong();
+        if (now - sweptAt >= (bytes > maxBytes ? SWEEP_INTERVAL : MEMORY.toNanos())) {
+            sweep(now);
+        }
+        ofWholeList.dropDownTo(maxBytes, now);
+        named.dropDownTo(maxBytes, now);
     }
 
     /** False if a read was left out lately for lack of room. */
@@ -228,11 +310,13 @@ public final class CallerTable {
     /** Passes each remembered read with its age. */
     public void forEachRead(BiConsumer<Interest, Duration> each) {
         long now = nanos.getAsLong();
-        reads.forEach((interest, read) -> {
-            if (now - read.forgetAt <= 0) {
-                each.accept(interest, Duration.ofNanos(Math.max(0, now - read.at)));
-            }
-        });
+        for (Reads reads : List.of(named, ofWholeList)) {
+            reads.last.forEach((interest, read) -> {
+                if (now - read.forgetAt <= 0) {
+                    each.accept(interest, Duration.ofNanos(Math.max(0, now - read.at)));
+                }
+            });
+        }
     }
 
     /** Like {@link Subscribers#of}, for all protocols. */

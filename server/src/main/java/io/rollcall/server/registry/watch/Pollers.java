@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /** Counts clients that poll the registry instead of watching it, by address. Thread-safe. */
@@ -15,10 +16,14 @@ public final class Pollers {
     /** Of Eureka clients. Several clients behind one address look like one that polls more often. */
     private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(30);
 
-    private static final int MAX_ADDRESSES = 50_000;
+    static final int MAX_ADDRESSES = 50_000;
+
+    /** The shortest time between two searches of a full table for old addresses. */
+    private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(10);
 
     private final ConcurrentHashMap<InetAddress, Poll> polls = new ConcurrentHashMap<>();
     private final LongSupplier nanos;
+    private final AtomicLong sweptAt;
 
     /** The longest time for which a client with the usual settings uses one answer. */
     private volatile Duration answerLifetime = DEFAULT_INTERVAL;
@@ -35,6 +40,7 @@ public final class Pollers {
 
     Pollers(LongSupplier nanos) {
         this.nanos = nanos;
+        this.sweptAt = new AtomicLong(nanos.getAsLong());
         this.unheardUntil = nanos.getAsLong();
     }
 
@@ -69,7 +75,7 @@ public final class Pollers {
 
     private void polled(InetAddress address, Duration wait, Duration ttl) {
         long now = nanos.getAsLong();
-        if (polls.size() >= MAX_ADDRESSES && !polls.containsKey(address)) {
+        if (polls.size() >= MAX_ADDRESSES && !polls.containsKey(address) && !makeRoom(now)) {
             return;
         }
         long last = now + wait.toNanos();
@@ -79,6 +85,18 @@ public final class Pollers {
                 (unused, before) -> before == null
                         ? new Poll(last, 0, cachedUntil)
                         : new Poll(last, now - before.last, Math.max(cachedUntil, before.cachedUntil)));
+    }
+
+    private boolean makeRoom(long now) {
+        long last = sweptAt.get();
+        if (now - last >= SWEEP_INTERVAL.toNanos() && sweptAt.compareAndSet(last, now)) {
+            forgetOld(now);
+        }
+        return polls.size() < MAX_ADDRESSES;
+    }
+
+    private void forgetOld(long now) {
+        polls.values().removeIf(poll -> now - poll.last > EXPIRY.toNanos() && now - poll.cachedUntil > 0);
     }
 
     /** The longest time until an address asks again is at least 30 s, or 0 without pollers. */
@@ -96,7 +114,7 @@ public final class Pollers {
     /** An assumed poller counts as one address, because the commands of earlier releases name no wait for 0. */
     private Polling count(long assumedNanos) {
         long now = nanos.getAsLong();
-        polls.values().removeIf(poll -> now - poll.last > EXPIRY.toNanos() && now - poll.cachedUntil > 0);
+        forgetOld(now);
         long slowest = polls.values().stream()
                 .mapToLong(poll -> Math.max(Math.max(poll.interval, now - poll.last), poll.cachedUntil - now))
                 .reduce(Math.max(DEFAULT_INTERVAL.toNanos(), assumedNanos), Math::max);

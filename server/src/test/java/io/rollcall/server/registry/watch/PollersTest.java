@@ -3,6 +3,7 @@ package io.rollcall.server.registry.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,18 @@ class PollersTest {
         pass(600);
 
         assertThat(pollers.count()).isEqualTo(new Pollers.Polling(1, Duration.ofMinutes(50)));
+    }
+
+    @Test
+    void old_addresses_make_room_for_a_new_one_without_a_count() throws UnknownHostException {
+        for (int i = 0; i < Pollers.MAX_ADDRESSES; i++) {
+            pollers.polled(InetAddress.getByAddress(new byte[] {10, 0, (byte) (i >> 8), (byte) i}));
+        }
+        pass(301);
+
+        pollers.polled(ADDRESS);
+
+        assertThat(pollers.count().addresses()).isOne();
     }
 
     @Test
