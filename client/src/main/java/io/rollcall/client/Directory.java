@@ -165,7 +165,7 @@ public final class Directory {
 
     /** Sorted names of all followed applications, including those whose instances look-ups do not return. */
     public NavigableSet<String> applicationNames() {
-        return Collections.unmodifiableNavigableSet(instances.byApplication().navigableKeySet());
+        return instances.byApplication().names();
     }
 
     /** Returns one instance, whatever its status. */

@@ -5,9 +5,9 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -18,11 +18,10 @@ import java.util.stream.Stream;
  *
  * @param byName finds names in any letter case, and without a copy of the name
  */
-public record InstanceIndex(
-        Selection selection, Function<Instance, Stream<String>> names, SortedMap<String, Candidates> byName) {
+public record InstanceIndex(Selection selection, Function<Instance, Stream<String>> names, NameMap<Candidates> byName) {
 
     public static InstanceIndex empty(Selection selection, Function<Instance, Stream<String>> names) {
-        return new InstanceIndex(selection, names, new TreeMap<>(String.CASE_INSENSITIVE_ORDER));
+        return new InstanceIndex(selection, names, new NameMap<>(String.CASE_INSENSITIVE_ORDER));
     }
 
     public Candidates get(String name) {
@@ -40,17 +39,14 @@ public record InstanceIndex(
             shown(instances).forEach(instance -> names.apply(instance)
                     .forEach(name -> affected.computeIfAbsent(name, unchanged).add(instance)));
         });
-        SortedMap<String, Candidates> next = new TreeMap<>(byName);
+        Map<String, Candidates> next = new HashMap<>();
         affected.forEach((name, instances) -> {
-            if (instances.isEmpty()) {
-                next.remove(name);
-            } else {
-                // The sort is stable and keeps the order within an application.
-                instances.sort(Comparator.comparing(Instance::app));
-                next.put(name, new Candidates(instances, selection.zone()));
-            }
+            // The sort is stable and keeps the order within an application.
+            instances.sort(Comparator.comparing(Instance::app));
+            next.put(name, instances.isEmpty() ? Candidates.NONE : new Candidates(instances, selection.zone()));
         });
-        return new InstanceIndex(selection, names, next);
+        return new InstanceIndex(
+                selection, names, byName.with(next, found -> found.all().isEmpty()));
     }
 
     private Stream<Instance> shown(Map<String, RegisteredInstance> application) {

@@ -6,19 +6,18 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.RegisteredInstance;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * All instances of a registry, of every status, by application and id. Immutable. A table that is derived by changes
  * shares the maps of all other applications, so a comparison of the two skips them.
  */
-public record InstanceTable(NavigableMap<String, Map<String, RegisteredInstance>> byApplication) {
-    public static final InstanceTable EMPTY = new InstanceTable(new TreeMap<>());
+public record InstanceTable(NameMap<Map<String, RegisteredInstance>> byApplication) {
+    public static final InstanceTable EMPTY = new InstanceTable(new NameMap<>(Comparator.naturalOrder()));
 
     public Map<String, RegisteredInstance> of(String app) {
         return byApplication.getOrDefault(app, Map.of());
@@ -57,15 +56,12 @@ public record InstanceTable(NavigableMap<String, Map<String, RegisteredInstance>
 
     /** Replaces the instances of each application in {@code changed}. */
     public InstanceTable with(Map<String, Map<String, RegisteredInstance>> changed) {
-        NavigableMap<String, Map<String, RegisteredInstance>> next = new TreeMap<>(byApplication);
-        next.putAll(changed);
-        next.values().removeIf(Map::isEmpty);
-        return new InstanceTable(next);
+        return new InstanceTable(byApplication.with(changed, Map::isEmpty));
     }
 
     public List<RegistryChange> changesSince(InstanceTable before) {
         List<RegistryChange> changes = new ArrayList<>();
-        byApplication.forEach((app, instances) -> {
+        byApplication.forEachUnshared(before.byApplication, (app, instances) -> {
             Map<String, RegisteredInstance> earlier = before.of(app);
             if (earlier != instances) {
                 instances.forEach((id, instance) -> {
@@ -76,7 +72,7 @@ public record InstanceTable(NavigableMap<String, Map<String, RegisteredInstance>
                 });
             }
         });
-        before.byApplication.forEach((app, earlier) -> {
+        before.byApplication.forEachUnshared(byApplication, (app, earlier) -> {
             Map<String, RegisteredInstance> instances = of(app);
             if (earlier != instances) {
                 earlier.forEach((id, was) -> {

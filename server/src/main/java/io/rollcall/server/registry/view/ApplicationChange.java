@@ -39,7 +39,7 @@ public record ApplicationChange(String name, @Nullable ApplicationView before, @
         return application == null ? List.of() : application.blocks();
     }
 
-    /** What this change adds to {@link RegistryView#digest}. */
+    /** The amount by which this change raises {@link RegistryView#digest}. */
     public long digestDifference() {
         return (now == null ? 0 : now.digest()) - (before == null ? 0 : before.digest());
     }
