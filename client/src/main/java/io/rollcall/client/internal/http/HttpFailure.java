@@ -1,5 +1,6 @@
 package io.rollcall.client.internal.http;
 
+import io.rollcall.client.internal.net.KnownHosts;
 import io.rollcall.client.tls.TlsFailure;
 import io.rollcall.client.wire.TooLargeException;
 import java.io.IOException;
@@ -48,6 +49,9 @@ public record HttpFailure(Cause cause, TlsFailure.@Nullable Cause tls, String wh
             return new HttpFailure(Cause.TLS, TlsFailure.cause(tls), TlsFailure.explain(tls));
         }
         for (Throwable each = failure; each != null; each = each.getCause()) {
+            if (each instanceof KnownHosts.SlowLookUpException) {
+                return new HttpFailure(Cause.UNKNOWN_HOST, "cannot connect, because DNS has not answered in time");
+            }
             if (each instanceof UnknownHostException) {
                 return new HttpFailure(
                         Cause.UNKNOWN_HOST, "cannot connect, because its host name is unknown; check its URL and DNS");

@@ -52,6 +52,15 @@ public final class KnownHosts {
         List<InetAddress> resolve(String host) throws IOException;
     }
 
+    /** The first look-up of a host has not ended, so its name may be right. */
+    public static final class SlowLookUpException extends UnknownHostException {
+        private static final long serialVersionUID = 1L;
+
+        public SlowLookUpException(String host) {
+            super("DNS does not answer for " + host);
+        }
+    }
+
     private final Resolver resolver;
     private final Executor executor;
     private final LongSupplier nanos;
@@ -179,8 +188,9 @@ public final class KnownHosts {
                     : Math.min(wait.toNanos(), PROMPT_ANSWER.toNanos() - age(attempt));
             boolean isDone = attempt.done.await(limit, TimeUnit.NANOSECONDS);
             if (addresses.isEmpty()) {
-                throw new UnknownHostException(
-                        (isDone ? "DNS has no address for " : "DNS does not answer for ") + name);
+                throw isDone
+                        ? new UnknownHostException("DNS has no address for " + name)
+                        : new SlowLookUpException(name);
             }
             return addresses;
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.rollcall.client.internal.http.HttpFailure.Cause;
+import io.rollcall.client.internal.net.KnownHosts;
 import io.rollcall.client.tls.TlsFailure;
 import io.rollcall.client.wire.Json;
 import io.rollcall.client.wire.TooLargeException;
@@ -40,6 +41,12 @@ class HttpFailureTest {
     void the_exception_types_decide_the_cause(Throwable failure, Cause expected) {
         assertThat(HttpFailure.of(failure).cause()).isEqualTo(expected);
         assertThat(HttpFailure.of(new CompletionException(failure))).isEqualTo(HttpFailure.of(failure));
+    }
+
+    @Test
+    void a_slow_look_up_does_not_blame_the_name() {
+        assertThat(HttpFailure.of(new KnownHosts.SlowLookUpException("a")))
+                .isEqualTo(new HttpFailure(Cause.UNKNOWN_HOST, "cannot connect, because DNS has not answered in time"));
     }
 
     @Test

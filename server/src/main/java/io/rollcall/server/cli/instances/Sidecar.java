@@ -7,6 +7,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.serve.NodeProcess;
+import io.rollcall.server.platform.logging.StandardStreams;
 import io.rollcall.server.platform.logging.Words;
 import java.io.IOException;
 import java.time.Duration;
@@ -79,6 +80,8 @@ final class Sidecar {
 
     private synchronized void register() {
         if (!cancelled) {
+            // A full pipe would otherwise stop the thread that renews.
+            StandardStreams.queue();
             RegistryClient started = RegistryClient.start(settings);
             client = started;
             var unused = started.readyAsync().thenRun(() -> console.err()
