@@ -292,6 +292,7 @@ public final class WatchHub implements Audience {
         Optional<Frames<WatchFilter.Change>> missed =
                 since == null ? Optional.empty() : catchUp.since(since, watcher, now);
         if (missed.isEmpty()) {
+            group.dropSnapshotAt(since);
             WatcherGroup.Snapshot snapshot = group.snapshot(now, loop.nanos(), new WatchJson(json));
             watcher.moveTo(null);
             if (snapshot.round() != now.number()) {

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The view that watchers follow, with its position in every write stream. Thread-safe, except for {@link #capture} and
+ * The lists that watchers follow, with their position in every write stream. Thread-safe, except for {@link #capture} and
  * {@link #log}, which are confined to the hub's loop.
  */
 public final class WatchSource {

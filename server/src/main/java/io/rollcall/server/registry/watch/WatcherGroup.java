@@ -149,6 +149,13 @@ final class WatcherGroup {
         }
     }
 
+    /** A watcher that cannot catch up from the shared snapshot would otherwise get it again and again. */
+    void dropSnapshotAt(@Nullable WatchToken token) {
+        if (snapshot != null && snapshot.token.equals(token)) {
+            dropSnapshot();
+        }
+    }
+
     void dropOldSnapshot(long nanos) {
         if (snapshot != null
                 && (nanos - snapshot.startedAt() > SNAPSHOT_SHARED_FOR.toNanos() || snapshot.frames.isRevoked())) {

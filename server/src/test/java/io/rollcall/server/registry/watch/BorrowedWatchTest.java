@@ -96,6 +96,19 @@ class BorrowedWatchTest {
     }
 
     @Test
+    void a_watcher_that_missed_more_than_the_log_holds_gets_one_new_snapshot() {
+        WatchRig small = new WatchRig(8 << 20, "public=west");
+        WatchToken token = small.settledStream().token();
+        for (int i = 0; i < 1_000; i++) {
+            small.views.remote(west.name()).put(Instances.registered(Instances.up("ORDERS", "i" + i)));
+        }
+
+        assertThat(resumed(small, WatchFilter.ALL, token))
+                .containsOnlyOnce("event: snapshot")
+                .contains("i999");
+    }
+
+    @Test
     void the_log_drops_its_oldest_steps_at_its_limit() {
         WatchRig small = new WatchRig(8 << 20, "public=west");
         WatchToken token = small.settledStream().token();
