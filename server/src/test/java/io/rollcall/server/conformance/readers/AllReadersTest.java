@@ -8,6 +8,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.conformance.readers.clients.ListReader;
 import io.rollcall.server.conformance.readers.sequences.FixedSequences;
 import io.rollcall.server.conformance.readers.sequences.Sequences;
+import io.rollcall.server.conformance.readers.sequences.Topology;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
@@ -26,9 +27,11 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The readers of all protocols meet the same faults, and each {@link ListRule} holds for all of them. They also agree
@@ -37,6 +40,7 @@ class AllReadersTest {
     /** The seeds 0 to 2 together meet each fault once, as do 3 to 5, and so on. */
     private static final int SEEDS_FOR_ALL_FAULTS = 3;
 
+    private static final int SYSTEM_SEEDS = 20;
     private static final int PRINTED_EVENTS = 60;
 
     static LongStream seeds() {
@@ -72,10 +76,29 @@ class AllReadersTest {
         }
     }
 
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
-    void each_reader_agrees_with_the_model_in_a_seeded_sequence(long seed, @TempDir Path folder) {
-        new Sequences(folder).checkSeed(seed);
+    static Stream<Arguments> topologies() {
+        return withTopologies(seeds());
+    }
+
+    static Stream<Arguments> moreTopologies() {
+        return withTopologies(LongStream.range(0, SYSTEM_SEEDS).map(index -> SEEDS_FOR_ALL_FAULTS + index));
+    }
+
+    private static Stream<Arguments> withTopologies(LongStream seeds) {
+        return seeds.mapToObj(seed -> Arguments.of(Topology.of(seed), seed));
+    }
+
+    @ParameterizedTest(name = "seed {1} on {0}")
+    @MethodSource("topologies")
+    void each_reader_agrees_with_the_model_in_a_seeded_sequence(Topology topology, long seed, @TempDir Path folder) {
+        new Sequences(folder).checkSeed(topology, seed);
+    }
+
+    @Tag("system")
+    @ParameterizedTest(name = "seed {1} on {0}")
+    @MethodSource("moreTopologies")
+    void each_reader_agrees_with_the_model_in_further_sequences(Topology topology, long seed, @TempDir Path folder) {
+        new Sequences(folder).checkSeed(topology, seed);
     }
 
     static Stream<Named<String>> fixedSequences() {

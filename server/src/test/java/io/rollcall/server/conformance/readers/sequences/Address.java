@@ -43,11 +43,12 @@ final class Address {
     boolean allows(Step step) {
         boolean isListed = model.isListed() && !model.isVague();
         return switch (step.verb()) {
-            case REGISTER -> !model.isAtBorder(clientOf(step));
+            case REGISTER -> model.needsClearing() ? !model.isListed() : !model.isAtBorder(clientOf(step));
+            case CLEAR -> model.needsClearing() && process != null && model.isListed();
             case CRASH, RECONNECT -> process != null;
             case TOGGLE_CHECK -> number == CHECKED;
             case SET, EUREKA_METADATA -> isListed && !step.values().isEmpty();
-            case NACOS_UPDATE -> isListed && !model.isHeld() && (model.kind().isNacos() || !step.has("healthy"));
+            case NACOS_UPDATE -> isListed && (model.kind().isNacos() || !step.has("healthy"));
             case EUREKA_REMOVE_OVERRIDE ->
                 isListed
                         && (step.has("status")
@@ -60,6 +61,12 @@ final class Address {
         switch (step.verb()) {
             case REGISTER -> register(step, node);
             case CANCEL -> cancel(node);
+            case CLEAR -> {
+                expectGood(node.send("DELETE " + path() + "/override"));
+                set(Map.of("weight", "none", "version", "none", "owner", "none"), node);
+                cancel(node);
+                model.cleared();
+            }
             case CRASH -> crash();
             case RECONNECT -> process().ifPresent(InstanceWriter::disconnect);
             case SET -> set(step.values(), node);
@@ -75,7 +82,7 @@ final class Address {
             }
             default -> {
                 expectGood(node.send(edit(step)));
-                model.mayBeRenewed();
+                model.operatorChanged();
             }
         }
     }
@@ -108,7 +115,7 @@ final class Address {
         }
     }
 
-    private InstanceWriter.Kind clientOf(Step registration) {
+    InstanceWriter.Kind clientOf(Step registration) {
         return process != null || model.isListed()
                 ? model.kind()
                 : InstanceWriter.Kind.valueOf(
@@ -193,11 +200,11 @@ final class Address {
         step.values().forEach(model.status::nacosValue);
         if (step.has("enabled")) {
             model.status.nacosEnabled(Boolean.parseBoolean(fields.get("enabled")));
-            model.mayBeRenewed();
+            model.operatorChanged();
         }
         if (step.has("healthy")) {
             model.status.nacosHealthy(Boolean.parseBoolean(fields.get("healthy")));
-            model.mayBeRenewed();
+            model.operatorChanged();
         }
     }
 

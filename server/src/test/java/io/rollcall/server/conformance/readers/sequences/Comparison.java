@@ -14,9 +14,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Compares the readers and the routes for one instance with the model. */
 final class Comparison {
+    final Tally tally = new Tally();
+
+    /** The present partition. */
+    @Nullable
+    Split split;
+
     private final VirtualCluster cluster;
     private final Collection<Address> addresses;
     private final List<String> namespaces;
@@ -24,7 +31,7 @@ final class Comparison {
     private final Map<ListReader, ListReader.Listing> lastLists = new HashMap<>();
 
     /** What the routes have last confirmed. */
-    private final Map<Address, Optional<Shown>> confirmed = new HashMap<>();
+    private final Map<Address, Set<Answer>> confirmed = new HashMap<>();
 
     /** The last round in which callers might use an address. A round ends when all readers agree with the model. */
     private final Map<Address, Integer> usableIn = new HashMap<>();
@@ -44,19 +51,27 @@ final class Comparison {
 
     /** Must follow each change of the model. */
     void noteUsable() {
-        addresses.stream().filter(Comparison::mayBeUsed).forEach(address -> usableIn.put(address, round));
+        if (split != null) {
+            addresses.forEach(split::note);
+        }
+        addresses.stream().filter(this::mayBeUsed).forEach(address -> usableIn.put(address, round));
     }
 
-    static boolean mayBeUsed(Address address) {
-        return address.model.isVague()
-                || address.model.shown().filter(Shown::isUp).isPresent();
+    boolean mayBeUsed(Address address) {
+        return cluster.members().stream()
+                .map(node -> answers(address, node))
+                .anyMatch(answers -> answers.isEmpty() || answers.stream().anyMatch(Answer::isUp));
+    }
+
+    private Set<Answer> answers(Address address, VirtualNode node) {
+        return split == null ? address.model.answers() : split.answers(address, node);
     }
 
     /** Passes one second, and up to {@code mostSeconds} while a reader differs from the model. */
     void awaitAgreement(int mostSeconds, Runnable passSecond) {
         List<ListReader> behind = new ArrayList<>(readers.keySet());
         for (int second = 1; ; second++) {
-            List<Optional<Shown>> before = expected();
+            List<Set<Answer>> before = expected();
             passSecond.run();
             if (!before.equals(expected())) {
                 // A client has acted by itself, and readers get the same time for that change.
@@ -67,6 +82,8 @@ final class Comparison {
             behind.removeIf(reader -> mismatch(reader).isEmpty());
             Optional<Mismatch> mismatch = behind.isEmpty() ? mismatchOfRoutes() : mismatch(behind.get(0));
             if (mismatch.isEmpty()) {
+                addresses.stream().filter(address -> address.number > 0).forEach(address -> runningNodes()
+                        .forEach(node -> tally.count(answers(address, node))));
                 round++;
                 noteUsable();
                 return;
@@ -77,8 +94,8 @@ final class Comparison {
         }
     }
 
-    private List<Optional<Shown>> expected() {
-        return addresses.stream().map(address -> address.model.shown()).toList();
+    private List<Set<Answer>> expected() {
+        return addresses.stream().map(address -> address.model.answers()).toList();
     }
 
     /** A list may be a round late, but must not offer an instance that was never usable in that time. */
@@ -88,7 +105,7 @@ final class Comparison {
             Set<String> usable = list.addresses();
             for (Address address : addresses) {
                 if (usable.contains(address.ip) && usableIn.getOrDefault(address, -2) < round - 1) {
-                    throw mismatch(address, name(reader, list), "UP");
+                    throw mismatch(address, list.node(), name(reader, list), "UP");
                 }
             }
         }
@@ -100,13 +117,13 @@ final class Comparison {
             return Optional.of(new Mismatch(0, reader.getClass().getSimpleName() + " has no list"));
         }
         return addresses.stream()
-                .flatMap(
-                        address -> compare(
-                                address,
-                                reader,
-                                name(reader, list),
-                                Optional.ofNullable(list.instances().get(address.ip)))
-                                .stream())
+                .flatMap(address -> compare(
+                        address,
+                        reader,
+                        list.node(),
+                        name(reader, list),
+                        Optional.ofNullable(list.instances().get(address.ip)))
+                        .stream())
                 .findFirst();
     }
 
@@ -118,7 +135,7 @@ final class Comparison {
     private Optional<Mismatch> mismatchOfRoutes() {
         List<VirtualNode> nodes = runningNodes();
         for (Address address : addresses) {
-            if (address.model.isVague() || address.model.shown().equals(confirmed.get(address))) {
+            if (address.model.answers().equals(confirmed.get(address))) {
                 continue;
             }
             for (String namespace : namespaces) {
@@ -127,6 +144,7 @@ final class Comparison {
                     Optional<Mismatch> mismatch = compare(
                             address,
                             route,
+                            node,
                             "the route " + route + " of " + namespace + " at " + node,
                             route.read(node, namespace, address.ip));
                     if (mismatch.isPresent()) {
@@ -134,7 +152,7 @@ final class Comparison {
                     }
                 }
             }
-            confirmed.put(address, address.model.shown());
+            confirmed.put(address, address.model.answers());
         }
         return Optional.empty();
     }
@@ -151,7 +169,7 @@ final class Comparison {
                     .read(node, "public", address.ip)
                     .filter(Shown::isUp)
                     .isPresent()) {
-                throw mismatch(address, "node " + node, "UP right after the step");
+                throw mismatch(address, node, "node " + node, "UP right after the step");
             }
         }
     }
@@ -160,29 +178,20 @@ final class Comparison {
         return cluster.members().stream().filter(VirtualNode::isRunning).toList();
     }
 
-    private Optional<Mismatch> compare(Address address, Dialect dialect, String who, Optional<Shown> seen) {
-        InstanceModel model = address.model;
-        boolean isDisabled = dialect.isNacos() && model.status.isDrained();
-        Optional<Shown> expected = model.shown()
-                .map(shown -> isDisabled ? shown.withStatus("OUT_OF_SERVICE") : shown)
-                .flatMap(dialect::translate);
-        // Whether Nacos marks a held instance depends on the rest of the service.
-        boolean isMarked =
-                model.isHeld() && dialect.isNacos() && seen.equals(expected.map(shown -> shown.withStatus("DOWN")));
-        return model.isVague() || seen.equals(expected) || isMarked
+    private Optional<Mismatch> compare(
+            Address address, Dialect dialect, VirtualNode node, String who, Optional<Shown> seen) {
+        Set<Answer> answers = answers(address, node);
+        return answers.isEmpty() || answers.stream().anyMatch(answer -> answer.matches(dialect, seen))
                 ? Optional.empty()
-                : Optional.of(mismatch(address, who, describe(seen)));
+                : Optional.of(
+                        mismatch(address, node, who, seen.map(Shown::toString).orElse("nothing")));
     }
 
-    private Mismatch mismatch(Address address, String who, String seen) {
+    private Mismatch mismatch(Address address, VirtualNode node, String who, String seen) {
         return new Mismatch(
                 address.number,
                 "in second %d, %s shows %s; the model has %s"
-                        .formatted(cluster.second(), who, seen, describe(address.model.shown())));
-    }
-
-    private static String describe(Optional<Shown> instance) {
-        return instance.map(Shown::toString).orElse("nothing");
+                        .formatted(cluster.second(), who, seen, answers(address, node)));
     }
 
     /** The readers keep their lists, and resume with their next read. */

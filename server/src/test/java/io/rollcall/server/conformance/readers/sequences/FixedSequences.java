@@ -133,10 +133,10 @@ public final class FixedSequences {
                 register 4 by=LONG_LEASE; drain 4; restart-all; eureka-remove-override 4
                 """);
         all.put(
-                "a crash, cut links and a restart in two regions",
+                "a crash, requests of an operator, cut links and a restart in two regions",
                 """
                 2 regions
-                register 1; register 3; many-die; crash 1
+                register 1; register 3; many-die; crash 1; remove-override 1; eureka-metadata 1; eureka-metadata 1 at=b
                 cut short; cut at=b; cut; heal; restart at=a new-disk
                 """);
         all.put(
@@ -148,6 +148,14 @@ public final class FixedSequences {
                 3 public
                 register 10; wait seconds=40; many-die; crash 10; wait seconds=40; set 10 weight=0; evict-held
                 wait seconds=75; register 10 by=NACOS_GRPC at=c
+                """);
+        all.put(
+                "both sides of a partition take changes",
+                """
+                3 public
+                register 2; register 3 at=c; register 4; register 5 by=NACOS_HTTP; register 6 at=c; drain 6
+                split at=c; drain 2 at=c; set 3 weight=0; cancel 4; drain 5 at=c; crash 6; register 7 at=c
+                wait seconds=40; rejoin
                 """);
         return all;
     }

@@ -2,8 +2,8 @@ package io.rollcall.server.conformance.readers.sequences;
 
 import io.rollcall.server.conformance.readers.clients.Claim;
 import io.rollcall.server.conformance.readers.clients.InstanceWriter;
-import io.rollcall.server.conformance.readers.clients.Shown;
-import java.util.Optional;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
@@ -36,7 +36,7 @@ final class InstanceModel implements InstanceWriter.Listener {
     private Moment verdict = Moment.LONG_AGO;
     private boolean hasRenewedFirst;
 
-    /** Whether a restart or a hold has left the report or the settings open for the rest of the run. */
+    /** Whether a restart or a hold has left the report or the settings open, until {@link #cleared}. */
     private boolean isOpen;
 
     /** Whether the last list of a stopped node may lack the last registration, or its end. */
@@ -49,6 +49,8 @@ final class InstanceModel implements InstanceWriter.Listener {
 
     /** Until when a node that has renewed the lease for an operator may refute the end of a connection. */
     private long refutedUntil;
+
+    private boolean isSplit;
 
     enum Presence {
         ABSENT,
@@ -66,8 +68,34 @@ final class InstanceModel implements InstanceWriter.Listener {
         return clock.getAsLong();
     }
 
-    Optional<Shown> shown() {
-        return isListed() ? Optional.of(status.shown()) : Optional.empty();
+    /** What callers may see now. Near a deadline, these are the answers before and after it. Empty if the docs give none. */
+    Set<Answer> answers() {
+        if (now() < differsUntil || (isOpen && isListed())) {
+            return Set.of();
+        }
+        Set<Answer> answers = new LinkedHashSet<>();
+        if (isListed()) {
+            answers.add(new Answer(status.shown(), status.isDrained(), isHeld()));
+            if (verdict.isNear(now())) {
+                answers.add(new Answer(status.shown(!status.failsCheck()), status.isDrained(), isHeld()));
+            }
+        }
+        if (!isListed() || !unlisted().isAhead(now())) {
+            answers.add(Answer.ABSENT);
+        }
+        return answers;
+    }
+
+    /** Whether only {@link #cleared} is missing for a definite answer. */
+    boolean needsClearing() {
+        return isOpen && now() >= differsUntil;
+    }
+
+    /** No node has a setting any more, and the next registration sets the report. */
+    void cleared() {
+        status.endSettings(false);
+        status.endSettings(true);
+        isOpen = false;
     }
 
     boolean isListed() {
@@ -92,7 +120,7 @@ final class InstanceModel implements InstanceWriter.Listener {
 
     /** Whether the docs leave open what callers see now. */
     boolean isVague() {
-        return isOpen || now() < differsUntil || (isListed() && (unlisted().isNear(now()) || verdict.isNear(now())));
+        return isOpen || now() < differsUntil || (isListed() && (!unlisted().isAhead(now()) || verdict.isNear(now())));
     }
 
     private boolean isMinuteEnding(InstanceWriter.Kind client) {
@@ -117,7 +145,7 @@ final class InstanceModel implements InstanceWriter.Listener {
 
     /** Runs once a second. */
     void tick() {
-        if (isListed() && unlisted().hasPassed(now())) {
+        if (isListed() && !isSplit && unlisted().hasPassed(now())) {
             presence = Presence.ABSENT;
             isMissedByStoppedNode = true;
         }
@@ -214,16 +242,28 @@ final class InstanceModel implements InstanceWriter.Listener {
         }
     }
 
-    /** An operator's request that changes the record renews the lease, if it reaches the home. */
-    void mayBeRenewed() {
-        refutedUntil = now() + lease;
+    /** An operator's request renews a running lease if it reaches the home. It never extends a hold or a stay. */
+    void operatorChanged() {
         isMissedByStoppedNode = true;
         if (isRemembered()) {
-            gone = gone.or(now() + lease);
-            remember(dropped.or(now() + lease));
-        } else {
+            long end = Math.min(now() + lease, dropped.last());
+            gone = gone.or(end);
+            remember(dropped.or(end));
+        } else if (!gone.hasPassed(now())) {
+            refutedUntil = now() + lease;
             goesAt(gone.or(now() + lease));
         }
+    }
+
+    /** The side without the home keeps an instance whose lease ends. */
+    void splitBegins() {
+        isSplit = true;
+        awaitVerdict();
+    }
+
+    void splitEnds() {
+        isSplit = false;
+        homeMayChange();
     }
 
     void togglePort() {
@@ -289,7 +329,9 @@ final class InstanceModel implements InstanceWriter.Listener {
         if (status.isPersistent) {
             return;
         }
-        if (!isListed() || isVague()) {
+        if (!isListed() && !isVague() && !hasOlderList) {
+            cleared();
+        } else if (!isListed() || isVague()) {
             isOpen |= status.hasSettings() || (hasOlderList && stoppedNodeHasSettings);
         }
         if (isVague() || (hasOlderList && isMissedByStoppedNode)) {

@@ -15,21 +15,12 @@ final class RandomSteps {
         random = new Random(new SplittableRandom(seed).nextLong());
     }
 
-    /** Most seeds have one node, because three cost three times as much. */
-    Sequence emptySequence() {
-        return Sequence.parse(any("1", "1", "3") + " " + any("public", "public", "dev"));
-    }
-
     void play(SequenceRun run) {
         rounds(run, 4);
         for (int i = 0; i < EVENTS; i++) {
             event(run);
             rounds(run, 2);
         }
-    }
-
-    Sequence emptyRegions() {
-        return Sequence.parse(any("1", "2", "3") + " regions");
     }
 
     void playInRegions(Run run) {
@@ -40,7 +31,7 @@ final class RandomSteps {
             String number = " " + any("1", "1", "2", "3", "3", "4");
             take(
                     run,
-                    switch (random.nextInt(12)) {
+                    switch (random.nextInt(15)) {
                         case 0 -> "register" + number + at();
                         case 1, 2, 3 -> "crash" + number;
                         case 4, 5 -> any("drain", "drain", "remove-override", "cancel", "register") + number + at();
@@ -48,13 +39,15 @@ final class RandomSteps {
                         case 7, 8 -> "cut" + any("", "", " short", at()) + maybe(4, "west");
                         case 9 -> "heal" + maybe(3, "west");
                         case 10 -> "restart" + at() + maybe(2, "kill") + maybe(2, "new-disk");
+                        case 11, 12 -> any("remove-override", "eureka-metadata") + number + at();
+                        case 13 -> "split" + at();
                         default -> "restart-all" + maybe(2, "kill") + maybe(2, "long") + maybe(2, "west");
                     });
         }
     }
 
     private void event(SequenceRun run) {
-        switch (random.nextInt(7)) {
+        switch (random.nextInt(9)) {
             case 0, 1, 2 -> {
                 endSome(run);
                 take(run, "wait seconds=" + any("10", "25", "45", "75", "100"));
@@ -69,6 +62,13 @@ final class RandomSteps {
                 rounds(run, 2);
                 take(run, "wait seconds=" + any("0", "0", "10", "40"));
                 take(run, any("start", restartAll()));
+            }
+            case 6, 7 -> {
+                take(run, "split" + at());
+                rounds(run, 2);
+                take(run, "wait seconds=" + any("0", "10", "40", "75"));
+                rounds(run, 1);
+                take(run, "rejoin");
             }
             default -> {
                 take(run, "wait seconds=40");
@@ -101,6 +101,9 @@ final class RandomSteps {
     }
 
     private String step(Address address) {
+        if (address.model.needsClearing() && address.process().isPresent()) {
+            return "clear";
+        }
         if (!address.model.isListed() || (address.process().isEmpty() && random.nextInt(3) == 0)) {
             return register(address);
         }

@@ -83,6 +83,12 @@ final class RegionRun implements Run {
                         nodes.forEach(each -> region.link(each, Link.OPEN));
                         yield 0;
                     }
+                    case SPLIT -> {
+                        region.cluster.isolate(node);
+                        pass(LEASE / 2);
+                        region.cluster.heal();
+                        yield 0;
+                    }
                     case RESTART -> restart(region, node, step);
                     case RESTART_ALL -> restartAll(region, step);
                     default -> {
@@ -103,7 +109,9 @@ final class RegionRun implements Run {
                 state == State.LIVING
                         && (region.holding.isEmpty() || !other(region).hasHeld());
             case CANCEL, DRAIN -> state == State.LIVING;
-            case REMOVE_OVERRIDE -> state == State.DRAINED;
+            case REMOVE_OVERRIDE -> state == State.DRAINED || state == State.HELD;
+            case EUREKA_METADATA -> state == State.HELD;
+            case SPLIT -> nodes > 1 && region.model.linked.size() == nodes;
             case MANY_DIE -> region.holding.size() < nodes;
             case EVICT_HELD -> !region.holding.isEmpty();
             case CUT -> !region.model.linked.isEmpty();
@@ -136,8 +144,11 @@ final class RegionRun implements Run {
             }
             case REMOVE_OVERRIDE -> {
                 node.send("DELETE" + override);
-                own.put(ip, State.LIVING);
+                own.replace(ip, State.DRAINED, State.LIVING);
             }
+            case EUREKA_METADATA ->
+                node.send("PUT /eureka/apps/ORDERS/" + ip + ":8080/metadata?owner=" + taken.size())
+                        .expect(200);
             case MANY_DIE -> region.killMany();
             default -> {
                 region.cluster.members().forEach(each -> each.send("DELETE /api/v1/protection")

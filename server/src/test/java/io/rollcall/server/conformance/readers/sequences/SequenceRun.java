@@ -31,6 +31,9 @@ final class SequenceRun implements Run {
 
     private static final int LONGEST_START = 30;
 
+    /** Each client renews in this time, and registers if a node asks for that. */
+    private static final int RENEWAL = 10;
+
     /** Self-preservation lets five instances go in a minute. */
     private static final int FEW = 5;
 
@@ -74,6 +77,10 @@ final class SequenceRun implements Run {
         comparison.noteUsable();
     }
 
+    Tally tally() {
+        return comparison.tally;
+    }
+
     Address address(int number) {
         return addresses.computeIfAbsent(number, absent -> new Address(number, cluster, port));
     }
@@ -101,6 +108,8 @@ final class SequenceRun implements Run {
             case STOP -> stopOne(node(step), step.has("kill"));
             case START -> startOne();
             case RESTART_ALL -> restartAll(step);
+            case SPLIT -> split(node(step));
+            case REJOIN -> rejoin();
             case MANY_DIE -> killMany();
             case EVICT_HELD -> evictHeld();
             default -> change(address, step);
@@ -114,16 +123,21 @@ final class SequenceRun implements Run {
     private boolean allows(Step step) {
         Address address = address(step.instance());
         deaths.removeIf(second -> second < cluster.second() - DEATH_COUNTS);
+        Split split = comparison.split;
+        boolean isCalm = stop == null && !isHolding && split == null;
         return switch (step.verb()) {
             case WAIT -> step.number("seconds", 1) > 0;
-            case STOP -> stop == null && !isHolding && cluster.members().size() > 1;
+            case SPLIT -> isCalm && cluster.members().size() > 2 && models().noneMatch(InstanceModel::isRemembered);
+            case REJOIN -> split != null;
+            case STOP -> isCalm && cluster.members().size() > 1;
             case START -> stop != null;
             case CUT, HEAL, RESTART -> false;
-            case RESTART_ALL -> !isHolding;
-            case MANY_DIE -> stop == null && !isHolding;
+            case RESTART_ALL -> !isHolding && split == null;
+            case MANY_DIE -> isCalm;
             case EVICT_HELD -> isHolding;
             default ->
                 address.allows(step)
+                        && (split == null || split.allows(address, step, node(step)))
                         && (isHolding ? address.model.isListed() : deaths.size() < FEW || !leavesLease(address, step));
         };
     }
@@ -151,9 +165,13 @@ final class SequenceRun implements Run {
         if (!address.model.isListed() || step.verb() == Step.Verb.CHANGE_MODE) {
             lastNewId = cluster.second();
         }
-        boolean wasUnused = !Comparison.mayBeUsed(address);
+        boolean wasUnused = !comparison.mayBeUsed(address);
+        if (comparison.split != null) {
+            comparison.split.take(address, step, node(step));
+            address.model.splitBegins();
+        }
         address.take(step, node(step));
-        if (step.verb() == Step.Verb.CHANGE_MODE && wasUnused && !Comparison.mayBeUsed(address)) {
+        if (step.verb() == Step.Verb.CHANGE_MODE && wasUnused && !comparison.mayBeUsed(address)) {
             comparison.requireUnused(address);
         }
         addresses.values().forEach(this::protectIfDead);
@@ -193,6 +211,21 @@ final class SequenceRun implements Run {
         cluster.members().forEach(node -> node.send("DELETE /api/v1/protection").expect(204));
         isHolding = false;
         models().forEach(InstanceModel::protectionEnds);
+    }
+
+    private void split(VirtualNode node) {
+        pass(RENEWAL);
+        cluster.isolate(node);
+        comparison.split = new Split(node);
+        models().forEach(InstanceModel::splitBegins);
+    }
+
+    private void rejoin() {
+        cluster.heal();
+        passUntilReady();
+        pass(LAG);
+        comparison.split = null;
+        models().forEach(InstanceModel::splitEnds);
     }
 
     private void stopOne(VirtualNode node, boolean isKill) {

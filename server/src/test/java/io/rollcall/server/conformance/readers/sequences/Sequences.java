@@ -22,13 +22,19 @@ public final class Sequences {
         this.folder = folder;
     }
 
-    /** Every fourth seed has two regions, and with {@code -Dregions} each one. */
-    public void checkSeed(long seed) {
+    public void checkSeed(Topology topology, long seed) {
+        System.out.println("seed " + seed + " on " + topology);
         RandomSteps steps = new RandomSteps(seed);
-        if (seed % 4 == 3 || Boolean.getBoolean("regions")) {
-            run(steps.emptyRegions(), steps::playInRegions).ifPresent(this::report);
+        Sequence empty = topology.emptySequence();
+        if (empty.hasRegions()) {
+            run(empty, steps::playInRegions).ifPresent(this::report);
         } else {
-            run(steps.emptySequence(), SequenceRun::new, steps::play).ifPresent(this::report);
+            run(empty, SequenceRun::new, run -> {
+                        steps.play(run);
+                        System.out.println(run.tally());
+                        run.tally().requireFewSkipped();
+                    })
+                    .ifPresent(this::report);
         }
     }
 
@@ -70,9 +76,14 @@ public final class Sequences {
                         .map(failures::add)
                         .isPresent();
         Sequence alone = first.sequence.with(first.sequence.steps().stream()
-                .filter(step -> step.instance() == 0 || step.instance() == first.mismatch.instance)
+                .filter(step -> first.sequence.hasRegions()
+                        || step.instance() == 0
+                        || step.instance() == first.mismatch.instance)
                 .toList());
-        (fails.test(alone) ? alone : first.sequence).shrink(fails);
+        Sequence failing = !alone.equals(first.sequence) && fails.test(alone) ? alone : first.sequence;
+        if (!Boolean.getBoolean("unshrunk")) {
+            failing.shrink(fails);
+        }
         Failure shortest = failures.get(failures.size() - 1);
         throw new AssertionError(
                 "%s\nreplay: mvn test -pl server -am -Dtest='AllReadersTest#*fixed*' -Dsteps='%s'"

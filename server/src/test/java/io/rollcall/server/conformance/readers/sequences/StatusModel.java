@@ -40,6 +40,10 @@ final class StatusModel {
     private record Setting(String value, boolean isOfNacosUpdate) {}
 
     Shown shown() {
+        return shown(failsCheck());
+    }
+
+    Shown shown(boolean failsCheck) {
         Map<String, String> metadata = new TreeMap<>(ownMetadata);
         settings.forEach((name, setting) -> metadata.put(name, setting.value));
         metadata.keySet().removeAll(Set.of(OVERRIDE, WEIGHT));
@@ -47,7 +51,7 @@ final class StatusModel {
             metadata.put(Shown.REGISTRAR, "127.0.0.1");
         }
         int weight = setting(WEIGHT).map(Integer::parseInt).orElse(ownWeight);
-        return new Shown(status(weight, failsCheck()), weight, metadata);
+        return new Shown(status(weight, failsCheck), weight, metadata);
     }
 
     boolean isDrained() {

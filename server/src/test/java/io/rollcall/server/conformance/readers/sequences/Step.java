@@ -19,6 +19,8 @@ record Step(Verb verb, int instance, Map<String, String> arguments) {
         REGISTER,
         /** The client cancels, or the operator if none runs. */
         CANCEL,
+        /** Removes the override and the values, and cancels. It ends a state that the docs leave open. */
+        CLEAR,
         CRASH,
         RECONNECT,
         OVERRIDE,
@@ -48,6 +50,9 @@ record Step(Verb verb, int instance, Map<String, String> arguments) {
         /** Only with regions: no node, or not the one {@code at}, can read the other region. A {@code short} cut ends after 3 s. */
         CUT,
         HEAL,
+        /** Cuts the node {@code at} off from its peers. With regions, it rejoins before a lease ends. */
+        SPLIT,
+        REJOIN,
         WAIT
     }
 

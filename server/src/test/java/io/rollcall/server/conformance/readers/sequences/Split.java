@@ -1,0 +1,90 @@
+package io.rollcall.server.conformance.readers.sequences;
+
+import io.rollcall.server.conformance.readers.clients.InstanceWriter;
+import io.rollcall.server.node.VirtualNode;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * A partition between one node and its peers. Each address changes on one side only, so its model holds for that side at
+ * once, and for all nodes after the partition. The other side may give any answer that the model had during the partition.
+ */
+final class Split {
+    /** The steps that leave the registration alone, so that no request of its client competes with them. */
+    private static final Set<Step.Verb> SETTINGS =
+            EnumSet.of(Step.Verb.DRAIN, Step.Verb.SET, Step.Verb.REMOVE_OVERRIDE);
+
+    private final VirtualNode isolated;
+
+    /** Whether the steps of an address went to the isolated node. */
+    private final Map<Address, Boolean> sides = new HashMap<>();
+
+    private final Map<Address, Set<Answer>> earlier = new HashMap<>();
+    private final Set<Address> open = new HashSet<>();
+
+    Split(VirtualNode isolated) {
+        this.isolated = isolated;
+    }
+
+    /** Must follow each change of the model. */
+    void note(Address address) {
+        Set<Answer> answers = address.model.answers();
+        if (answers.isEmpty()) {
+            open.add(address);
+        }
+        Set<Answer> all = earlier.computeIfAbsent(address, first -> new LinkedHashSet<>());
+        all.addAll(answers);
+        if (address.process().isEmpty() && !address.model.status.isPersistent) {
+            // The old home evicts the instance, even if a new process registers on the other side.
+            all.add(Answer.ABSENT);
+        }
+    }
+
+    /** As {@link InstanceModel#answers}, for one node. */
+    Set<Answer> answers(Address address, VirtualNode node) {
+        if (Objects.equals(sides.get(address), node.equals(isolated))) {
+            return address.model.answers();
+        }
+        return open.contains(address) ? Set.of() : earlier.getOrDefault(address, Set.of(Answer.ABSENT));
+    }
+
+    boolean allows(Address address, Step step, VirtualNode node) {
+        boolean isIsolated = receiver(address, step, node).equals(isolated);
+        InstanceModel model = address.model;
+        if (step.verb() == Step.Verb.CRASH) {
+            return true;
+        }
+        if (open.contains(address) || sides.getOrDefault(address, isIsolated) != isIsolated) {
+            return false;
+        }
+        return switch (step.verb()) {
+            case CHANGE_MODE, TOGGLE_CHECK, RECONNECT, CLEAR -> false;
+            case REGISTER, CANCEL ->
+                !model.status.isPersistent
+                        && !step.has("persistent")
+                        && !address.clientOf(step).isNacos();
+            // A Nacos client can reach both sides.
+            default ->
+                model.status.isPersistent ? !isIsolated : !model.kind().isNacos() || SETTINGS.contains(step.verb());
+        };
+    }
+
+    /** Must precede the step. */
+    void take(Address address, Step step, VirtualNode node) {
+        note(address);
+        if (step.verb() != Step.Verb.CRASH) {
+            sides.put(address, receiver(address, step, node).equals(isolated));
+        }
+    }
+
+    private static VirtualNode receiver(Address address, Step step, VirtualNode node) {
+        return step.verb() == Step.Verb.REGISTER || step.verb() == Step.Verb.CANCEL
+                ? address.process().flatMap(InstanceWriter::node).orElse(node)
+                : node;
+    }
+}

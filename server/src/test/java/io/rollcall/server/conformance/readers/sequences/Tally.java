@@ -1,0 +1,31 @@
+package io.rollcall.server.conformance.readers.sequences;
+
+import java.util.Set;
+
+/** Counts the comparisons of addresses by how much the model demanded, so that a model that demands nothing cannot pass. */
+final class Tally {
+    /** See docs/testing.md for the measured shares. */
+    private static final int MOST_SKIPPED_PERCENT = 35;
+
+    private int all;
+    private int several;
+    private int skipped;
+
+    void count(Set<Answer> allowed) {
+        all++;
+        several += allowed.size() > 1 ? 1 : 0;
+        skipped += allowed.isEmpty() ? 1 : 0;
+    }
+
+    void requireFewSkipped() {
+        if (100 * skipped > MOST_SKIPPED_PERCENT * all) {
+            throw new AssertionError(this + "; the limit is " + MOST_SKIPPED_PERCENT + " %");
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "%d comparisons, %d with several answers, %d skipped (%d %%)"
+                .formatted(all, several, skipped, 100 * skipped / Math.max(1, all));
+    }
+}
