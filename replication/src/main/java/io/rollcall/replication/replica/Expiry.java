@@ -3,6 +3,7 @@ package io.rollcall.replication.replica;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.HeldKeys;
+import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.record.NodeId;
 import java.time.Duration;
@@ -51,6 +52,16 @@ public final class Expiry {
     public void releaseProtection(Namespace namespace) {
         synchronized (replica) {
             parts.preservation.release(namespace);
+        }
+    }
+
+    /** This node has sent the client of an instance away. The instance stays while a peer that may have it is silent. */
+    public void clientMoved(InstanceKey key) {
+        synchronized (replica) {
+            Lease lease = parts.state.leases().get(key);
+            if (lease != null) {
+                parts.silentHomes.addRoutesToPeers(lease);
+            }
         }
     }
 

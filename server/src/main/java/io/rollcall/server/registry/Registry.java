@@ -251,6 +251,11 @@ public final class Registry {
         return replica.leases();
     }
 
+    /** Tells the registry that this node has sent the client of an instance to another node. */
+    public void clientMoved(InstanceKey key) {
+        replica.expiry().clientMoved(key);
+    }
+
     /** The instances that stay listed although their leases have expired. */
     public Protection protection() {
         return replica.expiry().protection();

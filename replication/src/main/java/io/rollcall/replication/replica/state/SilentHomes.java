@@ -153,6 +153,11 @@ public final class SilentHomes {
         return last != null && now - last.at <= graceNanos ? last.since : NOT_SILENT;
     }
 
+    /** Records that the renewals of a lease may go to any peer from now on. */
+    public void addRoutesToPeers(Lease lease) {
+        linked.known().stream().sorted().forEach(peer -> lease.renewsThrough(peer, state.now()));
+    }
+
     /** False if {@link #silentSince} finds no silence for any node. */
     public boolean hasRecentSilence() {
         return !found.isEmpty() || !ended.isEmpty();

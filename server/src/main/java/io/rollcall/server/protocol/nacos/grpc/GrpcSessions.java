@@ -163,8 +163,10 @@ public final class GrpcSessions {
         leaveAnonymous(session);
         session.subscriber.close();
         // A client that was asked to move is alive, and may need longer than a reconnection.
-        if (isStopping || session.isMoving()) {
+        if (isStopping) {
             session.instances.abandon();
+        } else if (session.isMoving()) {
+            session.instances.moved();
         } else {
             session.instances.close();
         }

@@ -218,6 +218,12 @@ public final class ConnectionInstances {
         }
     }
 
+    /** The client has left as this node asked it to. Beyond a split, this node does not see its next registration. */
+    public synchronized void moved() {
+        forEach(owned -> leases.naming.registry().clientMoved(owned.versioned().key()));
+        abandon();
+    }
+
     /** Returns whether the connection had instances until now. */
     private boolean end() {
         boolean wasHolder = !hasEnded && !services.isEmpty();

@@ -150,12 +150,13 @@ public final class FixedSequences {
                 wait seconds=75; register 10 by=NACOS_GRPC at=c
                 """);
         all.put(
-                "both sides of a partition take changes",
+                "both sides of a partition take changes, and the smaller one sends a Nacos client away",
                 """
                 3 public
                 register 2; register 3 at=c; register 4; register 5 by=NACOS_HTTP; register 6 at=c; drain 6
+                register 8 by=NACOS_GRPC at=c
                 split at=c; drain 2 at=c; set 3 weight=0; cancel 4; drain 5 at=c; crash 6; register 7 at=c
-                wait seconds=40; rejoin
+                wait seconds=60; rejoin
                 """);
         return all;
     }

@@ -59,7 +59,10 @@ final class Split {
         if (step.verb() == Step.Verb.CRASH) {
             return true;
         }
-        if (open.contains(address) || sides.getOrDefault(address, isIsolated) != isIsolated) {
+        // The isolated node sends its gRPC clients away, and misses their next registration.
+        if ((isIsolated && model.kind() == InstanceWriter.Kind.NACOS_GRPC)
+                || open.contains(address)
+                || sides.getOrDefault(address, isIsolated) != isIsolated) {
             return false;
         }
         return switch (step.verb()) {
