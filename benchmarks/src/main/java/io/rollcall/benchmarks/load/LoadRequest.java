@@ -37,7 +37,13 @@ public record LoadRequest(String name, byte[] bytes, int expected, boolean count
     }
 
     public static LoadRequest register(Instance instance) {
-        return post("register", "/eureka/apps/" + instance.app(), COMMON, EurekaJson.registration(instance), 204);
+        return register("", instance);
+    }
+
+    /** Registers below a prefix of the path, which selects a namespace. */
+    public static LoadRequest register(String prefix, Instance instance) {
+        return post(
+                "register", prefix + "/eureka/apps/" + instance.app(), COMMON, EurekaJson.registration(instance), 204);
     }
 
     public static String path(Instance instance) {

@@ -12,7 +12,7 @@ import java.util.Map;
 
 /** Repeats measurements while the number of instances, watchers or nodes grows tenfold. */
 public final class ScaleCommand {
-    private static final Duration LONGEST = Duration.ofMinutes(45);
+    private static final Duration LONGEST = Duration.ofMinutes(60);
 
     private ScaleCommand() {}
 
@@ -26,12 +26,13 @@ public final class ScaleCommand {
         for (String part : settings.only()) {
             switch (part) {
                 case "instances" -> ByInstances.run(settings, report);
+                case "states" -> ByStates.run(settings, report);
                 case "watchers" -> ByWatchers.run(settings, report);
                 case "nodes" -> ByNodes.run(settings, report);
                 case "simulated" -> Simulated.run(settings, report);
                 default ->
                     throw new IllegalArgumentException(
-                            "--only " + part + ": there are instances, watchers, nodes and simulated");
+                            "--only " + part + ": there are instances, states, watchers, nodes and simulated");
             }
             report.write(settings.out().resolve("scale.json"));
         }

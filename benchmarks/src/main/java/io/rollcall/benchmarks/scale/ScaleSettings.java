@@ -5,13 +5,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** The settings of a run. */
+/** The settings of a run. The part {@code states} compares {@code fleet} instances with ten times as many, and rests for {@code rest} seconds. */
 public record ScaleSettings(
-        @Default("instances,watchers,nodes,simulated") List<String> only,
+        @Default("instances,states,watchers,nodes,simulated") List<String> only,
         @Default("1000,10000,100000,1000000") List<Integer> instances,
         @Default("1,100,1000,10000") List<Integer> watchers,
         @Default("1,3,5,7") List<Integer> nodes,
         @Default("3,10,30,100") List<Integer> simulated,
+        @Default("10000") int fleet,
+        @Default("60") int rest,
         @Default("5") int rounds,
         @Default("2") int seconds,
         @Default("server/target/rollcall.jar") Path server,
