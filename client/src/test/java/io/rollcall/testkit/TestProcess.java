@@ -30,6 +30,7 @@ public final class TestProcess implements AutoCloseable {
     private final List<String> lines = new ArrayList<>();
     private final Thread reader = new Thread(this::read, "output of a process");
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private volatile CompletableFuture<Void> mayRead = CompletableFuture.completedFuture(null);
 
     private TestProcess(Process process, Consumer<String> listener) {
         this.process = process;
@@ -88,6 +89,7 @@ public final class TestProcess implements AutoCloseable {
             for (String line = output.readLine(); line != null; line = output.readLine()) {
                 add(line);
                 listener.accept(line);
+                mayRead.join();
             }
         } catch (IOException killed) {
             add("(the output ends: " + killed + ")");
@@ -98,6 +100,13 @@ public final class TestProcess implements AutoCloseable {
     private synchronized void add(String line) {
         lines.add(line);
         notifyAll();
+    }
+
+    /** Stops reading the output, so that its pipe fills up. The result resumes reading. */
+    public Runnable blockOutput() {
+        CompletableFuture<Void> resumed = new CompletableFuture<>();
+        mayRead = resumed;
+        return () -> resumed.complete(null);
     }
 
     /** Writes a line to the input of the process. */

@@ -76,7 +76,7 @@ public final class RollcallProcess extends ServerProcess {
     }
 
     /** Sets the command in front of {@code java}. */
-    void launchWith(List<String> command) {
+    public void launchWith(List<String> command) {
         launcher = command;
     }
 

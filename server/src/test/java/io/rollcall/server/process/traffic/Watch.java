@@ -41,7 +41,12 @@ public final class Watch implements AutoCloseable {
 
     /** Creates a watch that checks every list, whether the server is ready or not. */
     public static Watch ofEveryList(List<? extends ShowsInstances> servers, Set<String> expected) {
-        return new Watch(servers, expected, false, BETWEEN_LOOKS);
+        return ofEveryList(servers, expected, BETWEEN_LOOKS);
+    }
+
+    public static Watch ofEveryList(
+            List<? extends ShowsInstances> servers, Set<String> expected, Duration betweenLooks) {
+        return new Watch(servers, expected, false, betweenLooks);
     }
 
     private Watch(

@@ -34,6 +34,12 @@ public final class RealNacosClient implements AutoCloseable {
      * @param settings address, namespace, user name and password
      */
     public RealNacosClient(String version, String group, Path home, List<String> settings) throws IOException {
+        this(TestProcess.JAVA, version, group, home, settings);
+    }
+
+    /** Starts a client with another command for {@code java}, which may have a launcher and options. */
+    public RealNacosClient(List<String> java, String version, String group, Path home, List<String> settings)
+            throws IOException {
         this.group = group;
         List<String> command = new ArrayList<>();
         if (version.equals(NODE_JS)) {
@@ -42,7 +48,7 @@ public final class RealNacosClient implements AutoCloseable {
                     NpmPackage.install(NacosPrograms.SOURCES.resolve("driver.js"), home)
                             .toString()));
         } else {
-            command.addAll(TestProcess.JAVA);
+            command.addAll(java);
             command.addAll(NacosPrograms.javaOptions(home));
             command.addAll(List.of(
                     "-Dproject.name=till",
@@ -70,7 +76,7 @@ public final class RealNacosClient implements AutoCloseable {
      *
      * @param instance JSON with single quotes
      */
-    JsonNode call(String action, String service, String instance) {
+    public JsonNode call(String action, String service, String instance) {
         return await("result", action, service, instance);
     }
 

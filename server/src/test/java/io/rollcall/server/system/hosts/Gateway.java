@@ -1,0 +1,44 @@
+package io.rollcall.server.system.hosts;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnixDomainSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+
+/**
+ * The test's process inside a {@link HostNetwork}, which the test's JVM cannot enter. It serves DNS, and forwards the
+ * test's connections from Unix sockets, which work across network namespaces.
+ */
+public final class Gateway {
+    private Gateway() {}
+
+    static UnixDomainSocketAddress socket(Path folder, String host) {
+        return UnixDomainSocketAddress.of(folder.resolve(host + ".socket"));
+    }
+
+    /** Takes its own address and the folder of the sockets. Reads one command a line, and ends with its input. */
+    public static void main(String[] arguments) throws IOException {
+        NameServer names = NameServer.start(InetAddress.getByName(arguments[0]));
+        BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        int done = 0;
+        for (String line = input.readLine(); line != null; line = input.readLine()) {
+            String[] words = line.split(" ", -1);
+            switch (words[0]) {
+                case "dns" -> names.become(NameServer.State.valueOf(words[1]));
+                case "record" -> names.put(HostNetwork.dnsName(words[1]), InetAddress.getByName(words[2]));
+                case "forward" ->
+                    SocketRelay.start(
+                            socket(Path.of(arguments[1]), words[1]),
+                            () -> new InetSocketAddress(
+                                    names.get(HostNetwork.dnsName(words[1])), HostNetwork.HTTP_PORT));
+                default -> throw new IllegalArgumentException("unknown command: " + line);
+            }
+            done++;
+            System.out.println("done " + done);
+        }
+    }
+}
