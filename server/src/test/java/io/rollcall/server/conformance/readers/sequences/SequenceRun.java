@@ -58,6 +58,7 @@ final class SequenceRun implements Run {
     private boolean haveAllRestarted;
     private long lastNewId = Integer.MIN_VALUE;
     private long reconnectedBy;
+    private long lastStart;
 
     private record Stop(VirtualNode node, long second, boolean isKill) {}
 
@@ -216,7 +217,7 @@ final class SequenceRun implements Run {
     private void split(VirtualNode node) {
         pass(RENEWAL);
         cluster.isolate(node);
-        comparison.split = new Split(node);
+        comparison.split = new Split(node, addresses.values(), lastStart);
         models().forEach(InstanceModel::splitBegins);
     }
 
@@ -239,6 +240,7 @@ final class SequenceRun implements Run {
         Objects.requireNonNull(stop).node.start();
         stop = null;
         passUntilReady();
+        lastStart = cluster.second();
         models().forEach(model -> model.oneNodeStarted(GRACE, haveAllRestarted));
     }
 
@@ -257,6 +259,7 @@ final class SequenceRun implements Run {
         pass(order.size() == 1 ? 0 : step.number("gap", 0));
         order.stream().skip(1).forEach(VirtualNode::start);
         passUntilReady();
+        lastStart = cluster.second();
         Moment start = new Moment(begin, cluster.second());
         addresses
                 .values()

@@ -2,10 +2,12 @@ package io.rollcall.server.conformance.readers.sequences;
 
 import io.rollcall.server.conformance.readers.clients.InstanceWriter;
 import io.rollcall.server.node.VirtualNode;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -27,8 +29,18 @@ final class Split {
     private final Map<Address, Set<Answer>> earlier = new HashMap<>();
     private final Set<Address> open = new HashSet<>();
 
-    Split(VirtualNode isolated) {
+    /** Their clients spread renewals, and have not used each node yet. Such a node takes them for moved, and can evict them. */
+    private final List<Address> strangers;
+
+    /** @param lastStart the second in which a node last started */
+    Split(VirtualNode isolated, Collection<Address> addresses, long lastStart) {
         this.isolated = isolated;
+        strangers = addresses.stream()
+                .filter(address -> !address.model.status.isPersistent
+                        && address.process()
+                                .filter(writer -> writer.mayRenewAtUnusedNode(lastStart))
+                                .isPresent())
+                .toList();
     }
 
     /** Must follow each change of the model. */
@@ -47,6 +59,14 @@ final class Split {
 
     /** As {@link InstanceModel#answers}, for one node. */
     Set<Answer> answers(Address address, VirtualNode node) {
+        Set<Answer> answers = new LinkedHashSet<>(answersOfSide(address, node));
+        if (!answers.isEmpty() && strangers.contains(address)) {
+            answers.add(Answer.ABSENT);
+        }
+        return answers;
+    }
+
+    private Set<Answer> answersOfSide(Address address, VirtualNode node) {
         if (Objects.equals(sides.get(address), node.equals(isolated))) {
             return address.model.answers();
         }
