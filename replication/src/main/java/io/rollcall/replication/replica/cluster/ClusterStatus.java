@@ -137,6 +137,11 @@ public final class ClusterStatus {
                 .toList();
     }
 
+    /** Whether a node that is not heard may still run, and take writes. */
+    public boolean mayBeSplit() {
+        return current().stream().anyMatch(node -> !node.equals(table.self()) && !isAlive(node) && !hasStopped(node));
+    }
+
     public boolean areAllAlive() {
         return current().stream().allMatch(node -> node.equals(table.self()) || isAlive(node));
     }

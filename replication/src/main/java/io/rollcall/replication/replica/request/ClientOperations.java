@@ -186,6 +186,9 @@ public record ClientOperations(
         }
         // The instance is removed first. Other nodes may receive the second write much later. In the other order, they
         // would meanwhile show an instance as UP that an operator has taken out of service.
+        if (stored != null) {
+            lifetimes.endUnseenOverride(key, origin);
+        }
         lifetimes.cancelled(key);
         if (before == null) {
             return RequestOutcome.NOT_FOUND;

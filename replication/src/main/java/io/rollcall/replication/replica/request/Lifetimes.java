@@ -11,6 +11,7 @@ import io.rollcall.replication.replica.state.LiveInstances;
 import io.rollcall.replication.replica.state.RecordWriter;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.ReplicationCounter;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.replica.values.Marks;
 import io.rollcall.replication.replica.values.Piece;
 import java.time.Duration;
@@ -67,6 +68,16 @@ public final class Lifetimes {
             writer.writeOverride(key, null);
         }
         values.remove(key, value -> !value.lingers());
+    }
+
+    /**
+     * A request ends an override that this node does not have. A node beyond a split may have it, as when a client drains
+     * there and then moves here. A tombstone makes the later request win.
+     */
+    void endUnseenOverride(InstanceKey key, RequestOrigin origin) {
+        if (origin == RequestOrigin.CLIENT && state.table().overrideStatus(key) == null && cluster.mayBeSplit()) {
+            writer.writeOverride(key, null);
+        }
     }
 
     /** An operator has set the override, perhaps to the status that it had. Returns whether it lingered. */

@@ -70,6 +70,9 @@ public record Overrides(
     private void store(LiveInstance stored, StatusState after, OptionalLong dirty, RequestOrigin origin) {
         InstanceKey key = stored.key();
         StatusState before = statusOf(stored);
+        if (after.override() == null) {
+            clients.lifetimes().endUnseenOverride(key, origin);
+        }
         if (after.equals(before)) {
             return;
         }

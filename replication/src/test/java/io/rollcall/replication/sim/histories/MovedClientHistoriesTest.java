@@ -1,0 +1,69 @@
+package io.rollcall.replication.sim.histories;
+
+import static io.rollcall.client.model.InstanceStatus.OUT_OF_SERVICE;
+import static io.rollcall.client.model.InstanceStatus.UP;
+import static io.rollcall.replication.InstanceFixtures.key;
+import static io.rollcall.replication.replica.state.RequestOrigin.CLIENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.sim.Machine;
+import io.rollcall.replication.sim.SimSettings;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** One request goes to a node that is cut off, and the next one to a node that has not seen it. */
+class MovedClientHistoriesTest {
+    private static final InstanceKey KEY = key("k");
+
+    private final Story story = Story.of(3, SimSettings.SILENT_HOMES);
+    private final Machine first = story.machine(0);
+    private final Machine next = story.machine(1);
+
+    @BeforeEach
+    void register() {
+        story.register(first, "k", Story.START, "hello");
+        story.pass(2);
+    }
+
+    private void drainUnseen() {
+        story.cutOff(first);
+        first.replica().setOverride(KEY, OUT_OF_SERVICE, CLIENT);
+        story.pass(7);
+    }
+
+    private void healsTo(InstanceStatus expected) {
+        story.passRenewing(100, next, "k");
+        story.network.heal();
+        story.passRenewing(60, next, "k");
+        assertThat(story.machines())
+                .allSatisfy(each -> assertThat(each.replica().get(KEY))
+                        .extracting(LiveInstance::status)
+                        .isEqualTo(expected));
+        story.allAgree();
+    }
+
+    @Test
+    void an_undrain_ends_the_drain() {
+        drainUnseen();
+        next.replica().clearOverride(KEY, CLIENT);
+        healsTo(UP);
+    }
+
+    @Test
+    void a_cancel_ends_the_drain_for_the_next_process() {
+        drainUnseen();
+        story.cancel(next, "k");
+        story.register(next, "k", Story.START + 9_000, "again");
+        healsTo(UP);
+    }
+
+    @Test
+    void a_registration_does_not_end_the_drain() {
+        drainUnseen();
+        story.register(next, "k", Story.START + 9_000, "again");
+        healsTo(OUT_OF_SERVICE);
+    }
+}
