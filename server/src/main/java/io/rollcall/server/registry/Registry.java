@@ -12,6 +12,7 @@ import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.Overlay;
+import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.health.CheckState;
@@ -82,7 +83,7 @@ public final class Registry {
             return refusal;
         }
         Change admitted = ReservedMetadata.admit(change, caller);
-        requireFitForEurekaPeers(admitted);
+        requireFitForEurekaPeers(admitted, caller);
         return route(admitted, caller);
     }
 
@@ -98,13 +99,20 @@ public final class Registry {
     }
 
     /** Refuses to give an ephemeral instance values that the callers of another server would miss. */
-    private void requireFitForEurekaPeers(Change change) {
+    private void requireFitForEurekaPeers(Change change, Caller caller) {
         InstanceKey key = change.key();
         Map<String, String> added = Map.of();
         if (change instanceof Change.SetValues set && !entries.isPersistent(key)) {
             added = set.edit().set();
         } else if (change instanceof Change.PutMetadata put && !entries.isPersistent(key)) {
             added = put.weight().set();
+        } else if (hasEurekaPeers
+                && change instanceof Change.Register register
+                && !caller.isEurekaServer()
+                && mode(register) != Mode.PERSISTENT) {
+            added = ValueRules.importedWeight(register.incoming())
+                    .map(ValueEdit::set)
+                    .orElse(added);
         } else if (change instanceof Change.SetMode && change.mode() == Mode.EPHEMERAL && entries.isPersistent(key)) {
             added = values(key).stream().collect(Collectors.toMap(OperatorValue::name, OperatorValue::text));
         }

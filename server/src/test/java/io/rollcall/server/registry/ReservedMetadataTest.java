@@ -4,12 +4,16 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.replication.lease.ImportMark;
 import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.registry.routing.Backends;
+import io.rollcall.testkit.Instances;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Map;
@@ -51,6 +55,9 @@ class ReservedMetadataTest {
 
         assertThatThrownBy(() -> setWeight(0)).hasMessageContaining("drain it instead");
         node.put(METADATA + "rollcall.weight=0").expectProblem(400, "drain it instead");
+        RegisteredInstance imported =
+                ImportMark.addTo(Instances.registered(SHOP.withMoreMetadata(Map.of(Destination.OPERATOR_WEIGHT, "0"))));
+        assertThatThrownBy(() -> node.register(imported)).hasMessageContaining("drain it instead");
         assertThat(node.registry.values(SHOP.key()))
                 .extracting(OperatorValue::text)
                 .containsExactly("0.5");
