@@ -158,7 +158,9 @@ public record ClusterReport(
             case INVALID_CERTIFICATE -> "the setting 'tls.certificates-file' of " + there;
             case LARGE_MESSAGES_LOST -> "the MTU between " + self + " and " + there;
             case UNKNOWN_HOST -> "DNS at " + self + ", and " + here(String.join(", ", entries(peer.address())));
-            case REFUSED, NEEDS_TLS, SPEAKS_NO_TLS, CONNECT_TIMEOUT, ANSWER_TIMEOUT, OTHER ->
+            case CONNECT_TIMEOUT ->
+                "the host of " + there + ", the network to it, and " + here(String.join(", ", entries(peer.address())));
+            case REFUSED, NEEDS_TLS, SPEAKS_NO_TLS, ANSWER_TIMEOUT, OTHER ->
                 here(String.join(", ", entries(peer.address())));
         };
     }
