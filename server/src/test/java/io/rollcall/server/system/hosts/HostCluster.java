@@ -96,6 +96,10 @@ final class HostCluster implements AutoCloseable {
         return awaitOnly("one leader", node -> node.raft().path("role").asText().equals("LEADER"));
     }
 
+    void makeLeader(RollcallProcess node) {
+        Eventually.until(node + " leads", () -> node.status("POST", "/api/v1/raft/leader?name=" + node, "") == 200);
+    }
+
     /** Waits until exactly one node has a gauge above 0. */
     RollcallProcess awaitNodeWith(String gauge) {
         Pattern positive = Pattern.compile("(?m)^" + gauge + "(\\{.*})? [1-9]");

@@ -65,7 +65,7 @@ class MachineFaultsIT {
             cluster.start();
             List<RollcallProcess> majority = cluster.without(cluster.a);
             try (Shop shop = shopWithClientsAt(cluster.a, cluster)) {
-                Eventually.until("a leads", () -> cluster.a.status("POST", "/api/v1/raft/leader?name=a", "") == 200);
+                cluster.makeLeader(cluster.a);
                 shop.assertNothingLostDuring(() -> disk.stallDuring(() -> Shop.forOneLease(() -> {
                     cluster.awaitPersistentWrites(majority);
                     shop.awaitCallable(shop.persist(cluster.b), majority);

@@ -32,6 +32,7 @@ final class NacosShopClient implements ShopClient {
                 "-Dnacos.remote.client.rpc.tls.enable=true",
                 "-Dnacos.remote.client.rpc.tls.trustCollectionChainPath=file:" + trusted,
                 "-Dnacos.remote.client.grpc.server.check.timeout=10000",
+                "-Dsun.net.inetaddr.ttl=1",
                 // After a stall of the machine, the client would drop its connection, and need DNS for a new one.
                 "-Dnacos.remote.client.grpc.health.timeout=10000"));
         String[] login = cluster.setup.clients().split(":", 2);

@@ -193,13 +193,15 @@ class NetworkFaultsIT {
     @LongRun
     void members_elect_a_leader_without_dns() {
         shop.assertNothingLostDuring(() -> {
+            // The old leader asks its Nacos client to move, which finds no other node without DNS.
+            RollcallProcess leader = shop.nacos.awaitNode();
+            cluster.makeLeader(leader);
             breakDnsAndConnections(NameServer.State.HANGS);
-            RollcallProcess leader = cluster.awaitLeader();
             List<RollcallProcess> majority = cluster.without(leader);
             majority.forEach(
                     peer -> network.dropBothWays(leader.name(), peer.name(), "tcp dport " + HostNetwork.RAFT_PORT));
 
-            cluster.awaitPersistentWrites(majority);
+            Shop.forOneLease(() -> cluster.awaitPersistentWrites(majority));
             cluster.awaitDoctorBlamesOnly(leader, DNS_FINDING);
         });
     }
