@@ -249,7 +249,14 @@ final class RegistryWatcher {
     }
 
     private void moveTo(OpenWatch better) {
-        servers.moved(Objects.requireNonNull(connection).server(), better.server());
+        OpenWatch present = Objects.requireNonNull(connection);
+        servers.moved(present.server(), better.server());
+        if (standing == Standing.CURRENT) {
+            // Both servers are up to date, so a watch with the token saves the snapshot.
+            better.close();
+            ended(present);
+            return;
+        }
         disconnect();
         connection = better;
         better.handOver(this::handle);

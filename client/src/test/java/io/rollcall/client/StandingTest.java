@@ -111,8 +111,11 @@ class StandingTest {
         for (int i = 0; i < 60 && !second.closed; i++) {
             second.beats(ofSeconds(5));
         }
-
-        expectMoveTo("a");
+        rig.advance(ofSeconds(1));
+        assertThat(rig.servers.takeWatches())
+                .filteredOn(watch -> !watch.closed)
+                .extracting(watch -> watch.host + " since " + watch.since)
+                .containsExactly("a since t2");
     }
 
     @Test
