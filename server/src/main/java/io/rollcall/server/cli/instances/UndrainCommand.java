@@ -16,13 +16,12 @@ public final class UndrainCommand extends StatusChange {
         InstanceDocument before = instance.document();
         String override = before.overriddenStatus();
         if (override == null) {
-            console.err().println("rollcall: " + instance.name() + " is not drained, so nothing changes");
-            return report(instance, now -> withoutOverride(instance, now), console);
-        }
-        if (!override.equals(InstanceStatus.OUT_OF_SERVICE.name())) {
+            console.err().println("rollcall: " + instance.name() + " is not drained at this node");
+        } else if (!override.equals(InstanceStatus.OUT_OF_SERVICE.name())) {
             throw CommandFailedException.refused(instance.name() + " is not drained, but has the override "
                     + Words.words(override) + ". To remove that: " + at.suggest("override", instance, "none"));
         }
+        // Also without an override here, because a node beyond a network split may have the drain.
         return removeOverride(instance, before, console);
     }
 }
