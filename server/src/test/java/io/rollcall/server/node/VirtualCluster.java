@@ -6,7 +6,6 @@ import io.rollcall.raft.entry.Batch;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.peer.PeerTransport;
 import io.rollcall.replication.wire.PeerRequest;
-import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -184,7 +184,12 @@ public final class VirtualCluster implements AutoCloseable {
                     .findFirst()
                     .orElseThrow();
             observer.accept(kind, request);
-            Consumer<PeerReply> reply = PeerHttpClient.once(whenDone);
+            AtomicBoolean ended = new AtomicBoolean();
+            Consumer<PeerReply> reply = first -> {
+                if (!ended.getAndSet(true)) {
+                    whenDone.accept(first);
+                }
+            };
             network.execute(() -> send(sender, receiver, reply, () -> reply.accept(receiver.answer(kind, request))));
         };
     }

@@ -56,7 +56,7 @@ final class ServerConnection {
         } catch (SocketTimeoutException late) {
             channel.close();
             throw new HttpTimeoutException(
-                    "it accepts the connection, but does not complete the TLS handshake in time");
+                    "it accepts the connection, but does not complete the TLS handshake in time: does its process hang?");
         } catch (IOException | RuntimeException | Error failed) {
             channel.close();
             throw failed;

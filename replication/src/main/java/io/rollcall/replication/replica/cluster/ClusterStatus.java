@@ -137,7 +137,7 @@ public final class ClusterStatus {
                 .toList();
     }
 
-    /** Whether a node that is not heard may still run, and take writes. */
+    /** Whether a node whose beats have stopped may still run, and take writes. */
     public boolean mayBeSplit() {
         return current().stream().anyMatch(node -> !node.equals(table.self()) && !isAlive(node) && !hasStopped(node));
     }

@@ -62,7 +62,7 @@ class FailedCallsHistoriesTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_node_that_nobody_can_call_lists_all_instances_until_the_hold_ends(CallFault fault) {
+    void a_node_that_no_peer_can_call_lists_all_instances_until_the_hold_ends(CallFault fault) {
         failCallsTo(odd, fault);
         passAllListed(HELD - 3);
 

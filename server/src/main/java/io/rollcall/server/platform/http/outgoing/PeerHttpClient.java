@@ -49,16 +49,6 @@ public final class PeerHttpClient {
         return executor;
     }
 
-    /** Returns a consumer that passes on only its first value. Thread-safe. */
-    public static <T> Consumer<T> once(Consumer<T> whenDone) {
-        AtomicBoolean done = new AtomicBoolean();
-        return value -> {
-            if (done.compareAndSet(false, true)) {
-                whenDone.accept(value);
-            }
-        };
-    }
-
     public sealed interface Result {}
 
     /** A complete answer, which any program may have given. */
