@@ -128,6 +128,9 @@ final class StatusModel {
 
     void changeMode() {
         isPersistent = !isPersistent;
+        if (isPersistent && report.equals(UNKNOWN)) {
+            report = reports();
+        }
         hasRegistrar = false;
     }
 
