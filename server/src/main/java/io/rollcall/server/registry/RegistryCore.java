@@ -105,9 +105,9 @@ public record RegistryCore(
         budget.report(Share.REGISTRY, () -> replica.bytes() + entries.bytes());
         var max = new RegistryLimits.Configured(config);
         replica.limitBy(new RegistryLimits(
-                max, budget, replica, entries, reader, key -> history.refused(key, replica.author())));
+                max, budget, replica, entries, reader, (key, limit) -> history.refused(key, limit, replica.author())));
         // The proposals record their own refusals, because they know the author.
-        entries.proposals().limitBy(new RegistryLimits(max, budget, replica, entries, reader, key -> {}));
+        entries.proposals().limitBy(new RegistryLimits(max, budget, replica, entries, reader, (key, limit) -> {}));
         Registry registry = new Registry(
                 replica,
                 entries,

@@ -6,6 +6,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.GrowthLimits;
 import io.rollcall.replication.replica.state.RegistryFullException;
+import io.rollcall.replication.replica.state.RegistryFullException.Limit;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.config.Config;
@@ -17,15 +18,14 @@ import io.rollcall.server.registry.read.RegistryReader;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The limits of the registry, for ephemeral instances and persistent entries together: their number, also by namespace,
  * their share of the heap budget, and the size to which one can grow. Thread-safe.
  *
- * @param refused receives the key of each refused instance
+ * @param refused receives the key of each refused instance, and the limit that refused it
  */
 record RegistryLimits(
         Configured max,
@@ -33,7 +33,7 @@ record RegistryLimits(
         Replica replica,
         PersistentEntries entries,
         RegistryReader reader,
-        Consumer<InstanceKey> refused)
+        BiConsumer<InstanceKey, Limit> refused)
         implements GrowthLimits {
     /** Growth of a known instance that counts as a repetition, such as by a longer host name. It may use the reserve. */
     private static final int REPETITION_BYTES = 256;
@@ -65,14 +65,12 @@ record RegistryLimits(
 
     @Override
     public void admit(InstanceKey key, long bytes, boolean isNew, RequestOrigin origin) {
-        String tooMany = isNew ? tooMany(key) : null;
-        if (tooMany != null) {
-            replica.counters().count(ReplicationCounter.REFUSED_FULL);
-            throw refusal(key, tooMany);
+        if (isNew) {
+            admitNew(key);
         }
         boolean usesReserve = origin == RequestOrigin.EUREKA_PEER || (!isNew && bytes <= REPETITION_BYTES);
         if (bytes > (usesReserve ? budget.roomWithReserve() : budget.room(Share.REGISTRY))) {
-            throw refusal(key, budget.refuse(Share.REGISTRY));
+            throw refusal(key, Limit.HEAP, budget.refuse(Share.REGISTRY));
         }
         if (!usesReserve && max.perNamespace > 0) {
             admitToLastPart(key, bytes);
@@ -86,8 +84,10 @@ record RegistryLimits(
         }
         Namespace namespace = Namespace.of(key);
         if (bytes > USUAL_BYTES || isLargest(namespace)) {
+            replica.counters().count(ReplicationCounter.REFUSED_NAMESPACE_FULL);
             throw refusal(
                     key,
+                    Limit.NAMESPACE_HEAP,
                     "limits.instances-per-namespace keeps the last tenth of the registry from "
                             + (bytes > USUAL_BYTES
                                     ? "instances above " + (USUAL_BYTES >> 10) + " KiB"
@@ -109,30 +109,44 @@ record RegistryLimits(
         return replica.recordBytes().of(namespace) + entries.entryBytes().of(namespace);
     }
 
-    /** Names the limit on the number of instances or namespaces that a new instance would pass; null if none. */
-    private @Nullable String tooMany(InstanceKey key) {
+    /** Checks the number of instances and namespaces. */
+    private void admitNew(InstanceKey key) {
         if (replica.size() + entries.size() + entries.proposals().instances() >= max.instances) {
-            return "the registry holds " + max.instances + " instances, as many as limits.instances allows";
+            replica.counters().count(ReplicationCounter.REFUSED_FULL);
+            throw refusal(
+                    key,
+                    Limit.INSTANCES,
+                    "the registry holds " + max.instances + " instances, as many as limits.instances allows");
         }
-        return Namespace.PUBLIC.contains(key) ? null : tooMany(Namespace.of(key));
+        if (!Namespace.PUBLIC.contains(key)) {
+            admitTo(Namespace.of(key), key);
+        }
     }
 
-    private @Nullable String tooMany(Namespace namespace) {
+    private void admitTo(Namespace namespace, InstanceKey key) {
         Map<Namespace, Integer> proposed = entries.proposals().byNamespace();
         if (max.perNamespace > 0
                 && reader.own().size(namespace) + proposed.getOrDefault(namespace, 0) >= max.perNamespace) {
-            return "the namespace " + namespace + " holds " + max.perNamespace
-                    + " instances, as many as limits.instances-per-namespace allows";
+            replica.counters().count(ReplicationCounter.REFUSED_NAMESPACE_FULL);
+            throw refusal(
+                    key,
+                    Limit.NAMESPACE_INSTANCES,
+                    "the namespace " + namespace + " holds " + max.perNamespace
+                            + " instances, as many as limits.instances-per-namespace allows");
         }
         if (reader.own().exists(namespace) || proposed.containsKey(namespace)) {
-            return null;
+            return;
         }
         Set<Namespace> all = new HashSet<>(reader.own().namespaces().keySet());
         all.addAll(proposed.keySet());
-        return all.size() > MAX_NAMESPACES
-                ? "the registry has " + MAX_NAMESPACES
-                        + " namespaces, which is the limit; one ends with its last instance"
-                : null;
+        if (all.size() > MAX_NAMESPACES) {
+            replica.counters().count(ReplicationCounter.REFUSED_NEW_NAMESPACE);
+            throw refusal(
+                    key,
+                    Limit.NAMESPACES,
+                    "the registry has " + MAX_NAMESPACES
+                            + " namespaces, which is the limit; one ends with its last instance");
+        }
     }
 
     @Override
@@ -150,9 +164,9 @@ record RegistryLimits(
         return bytes <= budget.roomForPeers();
     }
 
-    private RegistryFullException refusal(InstanceKey key, String why) {
-        refused.accept(key);
-        return new RegistryFullException(why);
+    private RegistryFullException refusal(InstanceKey key, Limit limit, String why) {
+        refused.accept(key, limit);
+        return new RegistryFullException(limit, why);
     }
 
     @Override

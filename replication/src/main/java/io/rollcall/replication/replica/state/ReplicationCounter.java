@@ -79,6 +79,10 @@ public enum ReplicationCounter {
     OVERRIDE_ENDED,
     /** A new instance was refused, because the registry holds as many as {@code limits.instances} allows. */
     REFUSED_FULL,
+    /** A change was refused because of {@code limits.instances-per-namespace}. */
+    REFUSED_NAMESPACE_FULL,
+    /** A new instance was refused, because the registry has the maximum number of namespaces. */
+    REFUSED_NEW_NAMESPACE,
     /** Self-preservation started to hold back evictions. */
     SELF_PRESERVATION,
     /** An instance that self-preservation held was evicted, because another has replaced it. */

@@ -49,6 +49,8 @@ class SimulatorTest {
         counters.remove(ReplicationCounter.HOLD_EXPIRED.label());
         // The server counts these refusals, before they reach the replica.
         counters.remove(ReplicationCounter.REFUSED_FULL.label());
+        counters.remove(ReplicationCounter.REFUSED_NAMESPACE_FULL.label());
+        counters.remove(ReplicationCounter.REFUSED_NEW_NAMESPACE.label());
         // Only the server has connections and a last list; its AllReadersTest uses both under faults.
         counters.remove(ReplicationCounter.DISCONNECTED.label());
         counters.remove(ReplicationCounter.FORGOTTEN.label());

@@ -46,7 +46,9 @@ record ConflictMetrics(ReplicationCounters counters) implements MetricGroup {
             ReplicationCounter.RENEWED_HOME,
             ReplicationCounter.RENEWED_FORWARDED,
             ReplicationCounter.RENEWED_BATCH,
-            ReplicationCounter.REFUSED_FULL);
+            ReplicationCounter.REFUSED_FULL,
+            ReplicationCounter.REFUSED_NAMESPACE_FULL,
+            ReplicationCounter.REFUSED_NEW_NAMESPACE);
 
     @Override
     public void read(MetricPage page) {

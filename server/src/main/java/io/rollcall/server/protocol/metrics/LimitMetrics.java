@@ -24,7 +24,10 @@ record LimitMetrics(NodeContext node) implements MetricGroup {
 
     private long hits(Key<?> limit) {
         if (limit.equals(Keys.LIMIT_INSTANCES)) {
-            return node.core().replica().counters().of(ReplicationCounter.REFUSED_FULL);
+            return count(ReplicationCounter.REFUSED_FULL);
+        }
+        if (limit.equals(Keys.LIMIT_NAMESPACE_INSTANCES)) {
+            return count(ReplicationCounter.REFUSED_NAMESPACE_FULL);
         }
         HttpPorts http = node.http();
         return http.times().limitHits(limit)
@@ -32,15 +35,22 @@ record LimitMetrics(NodeContext node) implements MetricGroup {
                 + http.connections().limitHits(limit);
     }
 
+    private long count(ReplicationCounter refusal) {
+        return node.core().replica().counters().of(refusal);
+    }
+
     @Override
     public void read(MetricPage page) {
         Metric hits = page.counter(
-                "registry_limit_hits_total", "Refusals by a setting limits.*, whose name follows that prefix", "limit");
+                "registry_limit_hits_total",
+                "Refusals by a setting limits.*, whose name follows that prefix, or by the fixed limit of namespaces",
+                "limit");
         for (Key<?> limit : KeyTable.CORE.all()) {
             if (limit.name().startsWith(PREFIX)) {
                 hits.add(hits(limit), limit.name().substring(PREFIX.length()));
             }
         }
+        hits.add(count(ReplicationCounter.REFUSED_NEW_NAMESPACE), "namespaces");
         page.counter("registry_address_refusals_total", "Registrations that addresses.allow refused")
                 .add(node.registry().addresses().refusals());
         page.counter("registry_tls_handshakes_failed_total", "TLS handshakes with clients that failed")

@@ -85,6 +85,7 @@ public record HistoryResource(Registry registry, String node) {
                 showsAuthor ? textOrNull(event.by()) : null,
                 event.node(node),
                 event.write() == null ? null : event.write().toString(),
-                event.times());
+                event.times(),
+                event.limit() == null ? null : event.limit().name());
     }
 }

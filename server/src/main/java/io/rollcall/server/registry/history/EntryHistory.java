@@ -6,6 +6,7 @@ import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.state.RegistryFullException.Limit;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -52,10 +53,12 @@ public record EntryHistory(InstanceHistory history) {
         return proposal.thenApply(answer -> {
             if (answer instanceof ProposeResult.Committed committed && committed.version() > version) {
                 history.attribute(key, new Dot(LOG, committed.version()), author);
-            } else if (answer instanceof ProposeResult.Full) {
-                history.refused(key, author);
             }
             return answer;
         });
+    }
+
+    public void refused(InstanceKey key, Limit limit, String author) {
+        history.refused(key, limit, author);
     }
 }

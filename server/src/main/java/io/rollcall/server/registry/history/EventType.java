@@ -25,7 +25,7 @@ public enum EventType {
     CONFLICT,
     /** A persistent entry replaced it, or it became ephemeral again. */
     MODE_CHANGED,
-    /** The registry was full, so it could not register. */
+    /** A limit of the registry refused its registration. */
     REFUSED,
     /** The setting {@code addresses.allow} does not permit its address, so it could not register. */
     ADDRESS_REFUSED,

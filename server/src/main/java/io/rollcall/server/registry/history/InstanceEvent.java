@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.history;
 
 import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.replica.state.RegistryFullException.Limit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,8 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param by who caused it; empty if the registry did, or if only another node knows
  * @param write the write by which other nodes learn of the event; null if they do not
  * @param times how often it happened
+ * @param limit the cause of {@link EventType#REFUSED}
  */
-public record InstanceEvent(long atMillis, EventType type, String says, String by, @Nullable Dot write, int times) {
+public record InstanceEvent(
+        long atMillis, EventType type, String says, String by, @Nullable Dot write, int times, @Nullable Limit limit) {
+    InstanceEvent(long atMillis, EventType type, String says, String by, @Nullable Dot write, int times) {
+        this(atMillis, type, says, by, write, times, null);
+    }
+
     /** Returns the name of the node that made the change, or {@code here} if it is this node's own observation. */
     public String node(String here) {
         return write == null || write.writer().equals(EntryHistory.LOG)
@@ -25,10 +32,10 @@ public record InstanceEvent(long atMillis, EventType type, String says, String b
     }
 
     InstanceEvent by(String author) {
-        return new InstanceEvent(atMillis, type, says, author, write, times);
+        return new InstanceEvent(atMillis, type, says, author, write, times, limit);
     }
 
     InstanceEvent times(int all) {
-        return new InstanceEvent(atMillis, type, says, by, write, all);
+        return new InstanceEvent(atMillis, type, says, by, write, all, limit);
     }
 }

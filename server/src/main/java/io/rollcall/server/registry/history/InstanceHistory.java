@@ -3,6 +3,7 @@ package io.rollcall.server.registry.history;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.replica.state.RegistryFullException.Limit;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ public final class InstanceHistory {
     /** The events of an instance that is gone stay this long, unless memory is short. */
     public static final Duration KEPT = Duration.ofDays(1);
 
-    /** How much the heap grows by an event, with the author and the share of the map: 184 bytes for a registration. */
+    /** How much the heap grows by an event, with the author and the share of the map: 192 bytes for a registration. */
     static final int BYTES_PER_EVENT = 200;
 
     /** How many events {@link #comingsAndGoings} returns. */
@@ -151,8 +152,16 @@ public final class InstanceHistory {
     }
 
     /** Records that a limit refused a registration. */
-    public void refused(InstanceKey key, String author) {
-        add(key, EventType.REFUSED, "could not register, because the registry is full", author);
+    public void refused(InstanceKey key, Limit limit, String author) {
+        String says =
+                switch (limit) {
+                    case INSTANCES -> "could not register, because the registry is full";
+                    case NAMESPACE_INSTANCES -> "could not register, because its namespace is full";
+                    case NAMESPACE_HEAP -> "could not register, because the remaining heap budget is reserved";
+                    case NAMESPACES -> "could not register, because the registry has too many namespaces";
+                    case HEAP -> "could not register, because the heap budget is full";
+                };
+        add(key, new InstanceEvent(now(), EventType.REFUSED, says, author, null, 1, limit));
     }
 
     synchronized void add(InstanceKey key, InstanceEvent event) {

@@ -52,7 +52,7 @@ public final class EntryProposals {
                 .map(stated -> EntryFootprint.of(key, stated) - EntryFootprint.of(before))
                 .orElse(0L);
         boolean isNew = before == null && command instanceof Command.Register;
-        return history.attributed(key, before, author, ifAdmitted(key, added, isNew, command));
+        return history.attributed(key, before, author, ifAdmitted(key, added, isNew, command, author));
     }
 
     /**
@@ -82,7 +82,8 @@ public final class EntryProposals {
     }
 
     /** Starts a proposal if the registry has room for {@code added} bytes, and for one more instance if it is new. */
-    private CompletableFuture<ProposeResult> ifAdmitted(InstanceKey key, long added, boolean isNew, Command command) {
+    private CompletableFuture<ProposeResult> ifAdmitted(
+            InstanceKey key, long added, boolean isNew, Command command, String author) {
         PersistentStore store = entries.store();
         if (store == null) {
             return refused();
@@ -93,6 +94,7 @@ public final class EntryProposals {
         try {
             reserve(key, added, isNew);
         } catch (RegistryFullException full) {
+            history.refused(key, full.limit(), author);
             return CompletableFuture.completedFuture(new ProposeResult.Full(String.valueOf(full.getMessage())));
         }
         return store.propose(command).whenComplete((result, failure) -> {

@@ -27,6 +27,7 @@ public record HistoryDocument(
      * @param says what happened, as the end of a sentence about the instance
      * @param by who caused it; null if the registry did, or if the client may not see it
      * @param write the same at all nodes that learned of this write
+     * @param limit the cause of the event {@code REFUSED}
      */
     public record Event(
             @Nullable String id,
@@ -36,5 +37,6 @@ public record HistoryDocument(
             @Nullable String by,
             String node,
             @Nullable String write,
-            int times) {}
+            int times,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String limit) {}
 }

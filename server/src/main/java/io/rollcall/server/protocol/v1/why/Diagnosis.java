@@ -196,8 +196,7 @@ public record Diagnosis(String cause, String next) {
                 switch (last.event()) {
                     case "CANCELLED" ->
                         "Clients cancel their instance when they stop. It is listed again when its client registers.";
-                    case "REFUSED" ->
-                        "Raise limits.instances at every node, or find the application with too many instances: rollcall ls";
+                    case "REFUSED" -> afterRefusal(last.limit(), Namespace.of(key));
                     case "ADDRESS_REFUSED" ->
                         "Give its client an address in these networks, with eureka.instance.ip-address and"
                                 + " prefer-ip-address, or spring.cloud.nacos.discovery.ip. If the address is right, add its"
@@ -212,5 +211,20 @@ public record Diagnosis(String cause, String next) {
                 : ". An instance with this id is " + OtherPlaces.describe(StoredName.of(key), elsewhere);
         String state = last.event().equals("HIDDEN") ? "is hidden. " : "is not registered. ";
         return new Diagnosis(state + ago(last, now) + ", it " + last.withAuthor() + namesake, next);
+    }
+
+    private static String afterRefusal(String limit, Namespace namespace) {
+        String orFind = " at every node, or find the application with too many instances: rollcall ls";
+        String inNamespace = namespace.isPublic() ? "" : " --namespace " + namespace;
+        return switch (limit) {
+            case "INSTANCES" -> "Raise limits.instances" + orFind;
+            case "NAMESPACE_INSTANCES" -> "Raise limits.instances-per-namespace" + orFind + inNamespace;
+            case "NAMESPACE_HEAP" ->
+                "With limits.instances-per-namespace, the last tenth is reserved for small instances of smaller"
+                        + " namespaces. Raise -Xmx in ROLLCALL_JAVA_OPTS" + orFind + inNamespace;
+            case "NAMESPACES" -> "Use an existing namespace, or remove all instances of an unused one.";
+            case "HEAP" -> "Raise -Xmx in ROLLCALL_JAVA_OPTS" + orFind;
+            default -> "See its client's log: the answer 503 names the limit.";
+        };
     }
 }

@@ -22,8 +22,10 @@ import org.jspecify.annotations.Nullable;
  * @param event its name in the API
  * @param says what happened, as the end of a sentence about the instance
  * @param by who caused it; empty if the registry did, or if the client may not see it
+ * @param limit the cause of a refusal; empty if the node does not name one
  */
-public record PastEvent(String id, Instant at, String node, String event, String says, Optional<String> by, int times) {
+public record PastEvent(
+        String id, Instant at, String node, String event, String says, Optional<String> by, int times, String limit) {
     private static PastEvent read(HistoryDocument.Event event) {
         return new PastEvent(
                 Objects.toString(event.id(), ""),
@@ -32,7 +34,8 @@ public record PastEvent(String id, Instant at, String node, String event, String
                 event.event(),
                 Words.printable(event.says()),
                 Optional.ofNullable(event.by()).map(Words::printable),
-                event.times());
+                event.times(),
+                Objects.toString(event.limit(), ""));
     }
 
     /**
