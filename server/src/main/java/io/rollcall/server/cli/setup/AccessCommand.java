@@ -11,7 +11,6 @@ import io.rollcall.server.platform.access.GeneratedSecret;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.files.UpdateLock;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -117,11 +116,7 @@ public final class AccessCommand {
         }
 
         private void add(AccessFile.Entry entry, Console console) {
-            change(
-                    file,
-                    console,
-                    () -> Files.notExists(file) ? AccessFile.EMPTY : AccessFile.read(file),
-                    before -> before.with(entry));
+            change(file, console, () -> AccessFile.readOrNew(file), before -> before.with(entry));
         }
     }
 

@@ -4,6 +4,7 @@ import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.files.PrivateFile;
 import io.rollcall.server.platform.files.TextFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,8 +50,22 @@ public final class AccessFile {
      * @throws InvalidConfigException if the file cannot be read or has a wrong line; names the line and the cause
      */
     public static AccessFile read(Path file) {
+        return parse(file, readLines(file));
+    }
+
+    /** Like {@link #read}, but a missing or empty file counts as a new one. */
+    public static AccessFile readOrNew(Path file) {
+        List<String> texts = Files.notExists(file) ? List.of() : readLines(file);
+        return isBlank(texts) ? EMPTY : parse(file, texts);
+    }
+
+    private static boolean isBlank(List<String> texts) {
+        return texts.stream().allMatch(String::isBlank);
+    }
+
+    private static List<String> readLines(Path file) {
         try {
-            return parse(file, text(file).lines());
+            return text(file).lines();
         } catch (IOException unreadable) {
             throw new InvalidConfigException(file + " cannot be read: " + TextFile.reason(unreadable));
         }
@@ -80,7 +95,7 @@ public final class AccessFile {
                 throw new InvalidConfigException(file + ", line " + number + ": " + wrong.getMessage());
             }
         }
-        if (texts.stream().allMatch(String::isBlank)) {
+        if (isBlank(texts)) {
             // An editor or a full disk can leave an empty file. A file without names has a comment.
             throw new InvalidConfigException(file + ", line 1: the file is empty; 'rollcall access add' adds a name");
         }

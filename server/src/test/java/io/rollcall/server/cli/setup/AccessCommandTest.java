@@ -62,6 +62,20 @@ class AccessCommandTest {
     }
 
     @Test
+    void only_add_accepts_an_empty_file() throws IOException {
+        for (String empty : List.of("", " \r\n\n")) {
+            Files.writeString(file(), empty);
+            access("list").expect(2);
+
+            access("add", "ops", "admin").expect(0);
+
+            assertThat(access("list").out()).hasLineCount(1).startsWith("ops");
+            access("remove", "ops").expect(0);
+            access("list").expect(0);
+        }
+    }
+
+    @Test
     void a_secret_is_changed_by_adding_one_and_removing_the_old_one() {
         String first = access("add", "orders", "register=ORDERS*").out().strip();
         access("add", "ops", "admin");
