@@ -149,6 +149,9 @@ public record ClusterReport(
         if (peer.link() == Link.ONE_WAY) {
             return "the setting 'peers' of " + there + ", which must name " + self + ", and the firewall between them";
         }
+        String setting = here(String.join(", ", entries(peer.address())));
+        // An earlier answer shows that the setting has the right address.
+        boolean hasAnswered = peer.node().isPresent();
         return switch (peer.cause()) {
             case WRONG_SECRET -> "the setting 'cluster-secret-file' of both nodes: the files must be equal";
             case SAME_NAME -> "the setting 'name' of " + there + " and of the other process with that name";
@@ -157,11 +160,13 @@ public record ClusterReport(
             case UNTRUSTED_CERTIFICATE -> "the setting 'tls.trusted-file' of " + self;
             case INVALID_CERTIFICATE -> "the setting 'tls.certificates-file' of " + there;
             case LARGE_MESSAGES_LOST -> "the MTU between " + self + " and " + there;
-            case UNKNOWN_HOST -> "DNS at " + self + ", and " + here(String.join(", ", entries(peer.address())));
+            case UNKNOWN_HOST -> "DNS at " + self + ", and " + setting;
             case CONNECT_TIMEOUT ->
-                "the host of " + there + ", the network to it, and " + here(String.join(", ", entries(peer.address())));
-            case REFUSED, NEEDS_TLS, SPEAKS_NO_TLS, ANSWER_TIMEOUT, OTHER ->
-                here(String.join(", ", entries(peer.address())));
+                "the host of " + there
+                        + (hasAnswered ? ", and the network to it" : ", the network to it, and " + setting);
+            case REFUSED, ANSWER_TIMEOUT, OTHER ->
+                hasAnswered ? "the process and the log of " + there + ", and the network to it" : setting;
+            case NEEDS_TLS, SPEAKS_NO_TLS -> setting;
         };
     }
 

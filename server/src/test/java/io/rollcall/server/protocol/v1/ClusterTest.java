@@ -91,7 +91,7 @@ class ClusterTest {
         assertThat(cluster.at("/mesh").findValuesAsText("look"))
                 .containsExactly(
                         "the setting 'peers' of node a (file /etc/rollcall.yaml), entry dns:e:1",
-                        "the setting 'peers' of node a (file /etc/rollcall.yaml), entry http://b:1",
+                        "the process and the log of node b, and the network to it",
                         "the setting 'peers' of node c, which must name node a, and the firewall between them",
                         "the setting 'peers' of node a (file /etc/rollcall.yaml), entry http://d:1");
         assertThat(cluster.at("/nodes/2/vouchedMillisAgo").isNull()).isTrue();
