@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.config;
 
+import io.rollcall.server.platform.config.rules.ListSpelling;
 import io.rollcall.server.platform.files.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +57,10 @@ final class ConfigFile {
                         + ") is given twice: as a whole, and as " + name + "; write all its entries in one form");
             }
             String[] path = name.substring(owner.name().length() + 1).split("\\.", 2);
-            String words = path.length == 1 ? given.withoutComment() : option(path[1], given.withoutComment());
+            String items = ListSpelling.plain(given.withoutComment(), ",");
+            // An entry or option needs a value, so empty brackets stay literal.
+            String value = items.isEmpty() ? given.withoutComment() : items;
+            String words = path.length == 1 ? value : option(path[1], value);
             entriesByKey
                     .computeIfAbsent(owner.name(), key -> new LinkedHashMap<>())
                     .merge(path[0], words, (earlier, more) -> earlier + " " + more);

@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.config;
 
+import io.rollcall.server.platform.config.rules.ListSpelling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,9 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Replaces what people know from shells and from Spring: {@code ~/} at the start of a path, {@code ${VARIABLE}} and a
- * trailing {@code # comment}. Earlier releases took these literally. A value stays literal, with a warning, if a node
- * may depend on that.
+ * Replaces what people know from shells, Spring and YAML: {@code ~/} at the start of a path, {@code ${VARIABLE}}, a
+ * trailing {@code # comment}, and a list in brackets. Earlier releases took these literally. A value stays literal, with
+ * a warning, if a node may depend on that.
  */
 record ValueExpansion(Map<String, String> environment, List<String> warnings) {
     /** {@code ${NAME}}, or with a default {@code ${NAME:text}} as in Spring and {@code ${NAME:-text}} as in shells. */
@@ -24,17 +25,25 @@ record ValueExpansion(Map<String, String> environment, List<String> warnings) {
     /** Any text is valid here, and stored data or other servers depend on each character. */
     private static final Set<Key<?>> FREE_TEXT = Set.of(Keys.RAFT_CLUSTER, Keys.HEALTH_CHECKS);
 
+    /** These lists allow any character in a name, so only a warning shows a stray bracket or quote. */
+    private static final Set<Key<?>> NAME_LISTS = Set.of(Keys.FALLBACK_EXCEPT, Keys.PERSISTENT_APPLICATIONS);
+
+    private static final Pattern LIST_MARK = Pattern.compile("[\\[\\]\"']");
+
     RawValue replace(Key<?> key, RawValue given) {
         String literal = given.text();
         if (literal == null) {
             return given;
         }
         String uncommented = given.withoutComment();
-        String meant = NamedPaths.map(key, withVariables(uncommented), this::withHome);
+        String meant = NamedPaths.map(key, withPlainList(key, withVariables(uncommented)), this::withHome);
         Matcher unset = VARIABLE.matcher(meant);
         if (unset.find()) {
             warn(key, given, "the variable " + unset.group(1) + " is not set");
             return given;
+        }
+        if (NAME_LISTS.contains(key) && LIST_MARK.matcher(meant).find()) {
+            warn(key, given, "a bracket or quote counts as part of a name. Write the list as A, B");
         }
         if (meant.equals(literal)) {
             return given;
@@ -60,6 +69,10 @@ record ValueExpansion(Map<String, String> environment, List<String> warnings) {
         });
     }
 
+    private static String withPlainList(Key<?> key, String text) {
+        return key.kind().isList() ? ListSpelling.plain(text, key.kind().separator) : text;
+    }
+
     private String withHome(String path) {
         String home = environment.getOrDefault("HOME", System.getProperty("user.home", "~"));
         return HOME.matcher(path).replaceFirst(Matcher.quoteReplacement(home));
@@ -67,11 +80,11 @@ record ValueExpansion(Map<String, String> environment, List<String> warnings) {
 
     /** Returns why the literal value stays; empty if it does not. */
     private static String reasonToKeep(Key<?> key, String literal, String meant) {
-        if (FREE_TEXT.contains(key)) {
+        if (FREE_TEXT.contains(key) && !meant.equals(withPlainList(key, literal))) {
             return "this key has no variables, and no comment after its value. Remove what is not meant as text";
         }
         if (!meant.isEmpty() && !key.allows(meant)) {
-            return "with its variables replaced and without its comment, the value is not allowed";
+            return "with its variables replaced and without its comment, brackets and quotes, the value is not allowed";
         }
         List<String> replaced = NamedPaths.of(key, meant);
         return NamedPaths.of(key, literal).stream()

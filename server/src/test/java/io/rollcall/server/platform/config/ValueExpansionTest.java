@@ -45,12 +45,17 @@ class ValueExpansionTest {
                 "data-dir|/srv/~/x|/srv/~/x",
                 "access.file|~/access|/home/ann/access",
                 "peers|http://b:1, file:~/peers|http://b:1, file:/home/ann/peers",
+                "peers|[file:~/peers, http://[::1]:${PORT}] # ours|file:/home/ann/peers,http://[::1]:9000",
+                "fallback-except|[*-DB, KAFKA]|*-DB,KAFKA",
+                "fallback-except|'*-DB', 'KAFKA'|*-DB,KAFKA",
+                "health.allow|[::1], [::2]|[::1], [::2]",
+                "raft.cluster|[east]|[east]",
                 "port|${PORT:8761}|9000",
                 "port|${OTHER:8762}|8762",
                 "port|${OTHER:-8763} # as in a shell|8763",
                 "bind|127.0.0.1 # local|127.0.0.1"
             })
-    void home_variables_and_comments_are_understood(String key, String written, String meant) {
+    void home_variables_comments_and_lists_are_understood(String key, String written, String meant) {
         assertThat(replaced(key, written)).isEqualTo(meant);
         assertThat(warnings).isEmpty();
     }
@@ -60,6 +65,8 @@ class ValueExpansionTest {
             delimiter = '|',
             value = {
                 "data-dir|${DISK}/x|the variable DISK is not set",
+                "fallback-except|[*-DB, KAFKA|a bracket or quote counts as part of a name",
+                "persistent.applications|[DB, \"\"]|with its variables replaced and without its comment, brackets",
                 "raft.cluster|east # of the river|this key has no variables, and no comment",
                 "health.checks|A: http header=X-Key:${PORT}|this key has no variables, and no comment"
             })

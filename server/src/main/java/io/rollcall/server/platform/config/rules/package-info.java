@@ -1,4 +1,4 @@
-/** Settings whose rules apply to namespaces. */
+/** The syntax of settings with several parts: lists, and rules that apply to namespaces. */
 @NullMarked
 package io.rollcall.server.platform.config.rules;
 
