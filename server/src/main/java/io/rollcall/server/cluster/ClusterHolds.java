@@ -110,6 +110,12 @@ public final class ClusterHolds {
         }
     }
 
+    /** Whether any node holds an instance. The holds of other nodes count only with a follower. Thread-safe. */
+    public boolean isHeld(InstanceKey key) {
+        return core.registry().isHeld(key)
+                || last.all().getOrDefault(StoredName.of(key), Set.of()).contains(key.id());
+    }
+
     /** False while a starting node would rank instances as living that its peers know to be held. */
     public boolean mayBeRead() {
         return isKnown || !hasFallbacks;

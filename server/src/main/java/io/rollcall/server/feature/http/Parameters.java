@@ -14,6 +14,10 @@ public final class Parameters {
     /** Query parameter for the mode of an instance, with the same name as in Nacos. */
     public static final String EPHEMERAL = "ephemeral";
 
+    /** The longest time that one request of a drain waits for watchers. */
+    public static final Duration LONGEST_DRAIN = Duration.ofSeconds(60);
+
+    private static final Duration DEFAULT_DRAIN = Duration.ofSeconds(10);
     private static final Duration SHORTEST_WAIT = Duration.ofSeconds(1);
 
     private Parameters() {}
@@ -58,6 +62,10 @@ public final class Parameters {
         } catch (IllegalArgumentException wrong) {
             throw ProblemException.badRequest("wait is a time such as 10s, from 1s to " + longest.toSeconds() + "s");
         }
+    }
+
+    public static Duration drainWait(@Nullable String text) {
+        return wait(text, DEFAULT_DRAIN, LONGEST_DRAIN);
     }
 
     public static InstanceStatus status(String parameter, @Nullable String name) {

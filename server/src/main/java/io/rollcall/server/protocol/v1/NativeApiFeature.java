@@ -6,6 +6,8 @@ import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.v1.callers.CallersResource;
+import io.rollcall.server.protocol.v1.hosts.HostsResource;
+import io.rollcall.server.protocol.v1.hosts.SelectionResource;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.read.RegistryReader;
 import java.time.InstantSource;
@@ -41,6 +43,8 @@ public final class NativeApiFeature implements Feature {
                 callers,
                 new ValuesResource(registry, reader),
                 new ProtectionResource(registry),
+                new SelectionResource(node),
+                new HostsResource(node),
                 new RaftResource(node.core().entries()),
                 new BackupResource(
                         registry, node.core().entries(), reader.pins().all(), wall),

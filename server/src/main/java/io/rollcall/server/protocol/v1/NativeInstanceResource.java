@@ -47,8 +47,6 @@ import org.jspecify.annotations.Nullable;
 @Path(NativeApiFeature.BASE + "/instances/{app}/{id}")
 public record NativeInstanceResource(
         Registry registry, InstanceResponses responses, InstantSource wall, DeliveryTracker drains, NodeState state) {
-    private static final Duration DEFAULT_DRAIN = Duration.ofSeconds(10);
-    private static final Duration LONGEST_DRAIN = Duration.ofSeconds(60);
 
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true, worksWithoutEntries = true)
@@ -147,7 +145,7 @@ public record NativeInstanceResource(
             @QueryParam("wait") @Nullable String wait,
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral) {
         InstanceKey key = asked.key();
-        Duration atMost = Parameters.wait(wait, DEFAULT_DRAIN, LONGEST_DRAIN);
+        Duration atMost = Parameters.drainWait(wait);
         Change change = new Change.SetOverride(
                 key, InstanceStatus.OUT_OF_SERVICE, Parameters.mode(ephemeral), Precondition.NONE);
         return apply(change, asked).thenCompose(outcome -> {

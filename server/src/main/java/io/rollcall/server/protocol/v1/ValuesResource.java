@@ -2,8 +2,6 @@ package io.rollcall.server.protocol.v1;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.rollcall.client.model.Destination;
-import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
@@ -22,6 +20,7 @@ import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.ValuesDocument;
+import io.rollcall.server.protocol.v1.hosts.InstanceSelector;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.Outcome;
@@ -74,12 +73,11 @@ public record ValuesResource(Registry registry, RegistryReader reader) {
         requireSelection(Objects.requireNonNullElse(request.getQueryString(), ""), id, where);
         ValueEdit edit = edit(RequestBodies.document(request, body));
         String name = InstanceKey.appName(app);
-        Predicate<Instance> matches =
-                where.stream().map(ValuesResource::condition).reduce(any -> true, Predicate::and);
+        Predicate<LiveInstance> matches = InstanceSelector.parse(where);
         Caller caller = HttpCallers.client(request.getRequest());
         Admission.audit(request.getRequest(), () -> "set " + edit.set() + ", remove " + edit.removed());
         List<InstanceKey> keys = candidates(namespace, name, id).stream()
-                .filter(each -> matches.test(each.encoded().instance()))
+                .filter(matches)
                 .map(LiveInstance::key)
                 .toList();
         List<String> changed = new ArrayList<>();
@@ -126,21 +124,6 @@ public record ValuesResource(Registry registry, RegistryReader reader) {
         if (outcome.isSuccess()) {
             changed.add(key.id());
         }
-    }
-
-    private static Predicate<Instance> condition(String text) {
-        int equals = text.indexOf('=');
-        if (equals < 1) {
-            throw ProblemException.badRequest(
-                    "where is '" + Excerpt.of(text) + "'; use host=NAME, zone=NAME, or KEY=VALUE for metadata");
-        }
-        String name = text.substring(0, equals).strip();
-        String value = text.substring(equals + 1).strip();
-        return switch (name) {
-            case "host" -> each -> value.equalsIgnoreCase(each.hostName()) || value.equalsIgnoreCase(each.ipAddr());
-            case "zone" -> each -> Destination.of(each).isIn(value);
-            default -> each -> value.equals(each.metadata().get(name));
-        };
     }
 
     private static ValueEdit edit(byte[] body) {

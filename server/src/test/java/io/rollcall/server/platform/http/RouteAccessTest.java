@@ -80,6 +80,12 @@ class RouteAccessTest {
             register DELETE /api/v1/instances/{app}/{id}/override
             register PATCH /api/v1/applications/{app}/values
             register POST /api/v1/instances/{app}/{id}/drain ?wait=1s
+            read     GET /api/v1/instances
+            read     GET /api/v1/hosts
+            read     GET /api/v1/hosts/{host}/drain
+            register POST /api/v1/hosts/{host}/drain
+            read     GET /api/v1/hosts/{host}/undrain
+            register POST /api/v1/hosts/{host}/undrain
             register POST /api/v1/instances/{app}/{id}/mode ?ephemeral=true
             register DELETE /api/v1/instances/{app}/{id}
             register PUT /api/v1/instances/{app}/{id}
@@ -141,6 +147,9 @@ class RouteAccessTest {
                             .replace("{base}", "eureka")
                             .replace("{kind}/{vip}", "vips/orders")
                             .replace("{app}", "orders")
+                            .replace(
+                                    "{host}",
+                                    LocalNode.instance("ORDERS", "o-1").hostName())
                             .replace("{id}", "o-1")
                             .replace("{rest}", "v1/batch")
                     + query;

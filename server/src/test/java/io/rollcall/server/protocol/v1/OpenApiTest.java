@@ -62,6 +62,9 @@ class OpenApiTest {
     private static final String VALUES = "/api/v1/applications/{app}/values";
     private static final String ONE = "/api/v1/instances/{app}/{id}";
 
+    private static final String HOST = "/api/v1/hosts/{host}";
+    private static final String HELD_HOST =
+            "/api/v1/hosts/" + LocalNode.instance("HELD", "held-1").hostName();
     private static final String PAPER = InstanceBody.up("PAPER", "p-1").json();
     private static final String LEASED = InstanceBody.up("LEASED", "p-1").json();
 
@@ -136,6 +139,15 @@ class OpenApiTest {
             new Call("DELETE", ONE, "/api/v1/instances/PAPER/p-1?ephemeral=true", "", 409),
             new Call("DELETE", ONE, "/api/v1/instances/PAPER/p-1", "", 200),
             new Call("DELETE", ONE, "/api/v1/instances/LEASED/p-1", "", 204),
+            new Call("GET", "/api/v1/instances", "/api/v1/instances", "", 200),
+            new Call("GET", "/api/v1/instances", "/api/v1/instances?after=x", "", 400),
+            new Call("GET", "/api/v1/hosts", "/api/v1/hosts", "", 200),
+            new Call("GET", HOST + "/drain", HELD_HOST + "/drain", "", 200),
+            new Call("GET", HOST + "/drain", "/api/v1/hosts/none/drain", "", 404),
+            new Call("POST", HOST + "/drain", HELD_HOST + "/drain?plan=old", "", 412),
+            new Call("POST", HOST + "/drain", HELD_HOST + "/drain?take-last=true", "", 200),
+            new Call("GET", HOST + "/undrain", HELD_HOST + "/undrain", "", 200),
+            new Call("POST", HOST + "/undrain", HELD_HOST + "/undrain", "", 200),
             new Call("GET", "/api/v1/raft", "/api/v1/raft", "", 200),
             new Call("POST", "/api/v1/raft/members", "/api/v1/raft/members?member=b@127.0.0.1:1", "", 409),
             new Call("POST", "/api/v1/raft/members", "/api/v1/raft/members?member=b", "", 400),

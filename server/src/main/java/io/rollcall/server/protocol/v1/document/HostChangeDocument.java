@@ -1,0 +1,66 @@
+package io.rollcall.server.protocol.v1.document;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The preview or the result of a drain or an undrain of a host.
+ *
+ * @param plan identifies the changes of a preview, so that the action can require the same ones
+ * @param lastOf the applications that lose their last living instance, for display
+ * @param steps the number of instances by {@link Step}, also of those beyond the limit of {@code instances}
+ * @param remaining the number of instances that need the change, and do not get it
+ * @param seesAllNamespaces if false, the host may have instances that the caller may not read
+ * @param deliveries which watchers know of a drain, by namespace; empty in a preview and after an undrain
+ */
+public record HostChangeDocument(
+        String host,
+        @JsonProperty(required = true) String plan,
+        List<String> lastOf,
+        Map<String, Integer> steps,
+        int remaining,
+        boolean seesAllNamespaces,
+        List<Row> instances,
+        Map<String, DrainDocument> deliveries) {
+
+    /** What the request does with an instance. Programs read the names. */
+    public enum Step {
+        CHANGE,
+        /** It has the wanted state at this node. */
+        ALREADY,
+        /** It keeps an override that is no drain. */
+        OTHER_OVERRIDE,
+        FORBIDDEN,
+        OTHER_NAMESPACE,
+        /** It has not registered this host, but shares a host name or an IP address with an instance that has. */
+        OTHER_NAME,
+        /** It belongs to another registry. */
+        REMOTE,
+        /** It left the registry during the request. */
+        GONE,
+        FAILED
+    }
+
+    /**
+     * One instance.
+     *
+     * @param step the name of a {@link Step}
+     * @param remains whether it needs the change, and does not get it
+     * @param problem why the change has failed
+     */
+    public record Row(SelectionDocument.Located instance, String step, boolean remains, @Nullable String problem) {
+        public boolean has(Step wanted) {
+            return step.equals(wanted.name());
+        }
+    }
+
+    public int count(Step step) {
+        return steps.getOrDefault(step.name(), 0);
+    }
+
+    public HostChangeDocument with(Map<String, DrainDocument> reports) {
+        return new HostChangeDocument(host, plan, lastOf, steps, remaining, seesAllNamespaces, instances, reports);
+    }
+}

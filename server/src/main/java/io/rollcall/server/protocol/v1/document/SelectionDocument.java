@@ -1,0 +1,30 @@
+package io.rollcall.server.protocol.v1.document;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One page of the instances that match a selector, sorted by application and id.
+ *
+ * @param next the parameter {@code after} for the next page; null on the last page
+ */
+public record SelectionDocument(List<Located> instances, @Nullable String next) {
+
+    /**
+     * An instance and where it runs.
+     *
+     * @param address what callers connect to, with the port
+     * @param held whether any node keeps the instance beyond its lease
+     */
+    public record Located(
+            String namespace,
+            String app,
+            String id,
+            String host,
+            @Nullable String zone,
+            String address,
+            String status,
+            @Nullable String overriddenStatus,
+            String mode,
+            boolean held) {}
+}

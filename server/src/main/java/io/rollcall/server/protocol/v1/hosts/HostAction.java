@@ -1,0 +1,35 @@
+package io.rollcall.server.protocol.v1.hosts;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.protocol.v1.document.HostChangeDocument.Step;
+import io.rollcall.server.registry.Change;
+import io.rollcall.server.registry.Precondition;
+
+/** What a drain and an undrain of a host do with one instance. */
+enum HostAction {
+    DRAIN,
+    UNDRAIN;
+
+    /** A drain keeps an override such as DOWN. If it replaced that, the undrain would put the instance into service. */
+    Step step(LiveInstance instance) {
+        return switch (instance.overriddenStatus()) {
+            case UNKNOWN -> this == DRAIN ? Step.CHANGE : Step.ALREADY;
+            case OUT_OF_SERVICE -> this == DRAIN ? Step.ALREADY : Step.CHANGE;
+            case UP -> this == DRAIN ? Step.CHANGE : Step.OTHER_OVERRIDE;
+            default -> Step.OTHER_OVERRIDE;
+        };
+    }
+
+    /** Whether the operator must hear of an instance that does not get the change. */
+    boolean isNeededBy(LiveInstance instance) {
+        return step(instance) == Step.CHANGE && (this == UNDRAIN || instance.status() != InstanceStatus.OUT_OF_SERVICE);
+    }
+
+    Change change(InstanceKey key, Precondition precondition) {
+        return this == DRAIN
+                ? new Change.SetOverride(key, InstanceStatus.OUT_OF_SERVICE, null, precondition)
+                : new Change.ClearOverride(key, null, precondition);
+    }
+}

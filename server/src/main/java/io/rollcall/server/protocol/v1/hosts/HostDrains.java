@@ -1,0 +1,177 @@
+package io.rollcall.server.protocol.v1.hosts;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.raft.entry.PersistentEntry;
+import io.rollcall.replication.replica.state.InstanceKind;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.protocol.v1.document.DrainDocument;
+import io.rollcall.server.protocol.v1.document.HostChangeDocument;
+import io.rollcall.server.protocol.v1.document.HostChangeDocument.Step;
+import io.rollcall.server.protocol.v1.hosts.HostPlan.Item;
+import io.rollcall.server.registry.Outcome;
+import io.rollcall.server.registry.Precondition;
+import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.watch.DeliveryTracker;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Plans and applies the drains and undrains of hosts. It does so under one lock, so that two drains at this node cannot
+ * each count on the other host's instances. Thread-safe.
+ */
+final class HostDrains {
+    private final Registry registry;
+    private final Inventory inventory;
+    private final DeliveryTracker deliveries;
+
+    /** The instances whose drain waits for the log. They no longer count as living. */
+    private final Set<InstanceKey> leaving = ConcurrentHashMap.newKeySet();
+
+    /** @param seq the position of the change in the log; 0 if it has none */
+    private record Result(Item item, long seq) {}
+
+    HostDrains(Registry registry, Inventory inventory, DeliveryTracker deliveries) {
+        this.registry = registry;
+        this.inventory = inventory;
+        this.deliveries = deliveries;
+    }
+
+    HostChangeDocument preview(HostRequest request) {
+        HostPlan plan = plan(request, HostSearch.of(inventory, request));
+        return plan.document(plan.items(), inventory);
+    }
+
+    /**
+     * Changes all instances at once, so that a failure delays and prevents no other change.
+     *
+     * @param approval throws if nothing may change
+     * @param wait how long a drain waits for watchers
+     */
+    CompletableFuture<HostChangeDocument> perform(HostRequest request, Consumer<HostPlan> approval, Duration wait) {
+        HostSearch found = HostSearch.of(inventory, request);
+        HostPlan plan;
+        List<CompletableFuture<Result>> results;
+        synchronized (this) {
+            plan = plan(request, found);
+            approval.accept(plan);
+            // Real changes go first, so that a repetition makes progress if the log's queue has overflowed.
+            results = plan.items().stream()
+                    .sorted(Comparator.comparing(Item::step))
+                    .map(item -> apply(request, item))
+                    .toList();
+        }
+        return all(results).thenCompose(done -> {
+            HostChangeDocument document =
+                    plan.document(done.stream().map(Result::item).toList(), inventory);
+            return request.action() == HostAction.DRAIN
+                    ? deliver(done, wait).thenApply(document::with)
+                    : CompletableFuture.completedFuture(document);
+        });
+    }
+
+    private HostPlan plan(HostRequest request, HostSearch found) {
+        List<Item> items = Stream.concat(
+                        found.onHost().stream().flatMap(each -> item(request, each).stream()),
+                        found.neighbours().stream().map(each -> untouched(each, Step.OTHER_NAME)))
+                .toList();
+        return new HostPlan(request, items, request.action() == HostAction.DRAIN ? lastOf(items) : List.of());
+    }
+
+    /** Reads the instance again, because the search ran outside the lock. Empty if it has left the host. */
+    private Optional<Item> item(HostRequest request, LiveInstance found) {
+        InstanceKey key = found.key();
+        if (isRemote(key) || !request.covers(Namespace.of(key))) {
+            return Optional.of(untouched(found, Step.OTHER_NAMESPACE));
+        }
+        if (!request.mayChange(key)) {
+            return Optional.of(untouched(found, Step.FORBIDDEN));
+        }
+        PersistentEntry entry = registry.entry(key);
+        Precondition unchanged = entry == null ? Precondition.NONE : Precondition.version(entry.version());
+        return Optional.ofNullable(registry.own(key))
+                .filter(now -> Inventory.placement(now).isOn(request.host()))
+                .map(now -> new Item(now, unchanged, request.action().step(now), null));
+    }
+
+    private Item untouched(LiveInstance instance, Step reason) {
+        return new Item(instance, Precondition.NONE, isRemote(instance.key()) ? Step.REMOTE : reason, null);
+    }
+
+    private boolean isRemote(InstanceKey key) {
+        return inventory.reader().isRemote(Namespace.of(key));
+    }
+
+    /** A remembered instance is no replacement, because nobody knows whether it still runs. */
+    private List<StoredName> lastOf(List<Item> items) {
+        List<InstanceKey> taken = items.stream()
+                .filter(item -> item.step() == Step.CHANGE && inventory.isLiving(item.instance()))
+                .map(Item::key)
+                .toList();
+        Set<InstanceKey> lost = new HashSet<>(leaving);
+        lost.addAll(taken);
+        Predicate<LiveInstance> survives = other ->
+                !lost.contains(other.key()) && other.kind() != InstanceKind.REMEMBERED && inventory.isLiving(other);
+        return taken.stream()
+                .map(StoredName::of)
+                .distinct()
+                .filter(application -> inventory.instances(application).noneMatch(survives))
+                .toList();
+    }
+
+    private CompletableFuture<Result> apply(HostRequest request, Item item) {
+        if (!item.isWritten()) {
+            return CompletableFuture.completedFuture(new Result(item, 0));
+        }
+        InstanceKey key = item.key();
+        CompletableFuture<Outcome> change = write(request, item).settled();
+        if (request.action() == HostAction.DRAIN && leaving.add(key)) {
+            change = change.whenComplete((outcome, failure) -> leaving.remove(key));
+        }
+        return change.thenApply(outcome -> new Result(
+                item.after(outcome, registry.own(key)),
+                outcome instanceof Outcome.Committed committed ? committed.seq() : 0));
+    }
+
+    /** The registry throws if an entry has just become ephemeral. The other instances must still get their change. */
+    private Outcome write(HostRequest request, Item item) {
+        try {
+            return registry.apply(request.action().change(item.key(), item.precondition()), request.caller());
+        } catch (InvalidInstanceException changed) {
+            return new Outcome.Refused(Outcome.Reason.PRECONDITION_FAILED, String.valueOf(changed.getMessage()));
+        }
+    }
+
+    /** One wait covers all changes of a namespace. The waits of several namespaces run at the same time. */
+    private CompletableFuture<Map<String, DrainDocument>> deliver(List<Result> results, Duration wait) {
+        long seq = results.stream().mapToLong(Result::seq).max().orElse(0);
+        Map<String, DrainDocument> reports = new ConcurrentSkipListMap<>();
+        List<CompletableFuture<Void>> waits = results.stream()
+                .filter(result -> result.item.isHandled())
+                .map(result -> Namespace.of(result.item.key()))
+                .distinct()
+                .map(namespace -> deliveries
+                        .begin(namespace, seq, wait)
+                        .thenAccept(report -> reports.put(namespace.name(), DrainDocument.of(report))))
+                .toList();
+        return all(waits).thenApply(done -> reports);
+    }
+
+    private static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> parts) {
+        return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> parts.stream().map(CompletableFuture::join).toList());
+    }
+}

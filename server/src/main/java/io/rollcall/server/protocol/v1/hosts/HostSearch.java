@@ -1,0 +1,78 @@
+package io.rollcall.server.protocol.v1.hosts;
+
+import io.rollcall.client.wire.Excerpt;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.config.NearNames;
+import io.rollcall.server.platform.http.reply.ProblemCode;
+import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.platform.network.Placement;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The instances of a host in some namespaces.
+ *
+ * @param neighbours instances that have not registered the host, but share a host name or an IP address with one that has.
+ *     They may run elsewhere, because containers on different machines can have the same address
+ */
+record HostSearch(List<LiveInstance> onHost, List<LiveInstance> neighbours) {
+
+    /** Throws a {@link ProblemException} if the host has no instance, so that a misspelled host never looks drained. */
+    static HostSearch of(Inventory inventory, HostRequest request) {
+        List<Namespace> namespaces = inventory.reader().own().namespaces().keySet().stream()
+                .filter(request::mayRead)
+                .toList();
+        Supplier<Stream<LiveInstance>> all = () -> namespaces.stream().flatMap(inventory::instances);
+        String host = request.host();
+        List<LiveInstance> onHost = matching(all.get(), placement -> placement.isOn(host));
+        if (onHost.isEmpty()) {
+            throw unknown(request, identifiers(all.get()));
+        }
+        Set<String> aliases =
+                identifiers(onHost.stream()).filter(name -> !name.equals(host)).collect(Collectors.toSet());
+        Predicate<Placement> isNeighbour =
+                placement -> (aliases.contains(placement.hostName()) || aliases.contains(placement.ipAddr()))
+                        && !placement.isOn(host);
+        return new HostSearch(onHost, aliases.isEmpty() ? List.of() : matching(all.get(), isNeighbour));
+    }
+
+    private static List<LiveInstance> matching(Stream<LiveInstance> instances, Predicate<Placement> wanted) {
+        return instances.filter(each -> wanted.test(Inventory.placement(each))).toList();
+    }
+
+    private static Stream<String> identifiers(Stream<LiveInstance> instances) {
+        return instances
+                .map(Inventory::placement)
+                .flatMap(Placement::identifiers)
+                .filter(name -> name.length() <= Inventory.MAX_TEXT);
+    }
+
+    /** Suggests only a name with the same digits, because web-4 is another machine than web-3. */
+    private static ProblemException unknown(HostRequest request, Stream<String> known) {
+        String host = request.host();
+        String digits = digits(host);
+        List<String> candidates = known.filter(
+                        name -> name.startsWith(host + ".") || digits(name).equals(digits))
+                .distinct()
+                .limit(Inventory.MAX_LISTED)
+                .toList();
+        return new ProblemException(
+                ProblemCode.NO_SUCH_HOST,
+                "no instance" + (request.mayReadAll() ? "" : " that this login may read")
+                        + " has the host name or IP address '" + Excerpt.of(host) + "'"
+                        + NearNames.nearest(host, candidates)
+                                .map(name -> "; did you mean " + name + "?")
+                                .orElse(""));
+    }
+
+    private static String digits(String name) {
+        StringBuilder digits = new StringBuilder();
+        name.chars().filter(Character::isDigit).forEach(digits::appendCodePoint);
+        return digits.toString();
+    }
+}

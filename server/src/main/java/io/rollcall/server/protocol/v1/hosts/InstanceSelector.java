@@ -1,0 +1,40 @@
+package io.rollcall.server.protocol.v1.hosts;
+
+import io.rollcall.client.model.Destination;
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.wire.Excerpt;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.platform.network.Placement;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Parses the parameter {@code where}. */
+public final class InstanceSelector {
+    private InstanceSelector() {}
+
+    /** Takes conditions {@code NAME=VALUE}, all of which must hold */
+    public static Predicate<LiveInstance> parse(List<String> where) {
+        List<Predicate<Instance>> conditions =
+                where.stream().map(InstanceSelector::condition).toList();
+        return shown -> {
+            Instance instance = shown.encoded().instance();
+            return conditions.stream().allMatch(condition -> condition.test(instance));
+        };
+    }
+
+    private static Predicate<Instance> condition(String text) {
+        int equals = text.indexOf('=');
+        if (equals < 1) {
+            throw ProblemException.badRequest(
+                    "where is '" + Excerpt.of(text) + "'; use host=NAME, zone=NAME, or KEY=VALUE for metadata");
+        }
+        String name = text.substring(0, equals).strip();
+        String value = text.substring(equals + 1).strip();
+        return switch (name) {
+            case "host" -> each -> Placement.of(each).isOn(value);
+            case "zone" -> each -> Destination.of(each).isIn(value);
+            default -> each -> value.equals(each.metadata().get(name));
+        };
+    }
+}

@@ -1,0 +1,112 @@
+package io.rollcall.server.protocol.v1.hosts;
+
+import io.rollcall.client.model.Destination;
+import io.rollcall.client.model.HostAndPort;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Excerpt;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.platform.memory.Grant;
+import io.rollcall.server.platform.network.Placement;
+import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.document.HostsDocument;
+import io.rollcall.server.protocol.v1.document.SelectionDocument;
+import io.rollcall.server.registry.read.RegistryReader;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Searches the instances that namespaces have themselves, without borrowed ones. A search decodes each instance, because
+ * an index by host would slow down all registrations for a rare question. Thread-safe.
+ *
+ * @param isHeld whether any node keeps an instance beyond its lease
+ */
+record Inventory(RegistryReader reader, Predicate<InstanceKey> isHeld) {
+    /** The longest list in an answer. */
+    static final int MAX_LISTED = 1_000;
+
+    /** Registered texts are cut to this length. The longest DNS name fits with its port. */
+    static final int MAX_TEXT = 260;
+
+    /** The heap for the counts of one host, without its texts. */
+    private static final int HOST_BYTES = 200;
+
+    Stream<LiveInstance> instances(Namespace namespace) {
+        return reader.own().applications(namespace).stream().flatMap(app -> instances(StoredName.of(namespace, app)));
+    }
+
+    Stream<LiveInstance> instances(StoredName application) {
+        return reader.own().instances(application).stream();
+    }
+
+    boolean isLiving(LiveInstance instance) {
+        return instance.status() == InstanceStatus.UP && !isHeld.test(instance.key());
+    }
+
+    static Placement placement(LiveInstance instance) {
+        return Placement.of(instance.encoded().instance());
+    }
+
+    SelectionDocument.Located describe(LiveInstance shown) {
+        Destination destination = Destination.of(shown.encoded().instance());
+        Placement placement = Placement.of(destination);
+        int port = destination.port();
+        return new SelectionDocument.Located(
+                Namespace.of(shown.key()).name(),
+                Namespace.shown(shown.key().app()),
+                shown.key().id(),
+                cut(placement.host()),
+                Documents.textOrNull(cut(placement.zone())),
+                cut(port == 0 ? destination.address() : HostAndPort.join(destination.address(), port)),
+                shown.status().name(),
+                shown.overriddenStatus() == InstanceStatus.UNKNOWN
+                        ? null
+                        : shown.overriddenStatus().name(),
+                shown.kind().isPersistent() ? "persistent" : "ephemeral",
+                isHeld.test(shown.key()));
+    }
+
+    HostsDocument hosts(Stream<LiveInstance> instances) {
+        try (Grant grant = reader.grant()) {
+            Map<String, HostsDocument.Host> hosts = new HashMap<>();
+            instances.forEach(instance -> {
+                Placement placement = placement(instance);
+                String name = cut(placement.host());
+                String zone = cut(placement.zone());
+                if (!hosts.containsKey(name)) {
+                    grant.take(HOST_BYTES + 2L * (name.length() + zone.length()));
+                }
+                int up = isLiving(instance) ? 1 : 0;
+                int drained = instance.overriddenStatus() == InstanceStatus.OUT_OF_SERVICE ? 1 : 0;
+                hosts.merge(
+                        name, new HostsDocument.Host(name, Documents.textOrNull(zone), 1, up, drained), Inventory::sum);
+            });
+            Comparator<HostsDocument.Host> troubleFirst = Comparator.comparingInt(host -> host.up() - host.instances());
+            return new HostsDocument(
+                    hosts.size(),
+                    hosts.values().stream()
+                            .sorted(troubleFirst.thenComparing(HostsDocument.Host::name))
+                            .limit(MAX_LISTED)
+                            .toList());
+        }
+    }
+
+    private static HostsDocument.Host sum(HostsDocument.Host one, HostsDocument.Host other) {
+        return new HostsDocument.Host(
+                one.name(),
+                Objects.equals(one.zone(), other.zone()) ? one.zone() : null,
+                one.instances() + other.instances(),
+                one.up() + other.up(),
+                one.drained() + other.drained());
+    }
+
+    private static String cut(String registered) {
+        return Excerpt.of(registered, MAX_TEXT);
+    }
+}

@@ -1,0 +1,88 @@
+package io.rollcall.server.protocol.v1.hosts;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.platform.http.route.RoutePolicy;
+import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.document.SelectionDocument;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the instances that match a selector, across applications and in pages. */
+@Path("api/v1/instances")
+public final class SelectionResource {
+    private final Inventory inventory;
+
+    public SelectionResource(NodeContext node) {
+        inventory = new Inventory(node.reader(), node.holds()::isHeld);
+    }
+
+    @GET
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
+    public Response instances(
+            @Context Namespace namespace,
+            @QueryParam("where") List<String> where,
+            @QueryParam("app") @Nullable String app,
+            @QueryParam("after") @Nullable String after) {
+        Stream<LiveInstance> candidates = app == null
+                ? inventory.instances(namespace)
+                : inventory.instances(StoredName.of(namespace, InstanceKey.appName(app)));
+        List<SelectionDocument.Located> found = candidates
+                .filter(after == null ? any -> true : follows(after))
+                .filter(InstanceSelector.parse(where))
+                .limit(Inventory.MAX_LISTED + 1)
+                .map(inventory::describe)
+                .toList();
+        if (found.size() <= Inventory.MAX_LISTED) {
+            return Documents.response(new SelectionDocument(found, null));
+        }
+        SelectionDocument.Located last = found.get(Inventory.MAX_LISTED - 1);
+        return Documents.response(new SelectionDocument(
+                found.subList(0, Inventory.MAX_LISTED), encode(last.app()) + "." + encode(last.id())));
+    }
+
+    /** A page starts after a name, so that a cancel between two requests makes the client miss no instance. */
+    private static Predicate<LiveInstance> follows(String after) {
+        String[] names = after.split("\\.", -1);
+        if (names.length != 2) {
+            throw wrongPosition();
+        }
+        String app = decode(names[0]);
+        String id = decode(names[1]);
+        return instance -> {
+            int order = Namespace.shown(instance.key().app()).compareTo(app);
+            return order > 0 || (order == 0 && instance.key().id().compareTo(id) > 0);
+        };
+    }
+
+    private static String encode(String name) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(name.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String decode(String text) {
+        try {
+            return new String(Base64.getUrlDecoder().decode(text), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException malformed) {
+            throw wrongPosition();
+        }
+    }
+
+    private static ProblemException wrongPosition() {
+        return ProblemException.badRequest("after must be the field next of the previous answer");
+    }
+}
