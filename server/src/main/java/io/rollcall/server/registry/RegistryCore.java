@@ -13,6 +13,7 @@ import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.EurekaPeerRequests.Sender;
 import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.history.InstanceHistory;
+import io.rollcall.server.registry.history.LossLog;
 import io.rollcall.server.registry.history.RegistrationSources;
 import io.rollcall.server.registry.history.ReplicaHistory;
 import io.rollcall.server.registry.persistent.PersistentEntries;
@@ -97,7 +98,8 @@ public record RegistryCore(
                 DigestKey.drawn(self.incarnation(), env.random),
                 publisher,
                 entries);
-        replica.onInstanceEvent(new ReplicaHistory(history, sources, replica, entries::isPersistent));
+        replica.onInstanceEvent(
+                new ReplicaHistory(history, sources, new LossLog(env.entryLoop), replica, entries::entry));
         RegistryReader reader =
                 new RegistryReader(publisher, views, replica.leases()::renewedAtMillis, cacheBytes(config, budget));
         // Not the loop of the watches, which many watchers can keep busy.

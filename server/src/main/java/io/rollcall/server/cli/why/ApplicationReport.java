@@ -11,6 +11,7 @@ import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.why.Borrowed;
 import io.rollcall.server.protocol.v1.why.InstanceStory;
 import io.rollcall.server.protocol.v1.why.PastEvent;
+import io.rollcall.server.registry.history.FairSelection;
 import io.rollcall.server.registry.history.InstanceHistory;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -83,7 +84,7 @@ record ApplicationReport(
     private List<PastEvent> past() {
         List<PastEvent> all = PastEvent.merged(
                 Stream.concat(nodes.stream().flatMap(node -> Stream.ofNullable(node.history())), others.stream()));
-        return all.subList(Math.max(0, all.size() - InstanceHistory.MOST_PER_APPLICATION), all.size());
+        return FairSelection.newest(all, PastEvent::id, InstanceHistory.MOST_PER_APPLICATION);
     }
 
     @Override

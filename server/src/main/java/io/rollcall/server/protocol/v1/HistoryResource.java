@@ -13,6 +13,8 @@ import io.rollcall.server.protocol.v1.document.AddressesDocument;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.history.EventDetail;
+import io.rollcall.server.registry.history.InstanceAddress;
 import io.rollcall.server.registry.history.InstanceEvent;
 import io.rollcall.server.registry.history.InstanceHistory.EventOf;
 import io.rollcall.server.registry.history.RegistrationSource;
@@ -77,6 +79,7 @@ public record HistoryResource(Registry registry, String node) {
     }
 
     private HistoryDocument.Event event(InstanceKey key, InstanceEvent event, boolean showsAuthor) {
+        InstanceAddress address = event.address();
         return new HistoryDocument.Event(
                 key.id(),
                 Instant.ofEpochMilli(event.atMillis()).toString(),
@@ -86,6 +89,10 @@ public record HistoryResource(Registry registry, String node) {
                 event.node(node),
                 event.write() == null ? null : event.write().toString(),
                 event.times(),
-                event.limit() == null ? null : event.limit().name());
+                event.detail() instanceof EventDetail.Refusal refusal
+                        ? refusal.limit().name()
+                        : null,
+                address == null ? null : address.ipAndPort(),
+                address == null ? null : address.placement().host());
     }
 }

@@ -8,6 +8,7 @@ import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.v1.callers.CallersResource;
 import io.rollcall.server.protocol.v1.hosts.HostsResource;
 import io.rollcall.server.protocol.v1.hosts.SelectionResource;
+import io.rollcall.server.protocol.v1.why.OutageResource;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.read.RegistryReader;
 import java.time.InstantSource;
@@ -32,6 +33,7 @@ public final class NativeApiFeature implements Feature {
                         registry, new InstanceResponses(registry, reader), wall, node.deliveries(), node),
                 history,
                 peerHistory,
+                new OutageResource(registry, reader, name),
                 new AddressesResource(node),
                 new RenewalsResource(registry),
                 new WatchResource(

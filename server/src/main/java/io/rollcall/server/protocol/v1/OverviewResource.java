@@ -67,11 +67,11 @@ public record OverviewResource(Registry registry, RegistryReader reader, History
                         ProblemCode.NO_FALLBACK, "the setting 'fallback' has no rule for namespace " + namespace)));
     }
 
-    /** The instances of an application that came and went lately, in the form of {@link HistoryResource}. */
+    /** The instances of an application that came, went or changed status lately, in the form of {@link HistoryResource}. */
     @GET
     @Path("{app}/history")
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
     public Response events(@Context Namespace namespace, @PathParam("app") String app, @Context Request request) {
-        return history.response(registry.history().comingsAndGoings(namespace.stored(app)), request);
+        return history.response(registry.history().recentChanges(namespace.stored(app)), request);
     }
 }

@@ -33,7 +33,7 @@ public record PeerHistoryResource(NodeContext node, HistoryResource history) {
 
     /**
      * @param app the stored name
-     * @param id empty for the instances that came and went
+     * @param id empty for the recent changes of the application
      */
     record Asked(String app, String id, boolean showsAuthors) {}
 
@@ -57,7 +57,7 @@ public record PeerHistoryResource(NodeContext node, HistoryResource history) {
     Optional<HistoryDocument> answer(Asked asked) {
         return Optional.of(
                 asked.id.isEmpty()
-                        ? history.document(node.registry().history().comingsAndGoings(asked.app), asked.showsAuthors)
+                        ? history.document(node.registry().history().recentChanges(asked.app), asked.showsAuthors)
                         : history.document(new InstanceKey(asked.app, asked.id), asked.showsAuthors));
     }
 }

@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.history;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.raft.entry.Applied;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.ProposeResult;
@@ -20,23 +21,48 @@ public record EntryHistory(InstanceHistory history) {
         PersistentEntry after = change.after();
         if (after == null) {
             if (change.released() == null) {
-                add(change, history.now(), EventType.CANCELLED, "was removed from the persistent entries");
+                InstanceAddress address = before == null ? null : InstanceAddress.decode(before.encoded());
+                add(
+                        change,
+                        history.now(),
+                        EventType.CANCELLED,
+                        "was removed from the persistent entries",
+                        new EventDetail.Cancellation(address));
             } else {
-                add(change, history.now(), EventType.MODE_CHANGED, "became an ephemeral instance");
+                add(change, history.now(), EventType.MODE_CHANGED, "became an ephemeral instance", null);
             }
         } else if (before == null) {
-            add(change, after.updatedAt(), EventType.REGISTERED, "was registered as a persistent entry");
+            add(change, after.updatedAt(), EventType.REGISTERED, "was registered as a persistent entry", null);
         } else if (before.override() == after.override()) {
-            add(change, after.updatedAt(), EventType.CHANGED, "was registered again with other data");
+            changed(before, after, change);
         } else if (after.override() == null) {
-            add(change, after.updatedAt(), EventType.STATUS_CLEARED, "has no set status any more");
+            add(change, after.updatedAt(), EventType.STATUS_CLEARED, "has no set status any more", status(after, null));
         } else {
-            add(change, after.updatedAt(), EventType.STATUS_SET, "was set to " + after.override());
+            add(
+                    change,
+                    after.updatedAt(),
+                    EventType.STATUS_SET,
+                    "was set to " + after.override(),
+                    status(after, after.override()));
         }
     }
 
-    private void add(Applied change, long atMillis, EventType type, String says) {
-        history.add(change.key(), new InstanceEvent(atMillis, type, says, "", new Dot(LOG, change.seq()), 1));
+    private void changed(PersistentEntry before, PersistentEntry after, Applied change) {
+        InstanceStatus old = before.encoded().status();
+        InstanceStatus now = after.encoded().status();
+        if (old == now) {
+            add(change, after.updatedAt(), EventType.CHANGED, "was registered again with other data", null);
+        } else {
+            add(change, after.updatedAt(), EventType.CHANGED, "changed from " + old + " to " + now, status(after, now));
+        }
+    }
+
+    private static EventDetail status(PersistentEntry entry, @Nullable InstanceStatus status) {
+        return new EventDetail.Status(status, InstanceAddress.decode(entry.encoded()));
+    }
+
+    private void add(Applied change, long atMillis, EventType type, String says, @Nullable EventDetail detail) {
+        history.add(change.key(), new InstanceEvent(atMillis, type, says, "", new Dot(LOG, change.seq()), 1, detail));
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.rollcall.server.registry.history;
 
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.record.Dot;
-import io.rollcall.replication.replica.state.RegistryFullException.Limit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,10 +12,16 @@ import org.jspecify.annotations.Nullable;
  * @param by who caused it; empty if the registry did, or if only another node knows
  * @param write the write by which other nodes learn of the event; null if they do not
  * @param times how often it happened
- * @param limit the cause of {@link EventType#REFUSED}
+ * @param detail null for most registrations, which would otherwise have to be decoded
  */
 public record InstanceEvent(
-        long atMillis, EventType type, String says, String by, @Nullable Dot write, int times, @Nullable Limit limit) {
+        long atMillis,
+        EventType type,
+        String says,
+        String by,
+        @Nullable Dot write,
+        int times,
+        @Nullable EventDetail detail) {
     InstanceEvent(long atMillis, EventType type, String says, String by, @Nullable Dot write, int times) {
         this(atMillis, type, says, by, write, times, null);
     }
@@ -27,15 +33,33 @@ public record InstanceEvent(
                 : write.writer().name();
     }
 
+    public @Nullable InstanceAddress address() {
+        return detail == null ? null : detail.address();
+    }
+
+    public boolean isLoss() {
+        return detail instanceof EventDetail.Loss;
+    }
+
+    /** The status that the event has set; null if it has set none. */
+    public @Nullable InstanceStatus status() {
+        return detail instanceof EventDetail.Status set ? set.status() : null;
+    }
+
+    /** Whether the instance came, went or changed its status. */
+    public boolean changesAvailability() {
+        return type.isComingOrGoing() || detail instanceof EventDetail.Status;
+    }
+
     boolean isRepetitionOf(InstanceEvent other) {
         return type.isRepeated() && other.type == type && says.equals(other.says) && by.equals(other.by);
     }
 
     InstanceEvent by(String author) {
-        return new InstanceEvent(atMillis, type, says, author, write, times, limit);
+        return new InstanceEvent(atMillis, type, says, author, write, times, detail);
     }
 
     InstanceEvent times(int all) {
-        return new InstanceEvent(atMillis, type, says, by, write, all, limit);
+        return new InstanceEvent(atMillis, type, says, by, write, all, detail);
     }
 }

@@ -30,7 +30,7 @@ public final class InstanceHistory {
     /** How much the heap grows by an event, with the author and the share of the map: 192 bytes for a registration. */
     static final int BYTES_PER_EVENT = 200;
 
-    /** How many events {@link #comingsAndGoings} returns. */
+    /** How many events {@link #recentChanges} returns. */
     public static final int MOST_PER_APPLICATION = 50;
 
     /** An application takes up to 400 bytes in the index, which so adds a fifth to the memory at most. */
@@ -88,24 +88,24 @@ public final class InstanceHistory {
     /** An event, and the instance that it concerns. */
     public record EventOf(InstanceKey key, InstanceEvent event) {}
 
-    /** Returns the newest events by which instances of an application came or went, oldest first. */
-    public List<EventOf> comingsAndGoings(String app) {
+    /** Returns the newest events by which instances of an application came, went or changed status, oldest first. */
+    public List<EventOf> recentChanges(String app) {
         List<InstanceKey> keys;
         synchronized (this) {
             keys = recent.of(app);
         }
         List<EventOf> all = keys.stream()
                 .flatMap(key -> of(key).stream().map(event -> new EventOf(key, event)))
-                .filter(each -> each.event.type().isComingOrGoing())
+                .filter(each -> each.event.changesAvailability())
                 .sorted(Comparator.comparing(EventOf::event, IN_ORDER))
                 .toList();
-        return all.subList(Math.max(0, all.size() - MOST_PER_APPLICATION), all.size());
+        return FairSelection.newest(all, each -> each.key.id(), MOST_PER_APPLICATION);
     }
 
     /**
      * Returns all events of the instances of a namespace that changed last, oldest first.
      *
-     * @param app adds the instances of this application that came or went last
+     * @param app adds the instances of this application with {@link #recentChanges}
      */
     public List<EventOf> latest(Namespace namespace, @Nullable String app) {
         Set<InstanceKey> keys;
@@ -127,6 +127,17 @@ public final class InstanceHistory {
         return namespaces.values().stream()
                 .flatMap(events -> events.gone().stream())
                 .toList();
+    }
+
+    /** Same as {@link #gone()}, for one namespace. */
+    public synchronized List<EventOf> gone(Namespace namespace) {
+        NamespaceEvents events = current(namespace);
+        return events == null ? List.of() : events.gone();
+    }
+
+    /** Returns the stored names of the applications with {@link #recentChanges}, in no particular order. */
+    public synchronized List<String> applications() {
+        return recent.applications();
     }
 
     /** The estimated heap of all events. Takes no lock. */
@@ -161,7 +172,7 @@ public final class InstanceHistory {
                     case NAMESPACES -> "could not register, because the registry has too many namespaces";
                     case HEAP -> "could not register, because the heap budget is full";
                 };
-        add(key, new InstanceEvent(now(), EventType.REFUSED, says, author, null, 1, limit));
+        add(key, new InstanceEvent(now(), EventType.REFUSED, says, author, null, 1, new EventDetail.Refusal(limit)));
     }
 
     synchronized void add(InstanceKey key, InstanceEvent event) {
@@ -172,7 +183,7 @@ public final class InstanceHistory {
             List<InstanceEvent> before = events.of(key);
             events.put(key, before.isEmpty() ? List.of(event) : with(before, event));
         });
-        if (event.type().isComingOrGoing()) {
+        if (event.changesAvailability()) {
             recent.add(key);
         }
         if (Math.abs(now() - sweptAt) >= SWEEP_INTERVAL.toMillis()) {
@@ -210,10 +221,19 @@ public final class InstanceHistory {
         return List.copyOf(now);
     }
 
-    /** Returns the index of the oldest event that is no decision, or else of the oldest one. */
+    /**
+     * Returns the index of the event to forget. Decisions stay longest. So do the last loss and the last status change,
+     * which explain an outage.
+     */
     private static int leastImportant(List<InstanceEvent> events) {
+        int lastLoss = -1;
+        int lastStatus = -1;
         for (int i = 0; i < events.size(); i++) {
-            if (!events.get(i).type().isDecision()) {
+            lastLoss = events.get(i).isLoss() ? i : lastLoss;
+            lastStatus = events.get(i).status() != null ? i : lastStatus;
+        }
+        for (int i = 0; i < events.size(); i++) {
+            if (!events.get(i).type().isDecision() && i != lastLoss && i != lastStatus) {
                 return i;
             }
         }

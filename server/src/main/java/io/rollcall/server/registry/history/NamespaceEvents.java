@@ -25,6 +25,9 @@ final class NamespaceEvents {
     /** The characters of key and texts that {@link InstanceHistory#BYTES_PER_EVENT} includes. Most texts are constants. */
     private static final int USUAL_CHARACTERS = 160;
 
+    /** An {@link EventDetail} without its address. */
+    private static final int DETAIL_BYTES = 24;
+
     /** Each in the order of the last events. */
     private final Map<Shelf, Map<InstanceKey, List<InstanceEvent>>> shelves = new EnumMap<>(Shelf.class);
 
@@ -143,6 +146,8 @@ final class NamespaceEvents {
                     + event.by().length();
             sum += InstanceHistory.BYTES_PER_EVENT
                     + (long) Character.BYTES * Math.max(0, characters - USUAL_CHARACTERS);
+            InstanceAddress address = event.address();
+            sum += (event.detail() == null ? 0 : DETAIL_BYTES) + (address == null ? 0 : address.bytes());
         }
         return sum;
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The instances of each application that came or went last. With this index, a question about an application does not
+ * The instances of each application that changed last. With this index, a question about an application does not
  * search the whole history while writes wait. The lock of {@link InstanceHistory} guards it.
  */
 final class RecentInstances {
@@ -46,5 +46,9 @@ final class RecentInstances {
     List<InstanceKey> of(String app) {
         Deque<InstanceKey> keys = applications.get(app);
         return keys == null ? List.of() : List.copyOf(keys);
+    }
+
+    List<String> applications() {
+        return List.copyOf(applications.keySet());
     }
 }

@@ -1,9 +1,11 @@
 package io.rollcall.server.registry.history;
 
 import io.rollcall.client.model.Destination;
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Excerpt;
+import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.replication.record.DirtyCheck;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.InstanceRecord;
@@ -15,8 +17,11 @@ import io.rollcall.replication.replica.state.InstanceEventListener;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.values.OperatorValue;
+import io.rollcall.server.registry.history.EventDetail.Cancellation;
+import io.rollcall.server.registry.history.EventDetail.Loss;
+import io.rollcall.server.registry.history.EventDetail.Status;
 import java.time.Duration;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,29 +34,42 @@ public final class ReplicaHistory implements InstanceEventListener {
 
     private final InstanceHistory history;
     private final RegistrationSources sources;
+    private final LossLog losses;
     private final Replica replica;
-    private final Predicate<InstanceKey> isPersistent;
+    private final Function<InstanceKey, @Nullable PersistentEntry> entries;
     /** The reason for the next write, as the replica counted it. */
     private @Nullable ReplicationCounter cause;
 
     public ReplicaHistory(
             InstanceHistory history,
             RegistrationSources sources,
+            LossLog losses,
             Replica replica,
-            Predicate<InstanceKey> isPersistent) {
+            Function<InstanceKey, @Nullable PersistentEntry> entries) {
         this.history = history;
         this.sources = sources;
+        this.losses = losses;
         this.replica = replica;
-        this.isPersistent = isPersistent;
+        this.entries = entries;
     }
 
     @Override
     public void counted(ReplicationCounter event, InstanceKey key) {
         switch (event) {
             case HIDDEN ->
-                add(key, EventType.HIDDEN, "was hidden, because its node is silent and it renewed at no other");
+                add(
+                        key,
+                        EventType.HIDDEN,
+                        "was hidden, because its node is silent and it renewed at no other",
+                        null,
+                        new Loss(address(key)));
             case FORGOTTEN ->
-                add(key, EventType.EXPIRED, "expired, because it did not register again after the node had restarted");
+                add(
+                        key,
+                        EventType.EXPIRED,
+                        "expired, because it did not register again after the node had restarted",
+                        null,
+                        new Loss(address(key)));
             case SHOWN -> add(key, EventType.SHOWN, "was listed again, because it or its node is back");
             case OLDER_REGISTRATION ->
                 add(
@@ -77,7 +95,12 @@ public final class ReplicaHistory implements InstanceEventListener {
         }
         if (now == null) {
             if (before instanceof InstanceRecord gone && gone.isLive()) {
-                add(gone.key(), EventType.DROPPED, "was removed, because another node had removed it before");
+                add(
+                        gone.key(),
+                        EventType.DROPPED,
+                        "was removed, because another node had removed it before",
+                        null,
+                        new Loss(address(gone)));
             }
         } else if (replica.isSynced() || isOwn(now)) {
             // A node that starts copies everything, and cannot know when it happened.
@@ -100,7 +123,7 @@ public final class ReplicaHistory implements InstanceEventListener {
             String says = counts
                     ? "got the " + what + (isWeight ? " " : "=") + Excerpt.of(value.text())
                     : "has no set " + what + " any more";
-            add(key, EventType.VALUE_SET, says, write.dot());
+            add(key, EventType.VALUE_SET, says, write.dot(), null);
         }
     }
 
@@ -113,27 +136,49 @@ public final class ReplicaHistory implements InstanceEventListener {
             if (why == ReplicationCounter.REFUTED) {
                 add(now, EventType.KEPT, "stays, because it still renews here, although another node removed it");
             } else if (now.isLive()) {
-                add(now, EventType.REGISTERED, "registered");
+                registered(now);
             }
         } else if (!now.isLive()) {
-            removed(now, why);
-        } else if (!before.version().home().equals(now.version().home())) {
-            String node = now.version().home().name();
-            add(now, EventType.MOVED, "moved to node " + node + ": " + reason(why, before));
-        } else if (before.version().contentHash() != now.version().contentHash()) {
-            add(now, EventType.CHANGED, change(before, now));
+            removed(before, now, why);
+        } else {
+            changed(before, now, why);
         }
     }
 
-    private static String change(InstanceRecord before, InstanceRecord now) {
+    private void registered(InstanceRecord now) {
+        InstanceStatus status = now.requireEncoded().status();
+        if (status == InstanceStatus.UP || status == InstanceStatus.STARTING) {
+            add(now, EventType.REGISTERED, "registered");
+        } else {
+            add(now, EventType.REGISTERED, "registered as " + status, new Status(status, address(now)));
+        }
+    }
+
+    private void changed(InstanceRecord before, InstanceRecord now, @Nullable ReplicationCounter why) {
         InstanceStatus old = before.requireEncoded().status();
         InstanceStatus status = now.requireEncoded().status();
         if (old != status) {
-            return "changed from " + old + " to " + status;
+            String move = hasMoved(before, now) ? ", and " + move(before, now, why) : "";
+            add(
+                    now,
+                    EventType.CHANGED,
+                    "changed from " + old + " to " + status + move,
+                    new Status(status, address(now)));
+        } else if (hasMoved(before, now)) {
+            add(now, EventType.MOVED, move(before, now, why));
+        } else if (before.version().contentHash() != now.version().contentHash()) {
+            boolean isNewer =
+                    DirtyCheck.of(now.version().dirty(), before.version().dirty()) == DirtyCheck.NEWER_404;
+            add(now, EventType.CHANGED, isNewer ? "registered again" : "changed its data");
         }
-        return DirtyCheck.of(now.version().dirty(), before.version().dirty()) == DirtyCheck.NEWER_404
-                ? "registered again"
-                : "changed its data";
+    }
+
+    private static boolean hasMoved(InstanceRecord before, InstanceRecord now) {
+        return !before.version().home().equals(now.version().home());
+    }
+
+    private static String move(InstanceRecord before, InstanceRecord now, @Nullable ReplicationCounter why) {
+        return "moved to node " + now.version().home().name() + ": " + reason(why, before);
     }
 
     private static String reason(@Nullable ReplicationCounter why, InstanceRecord before) {
@@ -150,21 +195,34 @@ public final class ReplicaHistory implements InstanceEventListener {
         };
     }
 
-    private void removed(InstanceRecord tombstone, @Nullable ReplicationCounter why) {
+    private void removed(InstanceRecord before, InstanceRecord tombstone, @Nullable ReplicationCounter why) {
+        Instance instance = before.requireEncoded().instance();
+        InstanceAddress address = InstanceAddress.of(instance);
         TombstoneReason reason = tombstone.reason();
         boolean isRequest = isOwn(tombstone) && !replica.author().isEmpty();
         if (reason == TombstoneReason.CANCEL) {
-            add(tombstone, EventType.CANCELLED, "was cancelled");
+            add(tombstone, EventType.CANCELLED, "was cancelled", new Cancellation(address));
         } else if (reason == TombstoneReason.MOVED) {
             add(tombstone, EventType.MODE_CHANGED, "was replaced by a persistent entry");
         } else if (reason == TombstoneReason.ORPHAN) {
-            add(tombstone, EventType.ORPHANED, "was removed, because its node is gone and it renewed at no other");
+            add(
+                    tombstone,
+                    EventType.ORPHANED,
+                    "was removed, because its node is gone and it renewed at no other",
+                    new Loss(address));
         } else if (why == ReplicationCounter.DISCONNECTED) {
-            add(tombstone, EventType.CANCELLED, "was removed");
+            add(tombstone, EventType.CANCELLED, "was disconnected and removed", new Loss(address));
         } else if (isRequest) {
-            add(tombstone, EventType.CANCELLED, "was cancelled, or expired at a Eureka server");
+            add(
+                    tombstone,
+                    EventType.CANCELLED,
+                    "was cancelled, or expired at a Eureka server",
+                    new Cancellation(address));
+        } else if (!isOwn(tombstone) && "nacos".equals(instance.metadata().get(Destination.PROTOCOL))) {
+            // Both causes write the same tombstone.
+            add(tombstone, EventType.EXPIRED, "expired, or its Nacos connection ended", new Loss(address));
         } else {
-            add(tombstone, EventType.EXPIRED, "expired" + lastRenewal(tombstone));
+            add(tombstone, EventType.EXPIRED, "expired" + lastRenewal(tombstone), new Loss(address));
         }
     }
 
@@ -185,29 +243,58 @@ public final class ReplicaHistory implements InstanceEventListener {
         if (before != null && before.status() == status) {
             return;
         }
-        if (isPersistent.test(now.key())) {
+        if (entries.apply(now.key()) != null) {
             if (status != null) {
-                add(now, EventType.CHECKED, "was found " + status + " by the health check");
+                add(
+                        now,
+                        EventType.CHECKED,
+                        "was found " + status + " by the health check",
+                        new Status(status, address(now.key())));
             }
         } else if (status != null) {
-            add(now, EventType.STATUS_SET, "was set to " + status);
+            add(now, EventType.STATUS_SET, "was set to " + status, new Status(status, address(now.key())));
         } else if (why == ReplicationCounter.OVERRIDE_ENDED) {
-            add(now, EventType.STATUS_CLEARED, "lost the status that was set before it expired");
+            add(
+                    now,
+                    EventType.STATUS_CLEARED,
+                    "lost the status that was set before it expired",
+                    new Status(status, address(now.key())));
         } else if (replica.has(now.key())) {
-            add(now, EventType.STATUS_CLEARED, "has no set status any more");
+            add(now, EventType.STATUS_CLEARED, "has no set status any more", new Status(status, address(now.key())));
         }
     }
 
+    private static @Nullable InstanceAddress address(InstanceRecord live) {
+        return InstanceAddress.decode(live.requireEncoded());
+    }
+
+    private @Nullable InstanceAddress address(InstanceKey key) {
+        PersistentEntry entry = entries.apply(key);
+        if (entry != null) {
+            return InstanceAddress.decode(entry.encoded());
+        }
+        LiveInstance present = replica.present(key);
+        return present == null ? null : InstanceAddress.decode(present.encoded());
+    }
+
     private void add(RegistryRecord record, EventType type, String says) {
-        add(record.key(), type, says, record.dot());
+        add(record.key(), type, says, record.dot(), null);
+    }
+
+    private void add(RegistryRecord record, EventType type, String says, EventDetail detail) {
+        add(record.key(), type, says, record.dot(), detail);
     }
 
     private void add(InstanceKey key, EventType type, String says) {
-        add(key, type, says, null);
+        add(key, type, says, null, null);
     }
 
-    private void add(InstanceKey key, EventType type, String says, @Nullable Dot write) {
+    private void add(InstanceKey key, EventType type, String says, @Nullable Dot write, @Nullable EventDetail detail) {
         String author = type.isAutomatic() ? "" : replica.author();
-        history.add(key, new InstanceEvent(history.now(), type, says, author, write, 1));
+        InstanceEvent event = new InstanceEvent(history.now(), type, says, author, write, 1, detail);
+        history.add(key, event);
+        if (event.isLoss() || (type == EventType.CHECKED && event.status() == InstanceStatus.DOWN)) {
+            losses.add(key, event);
+        }
     }
 }

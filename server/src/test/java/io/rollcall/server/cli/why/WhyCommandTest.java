@@ -96,11 +96,13 @@ class WhyCommandTest {
                             "Recent changes:",
                             "- TIME at a: s-1 registered",
                             "- TIME at a: s-2 registered",
-                            "- TIME at a: s-2 was cancelled, by 127.0.0.1",
+                            "- TIME at a: s-1 (10.0.0.1:8080) was set to DOWN, by 127.0.0.1",
+                            "- TIME at a: s-2 (10.0.0.1:8080) was cancelled, by 127.0.0.1",
                             "All about one instance: rollcall why SHOP ID");
             assertThat(mistyped.out()).contains("did you mean SHOP?");
             assertThat(gone.code()).isEqualTo(1);
-            assertThat(gone.json().path("events").findValuesAsText("id")).containsExactly("s-1", "s-2", "s-2", "s-1");
+            assertThat(gone.json().path("events").findValuesAsText("id"))
+                    .containsExactly("s-1", "s-2", "s-1", "s-2", "s-1");
         }
     }
 

@@ -32,6 +32,7 @@ class RouteAccessTest {
             read     GET /api/v1/applications
             read     GET /api/v1/applications/{app}
             read     GET /api/v1/applications/{app}/history
+            read     GET /api/v1/applications/{app}/outage
             read     GET /api/v1/applications/{app}/peer-history
             read     GET /api/v1/applications/{app}/ranking
             read     GET /api/v1/cluster

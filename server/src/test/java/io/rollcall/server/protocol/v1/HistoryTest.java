@@ -65,11 +65,11 @@ class HistoryTest {
                             "CANCELLED: was cancelled; null");
             String application = "/api/v1/applications/shop/history";
             assertThat(node.get(application, ops).json().findValuesAsText("by"))
-                    .containsExactly("shop at 127.0.0.1", "ops at 127.0.0.1");
+                    .containsExactly("shop at 127.0.0.1", "ops at 127.0.0.1", "ops at 127.0.0.1");
             assertThat(node.get(application, "Authorization", AccessList.basic("reader"))
                             .json()
                             .findValuesAsText("by"))
-                    .containsExactly("null", "null");
+                    .containsExactly("null", "null", "null");
         }
     }
 

@@ -85,6 +85,8 @@ class OpenApiTest {
             new Call("GET", "/api/v1/applications/{app}", "/api/v1/applications/%20", "", 400),
             new Call("GET", "/api/v1/applications/{app}", "/api/v1/applications/none", "", 404),
             new Call("GET", "/api/v1/protection", "/api/v1/protection", "", 200),
+            new Call("GET", "/api/v1/applications/{app}/outage", "/api/v1/applications/HELD/outage", "", 200),
+            new Call("GET", "/api/v1/applications/{app}/outage", "/api/v1/applications/%20/outage", "", 400),
             new Call("DELETE", "/api/v1/protection", "/api/v1/protection", "", 204),
             new Call("GET", "/api/v1/addresses", "/api/v1/addresses", "", 200),
             new Call(

@@ -58,8 +58,8 @@ class InstanceHistoryTest {
         assertThat(of("set")).containsExactly(EventType.REGISTERED, EventType.STATUS_SET);
     }
 
-    private List<String> comingsAndGoings(String app) {
-        return history.comingsAndGoings(app).stream()
+    private List<String> recentChanges(String app) {
+        return history.recentChanges(app).stream()
                 .map(each -> each.key().id() + " " + each.event().type())
                 .toList();
     }
@@ -73,11 +73,11 @@ class InstanceHistoryTest {
         add("s0", EventType.MOVED, EventType.EXPIRED);
         history.add(new InstanceKey("CART", "c"), EventType.REGISTERED, "registered", "");
 
-        assertThat(comingsAndGoings("SHOP"))
+        assertThat(recentChanges("SHOP"))
                 .hasSize(50)
                 .startsWith("s51 REGISTERED")
                 .endsWith("s99 REGISTERED", "s0 EXPIRED");
-        assertThat(comingsAndGoings("CART")).containsExactly("c REGISTERED");
+        assertThat(recentChanges("CART")).containsExactly("c REGISTERED");
     }
 
     @Test
@@ -86,7 +86,7 @@ class InstanceHistoryTest {
         addWrite("s2", EventType.REGISTERED, 2);
         addWrite("s1", EventType.CANCELLED, 3);
 
-        assertThat(comingsAndGoings("SHOP")).containsExactly("s1 REGISTERED", "s2 REGISTERED", "s1 CANCELLED");
+        assertThat(recentChanges("SHOP")).containsExactly("s1 REGISTERED", "s2 REGISTERED", "s1 CANCELLED");
     }
 
     @Test
@@ -95,8 +95,8 @@ class InstanceHistoryTest {
             history.add(new InstanceKey("A" + i, "one"), EventType.REGISTERED, "registered", "");
         }
 
-        assertThat(comingsAndGoings("A0")).isEmpty();
-        assertThat(comingsAndGoings("A1")).containsExactly("one REGISTERED");
+        assertThat(recentChanges("A0")).isEmpty();
+        assertThat(recentChanges("A1")).containsExactly("one REGISTERED");
     }
 
     @Test

@@ -28,6 +28,7 @@ public record HistoryDocument(
      * @param by who caused it; null if the registry did, or if the client may not see it
      * @param write the same at all nodes that learned of this write
      * @param limit the cause of the event {@code REFUSED}
+     * @param address the IP address and port, if the instance went or changed its status; {@code host} comes with it
      */
     public record Event(
             @Nullable String id,
@@ -38,5 +39,7 @@ public record HistoryDocument(
             String node,
             @Nullable String write,
             int times,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String limit) {}
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String limit,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String address,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String host) {}
 }

@@ -23,9 +23,18 @@ import org.jspecify.annotations.Nullable;
  * @param says what happened, as the end of a sentence about the instance
  * @param by who caused it; empty if the registry did, or if the client may not see it
  * @param limit the cause of a refusal; empty if the node does not name one
+ * @param address the IP address and port, if the instance went or changed its status
  */
 public record PastEvent(
-        String id, Instant at, String node, String event, String says, Optional<String> by, int times, String limit) {
+        String id,
+        Instant at,
+        String node,
+        String event,
+        String says,
+        Optional<String> by,
+        int times,
+        String limit,
+        @Nullable String address) {
     private static PastEvent read(HistoryDocument.Event event) {
         return new PastEvent(
                 Objects.toString(event.id(), ""),
@@ -35,7 +44,8 @@ public record PastEvent(
                 Words.printable(event.says()),
                 Optional.ofNullable(event.by()).map(Words::printable),
                 event.times(),
-                Objects.toString(event.limit(), ""));
+                Objects.toString(event.limit(), ""),
+                event.address());
     }
 
     /**
@@ -71,7 +81,7 @@ public record PastEvent(
 
     /** Same as {@link #line}, for a list with events of several instances. */
     public String lineWithId() {
-        return lineBeginning(Words.printable(id) + " ");
+        return lineBeginning(Words.printable(address == null ? id : id + " (" + address + ")") + " ");
     }
 
     /** An event in the output of {@code --json}. Only lists of several instances have the id. */
@@ -82,10 +92,11 @@ public record PastEvent(
             String event,
             String says,
             @Nullable String by,
-            int times) {}
+            int times,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String address) {}
 
     public Printed printed(@Nullable String shownId) {
-        return new Printed(shownId, at.toString(), node, event, says, by.orElse(null), times);
+        return new Printed(shownId, at.toString(), node, event, says, by.orElse(null), times, address);
     }
 
     private String lineBeginning(String subject) {

@@ -1,0 +1,103 @@
+package io.rollcall.server.protocol.v1.why;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.document.OutageDocument;
+import io.rollcall.server.registry.history.EventDetail;
+import io.rollcall.server.registry.history.InstanceAddress;
+import io.rollcall.server.registry.history.InstanceEvent;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An instance that gets no calls, or cannot answer them.
+ *
+ * @param since null if the node does not remember it
+ * @param isPlanned whether a request has cancelled or drained it
+ */
+record LostInstance(
+        InstanceKey key,
+        @Nullable InstanceAddress address,
+        @Nullable Instant since,
+        String cause,
+        String says,
+        boolean isPlanned) {
+
+    static LostInstance held(LiveInstance listed, @Nullable Instant since) {
+        return new LostInstance(
+                listed.key(),
+                address(listed),
+                since,
+                "HELD",
+                "has stopped renewing, and self-preservation still lists it",
+                false);
+    }
+
+    /** Explains a listed instance that is not UP. A starting instance is lost only if it failed before. */
+    static Optional<LostInstance> notUp(LiveInstance listed, List<InstanceEvent> events) {
+        InstanceStatus status = listed.status();
+        if (status == InstanceStatus.STARTING) {
+            return last(events, event -> event.detail() != null)
+                    .filter(InstanceEvent::isLoss)
+                    .map(loss -> new LostInstance(
+                            listed.key(),
+                            address(listed),
+                            time(loss),
+                            status.name(),
+                            loss.says() + ". It is starting again",
+                            false));
+        }
+        Optional<InstanceEvent> cause = last(events, event -> event.status() == status);
+        boolean isDrained =
+                status == InstanceStatus.OUT_OF_SERVICE || listed.overriddenStatus() == InstanceStatus.OUT_OF_SERVICE;
+        return Optional.of(new LostInstance(
+                listed.key(),
+                address(listed),
+                cause.map(LostInstance::time).orElse(null),
+                status.name(),
+                cause.map(InstanceEvent::says).orElse("is " + status),
+                isDrained));
+    }
+
+    /** Explains an instance that is not listed. Empty if it has never been listed. */
+    static Optional<LostInstance> gone(InstanceKey key, List<InstanceEvent> events) {
+        return last(events, event -> event.isLoss() || event.detail() instanceof EventDetail.Cancellation)
+                .map(end -> new LostInstance(
+                        key, end.address(), time(end), end.type().name(), end.says(), !end.isLoss()));
+    }
+
+    /** An unknown time is before no other. */
+    boolean isBefore(Instant time) {
+        return since != null && since.isBefore(time);
+    }
+
+    OutageDocument.Lost document() {
+        return new OutageDocument.Lost(
+                key.id(),
+                address == null ? null : address.ipAndPort(),
+                address == null ? null : address.placement().host(),
+                address == null
+                        ? null
+                        : Documents.textOrNull(address.placement().zone()),
+                since == null ? null : since.toString(),
+                cause,
+                says);
+    }
+
+    private static InstanceAddress address(LiveInstance listed) {
+        return InstanceAddress.of(listed.encoded().instance());
+    }
+
+    private static Instant time(InstanceEvent event) {
+        return Instant.ofEpochMilli(event.atMillis());
+    }
+
+    private static Optional<InstanceEvent> last(List<InstanceEvent> events, Predicate<InstanceEvent> wanted) {
+        return events.stream().filter(wanted).reduce((first, second) -> second);
+    }
+}

@@ -1,0 +1,56 @@
+package io.rollcall.server.protocol.v1.why;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.guard.Admission;
+import io.rollcall.server.platform.http.route.RoutePolicy;
+import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.document.OutageDocument;
+import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.read.RegistryReader;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import org.glassfish.grizzly.http.server.Request;
+import org.jspecify.annotations.Nullable;
+
+/** The outage of an application. It names neither authors nor callers, because readers may not see them. */
+@Path("api/v1/applications")
+public record OutageResource(Registry registry, RegistryReader reader, String node) {
+    private static final int MOST_PLACES = 50;
+
+    /** An application without instances is no error, because it may have lost them all. */
+    @GET
+    @Path("{app}/outage")
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
+    public Response outage(@Context Namespace namespace, @PathParam("app") String app, @Context Request request) {
+        new InstanceKey(app, "any").requireAddressable();
+        StoredName name = StoredName.of(namespace, app);
+        Instant now = Instant.ofEpochMilli(registry.history().now());
+        List<OutageDocument.Place> elsewhere = reader.own().instances(name).isEmpty()
+                ? rememberedElsewhere(name, Admission.identity(request.getRequest()))
+                : List.of();
+        return Documents.response(
+                new OutageSearch(registry, reader.own(), name, now).run().document(name.shown(), node, now, elsewhere));
+    }
+
+    private List<OutageDocument.Place> rememberedElsewhere(StoredName wanted, @Nullable Identity sender) {
+        return registry.history().applications().stream()
+                .map(StoredName::new)
+                .filter(other -> OtherPlaces.isElsewhere(wanted, other))
+                .filter(other -> sender == null || sender.mayRead(other.namespace()))
+                .sorted(Comparator.comparing(StoredName::text))
+                .limit(MOST_PLACES)
+                .map(other -> new OutageDocument.Place(other.namespace().name(), other.shown()))
+                .toList();
+    }
+}

@@ -1,0 +1,161 @@
+package io.rollcall.server.protocol.v1.why;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.platform.network.Placement;
+import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.history.InstanceAddress;
+import io.rollcall.server.registry.history.InstanceHistory.EventOf;
+import io.rollcall.server.registry.read.OwnInstances;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds an application's outage in the lists and the history of this node. Serves one request. */
+final class OutageSearch {
+    /** An instance that went this much earlier belongs to another outage, and has probably been replaced. */
+    private static final Duration WINDOW = Duration.ofMinutes(15);
+
+    /** Limits the instances of other applications that one request decodes. */
+    private static final int MOST_SAMPLED = 500;
+
+    private final Registry registry;
+    private final OwnInstances own;
+    private final StoredName app;
+    private final Instant now;
+    private final List<EventOf> goneInNamespace;
+    private final List<LiveInstance> living = new ArrayList<>();
+
+    OutageSearch(Registry registry, OwnInstances own, StoredName app, Instant now) {
+        this.registry = registry;
+        this.own = own;
+        this.app = app;
+        this.now = now;
+        this.goneInNamespace = registry.history().gone(app.namespace());
+    }
+
+    Outage run() {
+        List<LostInstance> lost = lost();
+        List<Placement> places = lost.stream()
+                .flatMap(each -> Stream.ofNullable(each.address()))
+                .map(InstanceAddress::placement)
+                .toList();
+        if (lost.isEmpty() || places.size() < lost.size()) {
+            return new Outage(living.size(), lost, null, null, List.of());
+        }
+        Optional<String> host = Placement.sharedHost(places)
+                .filter(name -> places.get(0).identifiers().anyMatch(name::equals))
+                .filter(name -> living.isEmpty()
+                        || living.stream().anyMatch(each -> !placement(each).isOn(name)));
+        List<String> neighbors = host.map(name -> neighbors(name, lost)).orElse(List.of());
+        boolean isSeveral = lost.size() > 1;
+        return new Outage(
+                living.size(),
+                lost,
+                isSeveral || !neighbors.isEmpty() ? host.orElse(null) : null,
+                isSeveral
+                        ? Placement.sharedZone(places)
+                                .filter(this::hasOtherZone)
+                                .orElse(null)
+                        : null,
+                neighbors);
+    }
+
+    /** Also collects the living instances. */
+    private List<LostInstance> lost() {
+        List<LostInstance> lost = new ArrayList<>();
+        Set<InstanceKey> listed = new HashSet<>();
+        for (LiveInstance each : own.instances(app)) {
+            listed.add(each.key());
+            if (registry.isHeld(each.key())) {
+                lost.add(LostInstance.held(each, lastRenewal(each)));
+            } else if (each.status() == InstanceStatus.UP) {
+                living.add(each);
+            } else {
+                LostInstance.notUp(each, registry.history().of(each.key())).ifPresent(lost::add);
+            }
+        }
+        goneInNamespace.stream()
+                .map(EventOf::key)
+                .filter(key -> key.app().equals(app.text()) && !listed.contains(key))
+                .forEach(key ->
+                        LostInstance.gone(key, registry.history().of(key)).ifPresent(lost::add));
+        lost.sort(Comparator.comparing(LostInstance::since, Comparator.nullsLast(Comparator.<Instant>naturalOrder()))
+                .thenComparing(each -> each.key().id()));
+
+        // Without a living instance, the outage lasts, however old its losses are.
+        Instant start = (living.isEmpty() ? lastLoss(lost) : now).minus(WINDOW);
+        lost.removeIf(each -> !listed.contains(each.key()) && each.isBefore(start));
+        return withoutDeployments(lost);
+    }
+
+    /** Cancelled and drained instances count only if no instance lives, and only if they did not go before a failure. */
+    private List<LostInstance> withoutDeployments(List<LostInstance> lost) {
+        if (!living.isEmpty()) {
+            return lost.stream().filter(each -> !each.isPlanned()).toList();
+        }
+        List<LostInstance> fromFirstFailure =
+                lost.stream().dropWhile(LostInstance::isPlanned).toList();
+        return fromFirstFailure.isEmpty() ? lost : fromFirstFailure;
+    }
+
+    private Instant lastLoss(List<LostInstance> lost) {
+        return lost.isEmpty()
+                ? now
+                : Objects.requireNonNullElse(lost.get(lost.size() - 1).since(), now);
+    }
+
+    /** Only the instance's home knows it. */
+    private @Nullable Instant lastRenewal(LiveInstance held) {
+        return held.lease().isHome() ? now.minus(registry.leases().sinceRenewal(held.lease())) : null;
+    }
+
+    /** The other applications with instances on a host that went at about the same time, or are held. */
+    private List<String> neighbors(String host, List<LostInstance> lost) {
+        long around = lastLoss(lost).toEpochMilli();
+        Stream<InstanceKey> gone = goneInNamespace.stream()
+                .filter(each ->
+                        each.event().isLoss() && Math.abs(each.event().atMillis() - around) <= WINDOW.toMillis())
+                .filter(each -> Stream.ofNullable(each.event().address())
+                        .anyMatch(address -> address.placement().isOn(host)))
+                .map(EventOf::key);
+        Stream<InstanceKey> held = instancesOfNamespace()
+                .filter(each -> registry.isHeld(each.key()))
+                .limit(MOST_SAMPLED)
+                .filter(each -> placement(each).isOn(host))
+                .map(LiveInstance::key);
+        return Stream.concat(gone, held)
+                .map(InstanceKey::app)
+                .filter(name -> !name.equals(app.text()))
+                .map(Namespace::shown)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** A shared zone explains nothing if all other instances are in it too. */
+    private boolean hasOtherZone(String zone) {
+        Stream<LiveInstance> others = living.isEmpty() ? instancesOfNamespace().limit(MOST_SAMPLED) : living.stream();
+        return others.map(each -> placement(each).zone()).anyMatch(other -> !other.isEmpty() && !other.equals(zone));
+    }
+
+    private Stream<LiveInstance> instancesOfNamespace() {
+        return own.applications(app.namespace()).stream()
+                .flatMap(name -> own.instances(StoredName.of(app.namespace(), name)).stream());
+    }
+
+    private static Placement placement(LiveInstance listed) {
+        return Placement.of(listed.encoded().instance());
+    }
+}

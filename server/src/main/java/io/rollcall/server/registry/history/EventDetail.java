@@ -1,0 +1,28 @@
+package io.rollcall.server.registry.history;
+
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.replication.replica.state.RegistryFullException.Limit;
+import org.jspecify.annotations.Nullable;
+
+/** The facts of an event that code needs in addition to its type. */
+public sealed interface EventDetail {
+    /** The instance's address at that time; null if this node did not know it. */
+    default @Nullable InstanceAddress address() {
+        return null;
+    }
+
+    record Refusal(Limit limit) implements EventDetail {}
+
+    /**
+     * The instance, an operator or a health check has set a status.
+     *
+     * @param status null if an override has ended
+     */
+    record Status(@Nullable InstanceStatus status, @Nullable InstanceAddress address) implements EventDetail {}
+
+    /** A request has removed the instance. */
+    record Cancellation(@Nullable InstanceAddress address) implements EventDetail {}
+
+    /** The instance has left the lists without a request. */
+    record Loss(@Nullable InstanceAddress address) implements EventDetail {}
+}
