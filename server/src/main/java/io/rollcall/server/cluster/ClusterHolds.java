@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Tells its followers once a second which instances are held, at any node. Without a follower, it does nothing. Confined to
- * its loop after {@link #start}, except for {@link #mayBeRead}.
+ * Tells its followers once a second which instances are held, at any node. Its loop sleeps while nothing is held or
+ * changes, and no follower has work. Confined to that loop after {@link #start}, except for {@link #mayBeRead} and {@link #wake}.
  */
 public final class ClusterHolds {
     private static final Duration TICK = Duration.ofSeconds(1);
@@ -53,6 +55,12 @@ public final class ClusterHolds {
     private final List<Consumer<Held>> followers = new ArrayList<>();
     private volatile Held last = Held.NONE;
     private volatile boolean isKnown;
+    private final List<BooleanSupplier> followersHaveWork = new ArrayList<>();
+
+    /** Null while the loop ticks. */
+    private volatile @Nullable Sleep sleep;
+
+    private record Sleep(HoldTracker tracker, Loop loop) {}
 
     public ClusterHolds(RegistryCore core, Config config) {
         this.core = core;
@@ -69,14 +77,29 @@ public final class ClusterHolds {
 
     /** Must precede {@link #start}. */
     public void follow(Consumer<Held> follower) {
+        follow(follower, () -> true);
+    }
+
+    /** The same for a follower that needs a call only after a change, and while it has work. Any thread may ask it. */
+    void follow(Consumer<Held> follower, BooleanSupplier hasWork) {
         followers.add(follower);
+        followersHaveWork.add(hasWork);
+    }
+
+    /** Ends the sleep if there is work. One thread must call this once a second. */
+    public void wake() {
+        Sleep current = sleep;
+        if (current != null && hasWork(current.tracker)) {
+            sleep = null;
+            current.loop.execute(() -> tick(current.tracker, current.loop));
+        }
+    }
+
+    private boolean hasWork(HoldTracker tracker) {
+        return tracker.hasWork() || followersHaveWork.stream().anyMatch(BooleanSupplier::getAsBoolean);
     }
 
     public void start(Peers peers, Environment environment) {
-        if (followers.isEmpty()) {
-            return;
-        }
-
         Loop loop = environment.loop("held-instances");
         HeldReports reports = new HeldReports(peers, loop);
         HoldTracker tracker = new HoldTracker(core, reports);
@@ -122,11 +145,15 @@ public final class ClusterHolds {
     }
 
     private void tick(HoldTracker tracker, Loop loop) {
-        loop.after(TICK, () -> tick(tracker, loop));
+        Loop.Timer next = loop.after(TICK, () -> tick(tracker, loop));
         Held now = tracker.update(loop.nanos());
         followers.forEach(follower -> follower.accept(now));
         last = now;
         isKnown = true;
+        if (!hasWork(tracker)) {
+            next.cancel();
+            sleep = new Sleep(tracker, loop);
+        }
     }
 
     private HeldKeys heldByHomes() {

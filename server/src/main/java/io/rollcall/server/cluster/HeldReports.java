@@ -30,8 +30,8 @@ final class HeldReports {
     private static final int FIRST_UPDATES = 5;
 
     /**
-     * The parameter joins the stamps that the asker knows. A node gives no answer if it has neither a Nacos port nor a
-     * fallback.
+     * The parameter joins the stamps that the asker knows. A node of an earlier release gives no answer if it has
+     * neither a Nacos port nor a fallback.
      */
     static final PeerQuestion<String, HeldReport> QUESTION =
             new PeerQuestion<>("nacos-held", TextCodec.of(stamps -> stamps, Optional::of), HeldReport.CODEC);
@@ -83,6 +83,14 @@ final class HeldReports {
         Map<NodeId, HeldReport> all = new HashMap<>(others);
         all.put(view.self(), own);
         return all;
+    }
+
+    /** False if an update would neither ask nor change a report. */
+    boolean hasWork() {
+        return updates <= FIRST_UPDATES
+                || isAsking
+                || !others.isEmpty()
+                || peers.view().nodes().stream().anyMatch(KnownNode::preserved);
     }
 
     private boolean isHeard(KnownNode node) {

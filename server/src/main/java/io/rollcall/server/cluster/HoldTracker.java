@@ -66,6 +66,17 @@ final class HoldTracker {
         }
     }
 
+    /** False if an update would find nothing. Another thread may call this while the loop sleeps. */
+    boolean hasWork() {
+        return !noted.isEmpty()
+                || lacksNotes.get()
+                || !here.isEmpty()
+                || !expiry.heldHere().isEmpty()
+                || !silences.isEmpty()
+                || !expiry.silences().isEmpty()
+                || reports.hasWork();
+    }
+
     ClusterHolds.Held update(long nanos) {
         Set<StoredName> changed = new HashSet<>(noted);
         changed.forEach(noted::remove);

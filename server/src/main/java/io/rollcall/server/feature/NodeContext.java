@@ -18,6 +18,7 @@ import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.restart.RestartGrace;
+import io.rollcall.server.registry.verdict.Verdicts;
 import io.rollcall.server.registry.watch.DeliveryTracker;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,10 @@ public interface NodeContext extends NodeState {
 
     default RegistryReader reader() {
         return core().reader();
+    }
+
+    default Verdicts verdicts() {
+        return core().verdicts();
     }
 
     default HeapBudget budget() {

@@ -1,10 +1,12 @@
 package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.Standing;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.server.cluster.ClusterHolds;
 import io.rollcall.server.cluster.ClusterReport;
+import io.rollcall.server.cluster.ClusterVerdicts;
 import io.rollcall.server.cluster.DrainPeers;
 import io.rollcall.server.cluster.OwnStanding;
 import io.rollcall.server.cluster.Peers;
@@ -34,6 +36,7 @@ import io.rollcall.server.registry.EurekaPeerRequests.Sender;
 import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.read.IdleRecompressor;
 import io.rollcall.server.registry.restart.RestartGrace;
+import io.rollcall.server.registry.verdict.VerdictUpdates;
 import io.rollcall.server.registry.watch.DeliveryTracker;
 import io.rollcall.server.registry.watch.WatchHub;
 import java.io.IOException;
@@ -179,6 +182,7 @@ public final class Node implements NodeContext, AutoCloseable {
             // The first tick sets the start time, so that the start does not count as a pause of the process.
             core.replica().expiry().tick();
             clock.after(TICK, this::tick);
+            startVerdicts();
             holds.start(peers(), environment);
             restart.start();
             // Only now: if another process has this address, a second node must not speak to peers under the same name.
@@ -196,6 +200,16 @@ public final class Node implements NodeContext, AutoCloseable {
         // This check may wait for DNS.
         certificates.start(environment.loop("certificate-warnings"));
         readiness.started();
+    }
+
+    private void startVerdicts() {
+        VerdictUpdates updates = core.verdicts()
+                .start(
+                        core.reader(),
+                        core.watches().callers(),
+                        this::isSynchronized,
+                        () -> standing.offered() == Standing.CUT_OFF);
+        new ClusterVerdicts(updates, peers.questions(), config).follow(holds);
     }
 
     private void listen() throws IOException {
@@ -236,6 +250,7 @@ public final class Node implements NodeContext, AutoCloseable {
                 core.reader().trim();
                 shortage.check();
                 checkPeers();
+                holds.wake();
             }
         } finally {
             clock.after(TICK, this::tick);

@@ -18,6 +18,7 @@ import io.rollcall.server.registry.history.RegistrationSources;
 import io.rollcall.server.registry.history.ReplicaHistory;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.read.RegistryReader;
+import io.rollcall.server.registry.verdict.Verdicts;
 import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.server.registry.watch.CallerTable;
 import io.rollcall.server.registry.watch.WatchHub;
@@ -43,6 +44,7 @@ public record RegistryCore(
         RegistryReader reader,
         WatchSource source,
         WatchHub watches,
+        Verdicts verdicts,
         HeapBudget budget) {
 
     /**
@@ -98,8 +100,10 @@ public record RegistryCore(
                 DigestKey.drawn(self.incarnation(), env.random),
                 publisher,
                 entries);
+        Verdicts verdicts = new Verdicts(publisher, views, env.wall);
         replica.onInstanceEvent(
-                new ReplicaHistory(history, sources, new LossLog(env.entryLoop), replica, entries::entry));
+                new ReplicaHistory(history, sources, new LossLog(env.entryLoop), replica, entries::entry)
+                        .andThen(verdicts.follow(replica)));
         RegistryReader reader =
                 new RegistryReader(publisher, views, replica.leases()::renewedAtMillis, cacheBytes(config, budget));
         // Not the loop of the watches, which many watchers can keep busy.
@@ -131,7 +135,8 @@ public record RegistryCore(
                 config,
                 callers,
                 new Receipts(env.random));
-        return new RegistryCore(registry, replica, entries, publisher, views, reader, source, watches, budget);
+        return new RegistryCore(
+                registry, replica, entries, publisher, views, reader, source, watches, verdicts, budget);
     }
 
     /** Without self-preservation, the instances of a silent node do not stay listed either. */

@@ -1,17 +1,32 @@
 package io.rollcall.server.platform.measurement;
 
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.rollcall.client.wire.Namespace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** All metrics at one moment. Not thread-safe. */
 public final class MetricPage {
     private final List<Metric> metrics = new ArrayList<>();
 
+    private Predicate<Namespace> mayRead = namespace -> true;
+
     public static MetricPage of(List<MetricGroup> groups) {
+        return of(groups, namespace -> true);
+    }
+
+    /** The page for a client that may read only some namespaces. */
+    public static MetricPage of(List<MetricGroup> groups, Predicate<Namespace> mayRead) {
         MetricPage page = new MetricPage();
+        page.mayRead = mayRead;
         groups.forEach(group -> group.read(page));
         return page;
+    }
+
+    /** Whether the page may name the applications of a namespace. */
+    public boolean shows(Namespace namespace) {
+        return mayRead.test(namespace);
     }
 
     public Metric gauge(String name, String meaning, String... labels) {

@@ -19,6 +19,7 @@ public final class MetricsFeature implements Feature {
         return List.of(
                 new NodeMetrics(node),
                 new InstanceMetrics(core.entries(), node.reader()),
+                new VerdictMetrics(node.verdicts(), node.reader()),
                 new LeaseMetrics(core.replica()),
                 new ConflictMetrics(core.replica().counters()),
                 new WatchMetrics(core.watches(), node.standing()),

@@ -11,10 +11,12 @@ import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.model.registry.MultiCollector;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Micrometer's meters of the JVM and the process, and the groups of the node, which each scrape reads. */
@@ -29,7 +31,17 @@ final class MetricsRegistry {
         this.groups = groups;
     }
 
-    /** Returns the registry, which the first scrape creates, because its classes would delay the start of a node. */
+    /** Returns the text of all metrics in a format, for a client that may read these namespaces. */
+    String scrape(String format, Predicate<Namespace> mayRead) {
+        MultiCollector ofProcess = () -> registry().getPrometheusRegistry().scrape();
+        MultiCollector ofNode = () -> MetricPage.of(groups, mayRead).snapshots();
+        PrometheusMeterRegistry both = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        both.getPrometheusRegistry().register(ofProcess);
+        both.getPrometheusRegistry().register(ofNode);
+        return both.scrape(format);
+    }
+
+    /** Returns Micrometer's registry, which the first scrape creates, because its classes would delay the start of a node. */
     synchronized PrometheusMeterRegistry registry() {
         if (registry == null) {
             registry = create();
@@ -48,8 +60,6 @@ final class MetricsRegistry {
                 new FileDescriptorMetrics(),
                 new UptimeMetrics());
         binders.forEach(binder -> binder.bindTo(created));
-        MultiCollector collector = () -> MetricPage.of(groups).snapshots();
-        created.getPrometheusRegistry().register(collector);
         return created;
     }
 }

@@ -1,7 +1,9 @@
 package io.rollcall.server.protocol.metrics;
 
 import io.rollcall.server.feature.http.AcceptedTypes;
+import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.route.Scope;
 import io.rollcall.server.platform.http.workers.WorkerPool;
@@ -9,7 +11,9 @@ import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import org.glassfish.grizzly.http.server.Request;
 
 /** Answers Prometheus. */
 @Path("metrics")
@@ -19,11 +23,12 @@ public record MetricsResource(MetricsRegistry metrics) {
 
     @GET
     @RoutePolicy(role = Role.READ, scope = Scope.PUBLIC, pool = WorkerPool.READS)
-    public Response scrape(@HeaderParam("Accept") @DefaultValue("*/*") String accept) {
+    public Response scrape(@HeaderParam("Accept") @DefaultValue("*/*") String accept, @Context Request request) {
+        Identity sender = Admission.identity(request.getRequest());
         AcceptedTypes accepted = AcceptedTypes.read(accept);
         boolean prefersOpenMetrics = accepted.of("application", "openmetrics-text") > accepted.of("text", "plain");
         String format = prefersOpenMetrics ? OPEN_METRICS : PROMETHEUS;
-        return Response.ok(metrics.registry().scrape(format))
+        return Response.ok(metrics.scrape(format, namespace -> sender == null || sender.mayRead(namespace)))
                 .header("Content-Type", format)
                 .header("Cache-Control", "no-store")
                 .build();

@@ -47,6 +47,8 @@ public final class NativeApiFeature implements Feature {
                 new ProtectionResource(registry),
                 new SelectionResource(node),
                 new HostsResource(node),
+                new VerdictsResource(node.verdicts()),
+                new VerdictsResource.OfApplication(node.verdicts()),
                 new RaftResource(node.core().entries()),
                 new BackupResource(
                         registry, node.core().entries(), reader.pins().all(), wall),

@@ -15,6 +15,7 @@ import io.rollcall.server.registry.view.changes.RemovedInstances;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
@@ -43,6 +44,7 @@ public final class ViewPublisher implements ChangeListener {
     private volatile PersistentKeys persistent = PersistentKeys.NONE;
 
     private volatile Composition composition = Composition.NONE;
+    private volatile Consumer<LiveInstance> observer = instance -> {};
 
     /** Its monitor also guards {@link #removed} and {@link #times}. */
     private final ViewTable views = new ViewTable(this::newView);
@@ -65,6 +67,11 @@ public final class ViewPublisher implements ChangeListener {
     /** Must precede the first change in a namespace that lends or borrows. */
     public void composeWith(Composition others) {
         composition = others;
+    }
+
+    /** Sets who gets each changed instance. It runs under the locks of this class, so it must neither block nor read a view. */
+    public void onPublished(Consumer<LiveInstance> next) {
+        observer = next;
     }
 
     public ChangeFeed changes() {
@@ -122,6 +129,7 @@ public final class ViewPublisher implements ChangeListener {
         // First, because a full batch makes the change visible to readers that take no lock.
         composition.published(namespace, instance);
         views.add(namespace, instance);
+        observer.accept(instance);
         if (isRemoval) {
             removed.add(instance);
             dropExcess();

@@ -158,7 +158,7 @@ public final class CallerTable {
         /**
          * Passes at least the subscriptions that can see an application, and those whose clients claim to be it.
          *
-         * @param application its stored name
+         * @param application its stored name, or {@link #ALL} for all subscriptions
          * @param each also gets an object whose identity stands for the client; a subscription may be passed twice
          */
         void of(String application, BiConsumer<Interest, Object> each);

@@ -34,6 +34,9 @@ class RouteAccessTest {
             read     GET /api/v1/applications/{app}/history
             read     GET /api/v1/applications/{app}/outage
             read     GET /api/v1/applications/{app}/peer-history
+            read     GET /api/v1/verdicts
+            read     GET /api/v1/verdicts/trouble
+            read     GET /api/v1/applications/{app}/verdict
             read     GET /api/v1/applications/{app}/ranking
             read     GET /api/v1/cluster
             read     GET /api/v1/identity

@@ -72,7 +72,7 @@ public final class PushHub implements Audience {
     private void subscriptionsOf(String application, BiConsumer<CallerTable.Interest, Object> each) {
         String name = Namespace.shown(application);
         index.forEach((source, all) -> {
-            boolean isCalled = source.equals(application);
+            boolean isCalled = source.equals(application) || application.equals(CallerTable.ALL);
             for (ServiceSubscription one : all) {
                 if (isCalled || (one.claim != null && one.claim.names(name))) {
                     Subscriber client = one.subscriber;

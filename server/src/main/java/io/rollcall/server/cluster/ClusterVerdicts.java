@@ -1,0 +1,62 @@
+package io.rollcall.server.cluster;
+
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.registry.verdict.OutageNews;
+import io.rollcall.server.registry.verdict.VerdictUpdates;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * Updates the verdicts on the loop of {@link ClusterHolds}, and exchanges {@link OutageNews} with the peers. A node asks once at
+ * its start. After that, it only sends its own news, so a stopped application without callers causes no messages.
+ */
+public final class ClusterVerdicts {
+    private static final OutageNewsCodec CODEC = new OutageNewsCodec();
+    private static final PeerQuestion<PeerQuestion.None, OutageNews> KNOWN =
+            PeerQuestion.withoutParameters("outages", CODEC);
+
+    /** It has no answer. */
+    private static final PeerQuestion<OutageNews, OutageNews> NEWS = new PeerQuestion<>("outage-news", CODEC, CODEC);
+
+    private final VerdictUpdates updates;
+    private final PeerQuestions questions;
+    private final Queue<OutageNews> answers = new ConcurrentLinkedQueue<>();
+    private final boolean hasPeers;
+    private boolean hasAsked;
+
+    public ClusterVerdicts(VerdictUpdates updates, PeerQuestions questions, Config config) {
+        this.updates = updates;
+        this.questions = questions;
+        hasPeers = !config.get(Keys.PEERS).isEmpty();
+    }
+
+    /** Must precede {@link ClusterHolds#start}. */
+    public void follow(ClusterHolds holds) {
+        questions.answer(KNOWN, none -> Optional.of(updates.known()));
+        questions.answer(NEWS, news -> {
+            updates.hear(news);
+            return Optional.empty();
+        });
+        holds.follow(this::update, () -> updates.isDue() || !answers.isEmpty());
+    }
+
+    private void update(ClusterHolds.Held held) {
+        for (OutageNews answer = answers.poll(); answer != null; answer = answers.poll()) {
+            updates.hear(answer);
+        }
+        OutageNews news = updates.update(held.all(), held.changed());
+        if (hasPeers && !hasAsked && updates.isReady()) {
+            hasAsked = true;
+            questions.ask(
+                    KNOWN,
+                    PeerQuestion.None.NONE,
+                    Runnable::run,
+                    all -> answers.addAll(all.byNode().values()));
+        }
+        if (hasPeers && !news.equals(OutageNews.NONE)) {
+            questions.ask(NEWS, news, Runnable::run, none -> {});
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.rollcall.server.cluster;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.registry.verdict.Absence;
+import io.rollcall.server.registry.verdict.OutageNews;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The text of {@link OutageNews}: one line for each item, with URL-encoded words. Readers skip unknown kinds of lines. */
+final class OutageNewsCodec implements TextCodec<OutageNews> {
+    /** Further items are left out. It is enough for some thousand applications. */
+    private static final int MAX_LENGTH = 256 << 10;
+
+    private static final String ABSENT = "absent";
+    private static final String ENDED = "ended";
+    private static final int FIRST_ALIAS = 7;
+
+    @Override
+    public String encode(OutageNews news) {
+        StringBuilder text = new StringBuilder();
+        for (Absence each : news.absences()) {
+            List<String> words = new ArrayList<>(List.of(
+                    ABSENT,
+                    each.application().text(),
+                    Long.toString(each.since().toEpochMilli())));
+            Stream.of(each.length(), each.crashedFor(), each.askedFor(), each.keptFor())
+                    .forEach(time -> words.add(Long.toString(time.toSeconds())));
+            words.addAll(each.aliases());
+            addLine(text, words);
+        }
+        news.cleanEnds().forEach(key -> addLine(text, List.of(ENDED, key.app(), key.id())));
+        return text.toString();
+    }
+
+    private static void addLine(StringBuilder text, List<String> words) {
+        if (text.length() < MAX_LENGTH) {
+            text.append(words.stream()
+                    .map(word -> URLEncoder.encode(word, StandardCharsets.UTF_8))
+                    .collect(Collectors.joining(" ", "", "\n")));
+        }
+    }
+
+    @Override
+    public Optional<OutageNews> decode(String text) {
+        List<Absence> absences = new ArrayList<>();
+        List<InstanceKey> ends = new ArrayList<>();
+        try {
+            for (String line : text.lines().toList()) {
+                List<String> words = Stream.of(line.split(" ", -1))
+                        .map(word -> URLDecoder.decode(word, StandardCharsets.UTF_8))
+                        .toList();
+                if (words.get(0).equals(ABSENT) && words.size() >= FIRST_ALIAS) {
+                    absences.add(absence(words));
+                } else if (words.get(0).equals(ENDED) && words.size() == 3) {
+                    ends.add(new InstanceKey(words.get(1), words.get(2)));
+                }
+            }
+        } catch (IllegalArgumentException malformed) {
+            return Optional.empty();
+        }
+        return Optional.of(new OutageNews(absences, ends));
+    }
+
+    private static Absence absence(List<String> words) {
+        return new Absence(
+                new StoredName(words.get(1)),
+                words.subList(FIRST_ALIAS, words.size()),
+                Instant.ofEpochMilli(Long.parseLong(words.get(2))),
+                seconds(words.get(3)),
+                seconds(words.get(4)),
+                seconds(words.get(5)),
+                seconds(words.get(6)));
+    }
+
+    private static Duration seconds(String word) {
+        return Duration.ofSeconds(Integer.parseInt(word));
+    }
+}

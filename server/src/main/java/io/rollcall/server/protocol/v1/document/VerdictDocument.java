@@ -1,0 +1,43 @@
+package io.rollcall.server.protocol.v1.document;
+
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.registry.verdict.ApplicationVerdict;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An {@link ApplicationVerdict} in the HTTP API.
+ *
+ * @param verdict the name of a verdict; newer nodes may know more
+ * @param since an ISO 8601 time
+ */
+public record VerdictDocument(
+        String name,
+        String namespace,
+        String verdict,
+        @Nullable String since,
+        int up,
+        int instances,
+        String reason,
+        List<String> flapping,
+        @Nullable String fallback) {
+    /** Several applications, the worst first. */
+    public record Listing(List<VerdictDocument> applications) {}
+
+    public static VerdictDocument of(ApplicationVerdict found) {
+        Instant since = found.since();
+        Namespace fallback = found.fallback();
+        return new VerdictDocument(
+                found.application().shown(),
+                found.application().namespace().name(),
+                found.verdict().name(),
+                since == null ? null : since.truncatedTo(ChronoUnit.MILLIS).toString(),
+                found.up(),
+                found.instances(),
+                found.reason(),
+                found.flapping(),
+                fallback == null ? null : fallback.name());
+    }
+}

@@ -1,0 +1,24 @@
+package io.rollcall.server.registry.verdict;
+
+import io.rollcall.server.platform.StoredName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * An application without a living instance, as one node tells it to another.
+ *
+ * @param aliases in upper case
+ * @param length the time since it lost the last one
+ * @param crashedFor how much longer it counts as crashed
+ * @param askedFor how much longer it counts as asked for
+ * @param keptFor how much longer a caller can make it unavailable
+ */
+public record Absence(
+        StoredName application,
+        List<String> aliases,
+        Instant since,
+        Duration length,
+        Duration crashedFor,
+        Duration askedFor,
+        Duration keptFor) {}

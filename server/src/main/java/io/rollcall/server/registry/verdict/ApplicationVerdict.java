@@ -1,0 +1,31 @@
+package io.rollcall.server.registry.verdict;
+
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.StoredName;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The verdict of one application at one moment.
+ *
+ * @param since when the trouble began; null if the application is healthy, or the node does not know
+ * @param up the instances that are UP and not held
+ * @param instances the listed instances in any status. After a failover, both numbers count only the own ones
+ * @param reason a clause for people, without a full stop
+ * @param flapping the sorted ids of the flapping instances, also under a worse verdict
+ * @param fallback the namespace or remote that serves the application after a failover
+ */
+public record ApplicationVerdict(
+        StoredName application,
+        VerdictKind verdict,
+        @Nullable Instant since,
+        int up,
+        int instances,
+        String reason,
+        List<String> flapping,
+        @Nullable Namespace fallback) {
+    public static final Comparator<ApplicationVerdict> WORST_FIRST =
+            Comparator.comparing(ApplicationVerdict::verdict).reversed().thenComparing(each -> each.application.text());
+}

@@ -1,0 +1,77 @@
+package io.rollcall.server.registry.verdict;
+
+import io.rollcall.client.wire.Namespace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that a verdict depends on, and the rule.
+ *
+ * @param fallback what callers get in place of the own instances; null without a failover
+ * @param isCutOff whether this node misses the changes of most nodes
+ */
+record Facts(Census census, Past past, @Nullable Namespace fallback, boolean isCutOff) {
+    /**
+     * What the list does not show.
+     *
+     * @param expired the instances that have expired lately and are not back
+     * @param hasCrashed whether the last instance to leave has expired, and not long ago
+     * @param isAskedFor whether a caller has asked for the application since it lost its last living instance
+     */
+    record Past(int expired, List<String> flapping, boolean hasCrashed, boolean isAskedFor) {
+        static final Past NONE = new Past(0, List.of(), false, false);
+    }
+
+    /** Empty for an application that is gone and that nobody misses. */
+    Optional<VerdictKind> verdict() {
+        boolean hasFailures = census.held() + census.down() > 0;
+        if (census.living() == 0) {
+            if (fallback != null) {
+                return Optional.of(VerdictKind.FAILED_OVER);
+            }
+            if (hasFailures || past.hasCrashed || past.isAskedFor) {
+                // The instances may well renew at the other nodes.
+                return Optional.of(isCutOff ? VerdictKind.DEGRADED : VerdictKind.UNAVAILABLE);
+            }
+            if (census.total() == 0) {
+                return Optional.empty();
+            }
+        }
+        if (!past.flapping.isEmpty()) {
+            return Optional.of(VerdictKind.FLAPPING);
+        }
+        return Optional.of(
+                hasFailures || past.expired > 0 || census.living() == 0 ? VerdictKind.DEGRADED : VerdictKind.HEALTHY);
+    }
+
+    String reason() {
+        List<String> parts = new ArrayList<>();
+        parts.add(census.total() == 0 ? "no instance is left" : census.living() + " of " + census.total() + " up");
+        count(parts, census.down(), "down");
+        count(parts, census.held(), "held");
+        count(parts, census.starting(), "starting");
+        count(parts, census.drained(), "out of service");
+        count(parts, past.flapping.size(), "flapping");
+        if (census.living() == 0 && past.hasCrashed) {
+            parts.add("the last one expired");
+        } else {
+            count(parts, past.expired, "expired lately");
+        }
+        if (fallback != null) {
+            parts.add("callers get the instances of " + fallback.name());
+        } else if (census.living() == 0 && isCutOff) {
+            parts.add("but this node is cut off from most nodes");
+        } else if (census.living() == 0 && past.isAskedFor) {
+            parts.add("and callers still ask for it");
+        }
+        return String.join(", ", parts);
+    }
+
+    private static void count(List<String> parts, int number, String what) {
+        if (number > 0) {
+            parts.add(number + " " + what);
+        }
+    }
+}

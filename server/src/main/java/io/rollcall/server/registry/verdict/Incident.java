@@ -1,0 +1,168 @@
+package io.rollcall.server.registry.verdict;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.registry.compose.Outages;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** What a node remembers of an application that has lost an instance. Times are in nanoseconds. Guarded by {@link Incidents}. */
+final class Incident {
+    /** A crashed application is unavailable for this long without callers. After that, it may have been retired. */
+    static final Duration CRASH_KEPT = Duration.ofHours(1);
+
+    /** A found caller counts for some searches, so that one lost message between nodes ends no outage. */
+    static final Duration CALLER_KEPT = Verdicts.REVIEW_INTERVAL.multipliedBy(3);
+
+    private static final int MOST_ALIASES = 16;
+
+    /** This object with its empty collections and its entries in {@link Incidents}, without the characters. */
+    private static final int BYTES = 650;
+
+    private static final int ALIAS_BYTES = 90;
+
+    final StoredName application;
+    final InstanceFailures failures = new InstanceFailures();
+    private final Set<String> aliases = new TreeSet<>();
+    private long ownBytes;
+
+    /** When the application lost its last living instance; null while it has one. */
+    private @Nullable Instant absentSince;
+
+    private long absentAt;
+    private long keptUntil;
+    private long askedUntil;
+    private long crashedUntil;
+    private String crashedId = "";
+
+    /** The result of the last {@link #judged}. */
+    private @Nullable VerdictKind verdict;
+
+    private @Nullable Instant verdictSince;
+
+    Incident(StoredName application, long now) {
+        this.application = application;
+        ownBytes = BYTES + 2L * application.text().length();
+        askedUntil = now;
+        crashedUntil = now;
+    }
+
+    void addAliases(List<String> more) {
+        for (String alias : more) {
+            if (aliases.size() < MOST_ALIASES && alias.length() <= InstanceKey.MAX_LENGTH && aliases.add(alias)) {
+                ownBytes += ALIAS_BYTES + 2L * alias.length();
+            }
+        }
+    }
+
+    void crashed(String id, long now) {
+        crashedId = id;
+        crashedUntil = now + CRASH_KEPT.toNanos();
+    }
+
+    /** An instance has lived after the crash, so the crash does not explain a later absence. */
+    void survived(long now) {
+        crashedUntil = now;
+    }
+
+    /** The end of this instance has turned out to be no expiry. */
+    void excuse(String id, long now) {
+        failures.excuse(id);
+        if (crashedId.equals(id)) {
+            crashedUntil = now;
+        }
+    }
+
+    void asked(long now) {
+        if (absentSince != null) {
+            askedUntil = now + CALLER_KEPT.toNanos();
+            keptUntil = now + Outages.KEPT.toNanos();
+        }
+    }
+
+    void counted(Census census, Instant wall, long now) {
+        if (census.living() > 0) {
+            absentSince = null;
+            askedUntil = now;
+        } else if (absentSince == null) {
+            absentSince = wall;
+            absentAt = now;
+            keptUntil = now + Outages.KEPT.toNanos();
+        } else if (census.total() > 0) {
+            keptUntil = now + Outages.KEPT.toNanos();
+        }
+    }
+
+    void judged(@Nullable VerdictKind next, Instant wall) {
+        if (next != verdict) {
+            verdict = next;
+            verdictSince = wall;
+        }
+    }
+
+    /** Adds what a peer knows. Only a node that has missed the start of the absence takes its cause. */
+    void adopt(Absence told, long now) {
+        addAliases(told.aliases());
+        long toldAt = now - told.length().toNanos();
+        if (absentSince == null || absentAt - toldAt > Verdicts.REVIEW_INTERVAL.toNanos()) {
+            absentSince = told.since();
+            absentAt = toldAt;
+            keptUntil = now;
+            crashedUntil = later(crashedUntil, told.crashedFor(), now);
+        }
+        askedUntil = later(askedUntil, told.askedFor(), now);
+        keptUntil = later(keptUntil, told.keptFor(), now);
+    }
+
+    private static long later(long end, Duration other, long now) {
+        return now + Math.max(end - now, other.toNanos());
+    }
+
+    Optional<Absence> absence(long now) {
+        return Optional.ofNullable(absentSince)
+                .map(since -> new Absence(
+                        application,
+                        List.copyOf(aliases),
+                        since,
+                        Duration.ofNanos(now - absentAt),
+                        left(crashedUntil, now),
+                        left(askedUntil, now),
+                        left(keptUntil, now)));
+    }
+
+    private static Duration left(long end, long now) {
+        return Duration.ofNanos(Math.max(0, end - now));
+    }
+
+    Facts.Past past(long now) {
+        return new Facts.Past(failures.expired(), failures.flapping(), crashedUntil - now > 0, askedUntil - now > 0);
+    }
+
+    /** Null if this verdict is newer than the last update. */
+    @Nullable
+    Instant since(VerdictKind current) {
+        if (absentSince != null) {
+            return absentSince;
+        }
+        return current == verdict ? verdictSince : null;
+    }
+
+    boolean isOutage() {
+        return verdict == VerdictKind.UNAVAILABLE || verdict == VerdictKind.FAILED_OVER;
+    }
+
+    boolean isOver(long now) {
+        return absentSince != null
+                ? now - keptUntil >= 0
+                : verdict == VerdictKind.HEALTHY && failures.bytes() == 0 && now - crashedUntil >= 0;
+    }
+
+    long bytes() {
+        return ownBytes + 2L * crashedId.length() + failures.bytes();
+    }
+}

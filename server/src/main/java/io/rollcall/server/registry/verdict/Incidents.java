@@ -1,0 +1,146 @@
+package io.rollcall.server.registry.verdict;
+
+import io.rollcall.server.platform.StoredName;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * The {@link Incident} of each application that has one, in bounded memory. When it is full, the oldest incident that is no
+ * outage gives way, so a storm of finished jobs ends no alert.
+ *
+ * <p>Thread-safe. Writers of the registry call it under their locks, so no action may read the registry.
+ */
+final class Incidents {
+    private final long maxBytes;
+    private final Map<StoredName, Incident> all = new ConcurrentHashMap<>();
+
+    /** Those that are no outage, oldest first. */
+    private final Set<StoredName> dispensable = new LinkedHashSet<>();
+
+    /** Those that have changed since {@link #takeChanged}. */
+    private final Set<StoredName> changed = new LinkedHashSet<>();
+
+    private long bytes;
+    private long failureBytes;
+    private long dropped;
+
+    Incidents(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
+    /** Changes the incident of an application, which begins now if there is none. */
+    synchronized void open(StoredName application, long now, Consumer<Incident> action) {
+        changed.add(application);
+        apply(findOrAdd(application, now), action);
+    }
+
+    /** Takes no lock for an application without an incident. */
+    void ifOpen(StoredName application, Consumer<Incident> action) {
+        if (all.containsKey(application)) {
+            synchronized (this) {
+                Incident incident = all.get(application);
+                if (incident != null) {
+                    changed.add(application);
+                    apply(incident, action);
+                }
+            }
+        }
+    }
+
+    /** Like {@link #open}, but counts as no change, and forgets an incident that is over. */
+    synchronized void update(StoredName application, long now, Consumer<Incident> action) {
+        Incident incident = findOrAdd(application, now);
+        apply(incident, action);
+        // The caller has read the registry before a change that is waiting.
+        if (incident.isOver(now) && !changed.contains(application)) {
+            remove(application);
+        }
+    }
+
+    private Incident findOrAdd(StoredName application, long now) {
+        Incident incident = all.get(application);
+        if (incident == null) {
+            incident = new Incident(application, now);
+            all.put(application, incident);
+            bytes += incident.bytes();
+        }
+        return incident;
+    }
+
+    private void apply(Incident incident, Consumer<Incident> action) {
+        count(incident, -1);
+        action.accept(incident);
+        count(incident, 1);
+        if (incident.isOutage()) {
+            dispensable.remove(incident.application);
+        } else {
+            dispensable.add(incident.application);
+        }
+        while (bytes > maxBytes) {
+            remove(
+                    dispensable.isEmpty()
+                            ? incident.application
+                            : dispensable.iterator().next());
+            dropped++;
+        }
+    }
+
+    private void remove(StoredName application) {
+        Incident incident = all.remove(application);
+        if (incident != null) {
+            count(incident, -1);
+        }
+        dispensable.remove(application);
+        changed.remove(application);
+    }
+
+    private void count(Incident incident, int sign) {
+        bytes += sign * incident.bytes();
+        failureBytes += sign * incident.failures.bytes();
+    }
+
+    /** Single instances get half of the memory, so that a mass expiry leaves room for its applications. */
+    synchronized boolean hasRoomForFailures() {
+        return failureBytes < maxBytes / 2;
+    }
+
+    boolean has(StoredName application) {
+        return all.containsKey(application);
+    }
+
+    synchronized <T> Optional<T> read(StoredName application, Function<Incident, Optional<T>> reader) {
+        return Optional.ofNullable(all.get(application)).flatMap(reader);
+    }
+
+    /** Sorted by name. */
+    List<StoredName> applications() {
+        return all.keySet().stream()
+                .sorted(Comparator.comparing(StoredName::text))
+                .toList();
+    }
+
+    boolean isEmpty() {
+        return all.isEmpty();
+    }
+
+    synchronized boolean hasChanged() {
+        return !changed.isEmpty();
+    }
+
+    synchronized List<StoredName> takeChanged() {
+        List<StoredName> taken = List.copyOf(changed);
+        changed.clear();
+        return taken;
+    }
+
+    synchronized long dropped() {
+        return dropped;
+    }
+}

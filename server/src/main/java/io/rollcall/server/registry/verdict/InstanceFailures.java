@@ -1,0 +1,118 @@
+package io.rollcall.server.registry.verdict;
+
+import io.rollcall.client.model.InstanceStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The recent failures of the instances of one application. Times are in nanoseconds. Guarded by {@link Incidents}. */
+final class InstanceFailures {
+    /** An instance is forgotten this long after its last failure or return. Kubernetes restarts a pod within 5 minutes. */
+    static final Duration KEPT = Duration.ofMinutes(10);
+
+    /** A deployment returns each instance once, and its rollback a second time. */
+    private static final int FLAPPING_RETURNS = 3;
+
+    /** Instances that expire closer together at one address have run side by side. */
+    private static final Duration SHORTEST_RUN = Duration.ofSeconds(2);
+
+    /** A trace with its entry in the map, without the characters. */
+    private static final int TRACE_BYTES = 200;
+
+    enum State {
+        BACK,
+        /** It is not UP, or its connection has closed. */
+        FAILED,
+        EXPIRED
+    }
+
+    private record Trace(String id, State state, int returns, long at) {}
+
+    private final Map<String, Trace> byId = new TreeMap<>();
+
+    /** The last expiry at each address. It shows the crash loop of a process that takes a new id at each start. */
+    private final Map<String, Trace> byAddress = new TreeMap<>();
+
+    private long bytes;
+
+    boolean knows(String id) {
+        return byId.containsKey(id);
+    }
+
+    /** An instance that registers after its expiry has returned, even if it never gets UP. */
+    void listed(String id, InstanceStatus status, long now) {
+        Trace last = byId.get(id);
+        if (last != null
+                && (last.state == State.EXPIRED || (last.state == State.FAILED && status == InstanceStatus.UP))) {
+            put(byId, id, new Trace(id, State.BACK, last.returns + 1, now));
+        }
+    }
+
+    void enter(String id, State state, long now) {
+        Trace last = byId.get(id);
+        if (last == null || last.state != state) {
+            put(byId, id, new Trace(id, state, last == null ? 0 : last.returns, now));
+        }
+    }
+
+    void endedAt(String address, String id, long now) {
+        Trace last = byAddress.get(address);
+        boolean isNextRun = last != null && !last.id.equals(id) && now - last.at >= SHORTEST_RUN.toNanos();
+        put(
+                byAddress,
+                address,
+                new Trace(id, State.EXPIRED, (last == null ? 0 : last.returns) + (isNextRun ? 1 : 0), now));
+    }
+
+    /** Takes an expiry back. */
+    void excuse(String id) {
+        byId.computeIfPresent(
+                id,
+                (same, last) ->
+                        last.state == State.EXPIRED ? new Trace(id, State.FAILED, last.returns, last.at) : last);
+    }
+
+    void forget(String id) {
+        bytes -= bytes(id, byId.remove(id));
+    }
+
+    void forgetOld(long now) {
+        for (Map<String, Trace> traces : List.of(byId, byAddress)) {
+            traces.entrySet().removeIf(each -> {
+                boolean isOld = now - each.getValue().at >= KEPT.toNanos();
+                bytes -= isOld ? bytes(each.getKey(), each.getValue()) : 0;
+                return isOld;
+            });
+        }
+    }
+
+    int expired() {
+        return (int) byId.values().stream()
+                .filter(trace -> trace.state == State.EXPIRED)
+                .count();
+    }
+
+    List<String> flapping() {
+        return Stream.concat(byId.values().stream(), byAddress.values().stream())
+                .filter(trace -> trace.returns >= FLAPPING_RETURNS)
+                .map(Trace::id)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private void put(Map<String, Trace> traces, String key, Trace trace) {
+        bytes += bytes(key, trace) - bytes(key, traces.put(key, trace));
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    private static long bytes(String key, @Nullable Trace trace) {
+        return trace == null ? 0 : TRACE_BYTES + 2L * (key.length() + trace.id.length());
+    }
+}

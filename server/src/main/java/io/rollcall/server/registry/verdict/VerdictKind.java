@@ -1,0 +1,14 @@
+package io.rollcall.server.registry.verdict;
+
+/** How an application is doing, from best to worst. {@link Facts#verdict} has the rule. */
+public enum VerdictKind {
+    HEALTHY,
+    DEGRADED,
+    FLAPPING,
+    FAILED_OVER,
+    UNAVAILABLE;
+
+    public boolean isTrouble() {
+        return this != HEALTHY;
+    }
+}

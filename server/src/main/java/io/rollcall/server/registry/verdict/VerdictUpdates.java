@@ -1,0 +1,153 @@
+package io.rollcall.server.registry.verdict;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.registry.routing.Services;
+import io.rollcall.server.registry.view.ApplicationView;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+
+/**
+ * Notes when outages begin and end, finds their callers, and writes the log. An update examines the changed applications, and
+ * from time to time those with an incident. One thread calls {@link #update}, and any thread the other methods.
+ */
+public final class VerdictUpdates {
+    private static final Duration FRESH = Duration.ofSeconds(2);
+
+    private final Verdicts verdicts;
+    private final Incidents incidents;
+    private final CleanEnds cleanEnds;
+    private final WaitingCallers waitingCallers;
+    private final InstantSource wall;
+    private final LongSupplier nanos;
+    private final OutageLog log = new OutageLog();
+
+    private volatile boolean hasSeenAll;
+    private volatile boolean isWaiting;
+    private volatile long reviewedAt;
+
+    VerdictUpdates(
+            Verdicts verdicts,
+            Incidents incidents,
+            CleanEnds cleanEnds,
+            WaitingCallers waitingCallers,
+            InstantSource wall,
+            LongSupplier nanos) {
+        this.verdicts = verdicts;
+        this.incidents = incidents;
+        this.cleanEnds = cleanEnds;
+        this.waitingCallers = waitingCallers;
+        this.wall = wall;
+        this.nanos = nanos;
+        reviewedAt = nanos.getAsLong();
+    }
+
+    /** Whether an update has work although no instance has changed. */
+    public boolean isDue() {
+        return !hasSeenAll || isWaiting || incidents.hasChanged() || isReviewDue();
+    }
+
+    private boolean isReviewDue() {
+        return !incidents.isEmpty() && nanos.getAsLong() - reviewedAt >= Verdicts.REVIEW_INTERVAL.toNanos();
+    }
+
+    /**
+     * Returns what the peers must hear.
+     *
+     * @param held the ids of the instances that any node holds; the map must not change afterwards
+     * @param changed the applications whose instances or holds have changed
+     */
+    public OutageNews update(Map<StoredName, Set<String>> held, Set<StoredName> changed) {
+        verdicts.setHeld(held);
+        if (!verdicts.isReady()) {
+            return OutageNews.NONE;
+        }
+        long now = nanos.getAsLong();
+        boolean isReview = isReviewDue();
+        Set<StoredName> due = new TreeSet<>(Comparator.comparing(StoredName::text));
+        due.addAll(hasSeenAll ? changed : verdicts.listed().toList());
+        due.addAll(incidents.takeChanged());
+        due.addAll(log.waiting());
+        if (isReview) {
+            reviewedAt = now;
+            due.addAll(incidents.applications());
+        }
+        due.forEach(application -> examine(application, now));
+        log.flush(incidents::has);
+
+        Set<StoredName> asked = waitingCallers.among(absences(due, now).stream()
+                .filter(absence -> isReview || absence.length().isZero())
+                .toList());
+        asked.forEach(application -> incidents.ifOpen(application, incident -> incident.asked(now)));
+        List<InstanceKey> fresh = cleanEnds.within(FRESH, now);
+        hasSeenAll = true;
+        isWaiting = !log.waiting().isEmpty() || !fresh.isEmpty();
+        return new OutageNews(absences(asked, now), isReview ? cleanEnds.all(now) : fresh);
+    }
+
+    private void examine(StoredName application, long now) {
+        if (!verdicts.isOwn(application)) {
+            return;
+        }
+        Facts facts = verdicts.facts(application);
+        VerdictKind verdict = facts.verdict().orElse(null);
+        if (verdict != VerdictKind.HEALTHY || incidents.has(application)) {
+            List<String> aliases = facts.census().living() == 0 ? aliases(application) : List.of();
+            incidents.update(application, now, incident -> {
+                incident.addAliases(aliases);
+                incident.counted(facts.census(), wall.instant(), now);
+                incident.judged(verdict, wall.instant());
+                incident.failures.forgetOld(now);
+            });
+        }
+        log.note(application, facts, now);
+    }
+
+    private List<String> aliases(StoredName application) {
+        ApplicationView own = verdicts.own(application);
+        return own == null ? List.of() : Services.aliasesOf(application.shown(), String.join(",", own.otherVips()));
+    }
+
+    private List<Absence> absences(Collection<StoredName> applications, long now) {
+        return applications.stream()
+                .flatMap(each -> incidents.read(each, incident -> incident.absence(now)).stream())
+                .toList();
+    }
+
+    /** All that a starting peer has missed, the outages first. */
+    public OutageNews known() {
+        return new OutageNews(
+                absences(incidents.applications(), nanos.getAsLong()).stream()
+                        .sorted(Comparator.comparing(each ->
+                                each.crashedFor().isZero() && each.askedFor().isZero()))
+                        .toList(),
+                List.of());
+    }
+
+    /** Takes the news of a peer. */
+    public void hear(OutageNews news) {
+        if (!verdicts.isReady()) {
+            return;
+        }
+        long now = nanos.getAsLong();
+        for (Absence absence : news.absences()) {
+            if (verdicts.census(verdicts.own(absence.application())).living() == 0) {
+                incidents.open(absence.application(), now, incident -> incident.adopt(absence, now));
+            }
+        }
+        news.cleanEnds()
+                .forEach(key -> incidents.ifOpen(StoredName.of(key), incident -> incident.excuse(key.id(), now)));
+    }
+
+    /** Whether the node has the registry, so that it can {@link #hear}. */
+    public boolean isReady() {
+        return verdicts.isReady();
+    }
+}

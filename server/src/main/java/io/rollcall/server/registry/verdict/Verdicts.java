@@ -1,0 +1,191 @@
+package io.rollcall.server.registry.verdict;
+
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.state.InstanceEventListener;
+import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.registry.compose.ComposedViews;
+import io.rollcall.server.registry.read.RegistryReader;
+import io.rollcall.server.registry.routing.Services;
+import io.rollcall.server.registry.view.ApplicationView;
+import io.rollcall.server.registry.view.ViewPublisher;
+import io.rollcall.server.registry.watch.CallerTable;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The verdicts of all applications. A read applies the rule of {@link Facts} to the current list, so a healthy application
+ * takes no memory. {@link VerdictUpdates} keeps the rest up to date. Thread-safe.
+ */
+public final class Verdicts {
+    /** How often a node examines its incidents, and searches for the callers of absent applications. */
+    static final Duration REVIEW_INTERVAL = Duration.ofSeconds(10);
+
+    /** The incidents have this part of the heap, outside the budget, so that a full registry cannot displace them. */
+    private static final int HEAP_PART = 100;
+
+    private static final long MAX_BYTES = 32 << 20;
+
+    private final ViewPublisher publisher;
+    private final ComposedViews views;
+    private final InstantSource wall;
+    private final Incidents incidents;
+    private final CleanEnds cleanEnds;
+
+    private volatile Map<StoredName, Set<String>> held = Map.of();
+    private volatile BooleanSupplier isSynchronized = () -> false;
+    private volatile BooleanSupplier isCutOff = () -> false;
+
+    public Verdicts(ViewPublisher publisher, ComposedViews views, InstantSource wall) {
+        this.publisher = publisher;
+        this.views = views;
+        this.wall = wall;
+        long bytes = Math.min(publisher.budget().heapBytes() / HEAP_PART, MAX_BYTES);
+        cleanEnds = new CleanEnds(bytes / 10);
+        incidents = new Incidents(bytes - bytes / 10);
+    }
+
+    /** Follows the list from now on, and returns the listener that the replica must call. */
+    public InstanceEventListener follow(Replica replica) {
+        var recorder = new IncidentRecorder(incidents, cleanEnds, replica, publisher::nanos, this::isReady);
+        publisher.onPublished(recorder::published);
+        return recorder;
+    }
+
+    /**
+     * Sets the state of the node. Neither supplier may take a lock.
+     *
+     * @param synced false while the node copies the registry or replays its log, which says nothing about the present
+     */
+    public VerdictUpdates start(
+            RegistryReader reader, CallerTable callers, BooleanSupplier synced, BooleanSupplier cutOff) {
+        isSynchronized = synced;
+        isCutOff = cutOff;
+        return new VerdictUpdates(
+                this,
+                incidents,
+                cleanEnds,
+                new WaitingCallers(callers, reader, new Services(reader)),
+                wall,
+                publisher::nanos);
+    }
+
+    /** Empty if callers get no instance of the application, and nobody misses it. */
+    public Optional<ApplicationVerdict> of(StoredName application) {
+        if (!isReady()) {
+            return Optional.empty();
+        }
+        Facts facts = facts(application);
+        return facts.verdict()
+                .map(verdict -> new ApplicationVerdict(
+                        application,
+                        verdict,
+                        verdict.isTrouble() ? since(application, verdict) : null,
+                        facts.census().living(),
+                        facts.census().total(),
+                        facts.reason(),
+                        facts.past().flapping(),
+                        facts.fallback()));
+    }
+
+    private @Nullable Instant since(StoredName application, VerdictKind verdict) {
+        return incidents
+                .read(
+                        application,
+                        incident -> Optional.of(Objects.requireNonNullElseGet(incident.since(verdict), wall::instant)))
+                .orElse(null);
+    }
+
+    /** The applications that callers of a namespace get or miss, also the borrowed ones; the worst first. */
+    public List<ApplicationVerdict> in(Namespace namespace) {
+        return judge(Stream.concat(
+                views.current(namespace).applications().names().stream().map(name -> StoredName.of(namespace, name)),
+                incidents.applications().stream()
+                        .filter(each -> each.namespace().equals(namespace))));
+    }
+
+    /** The own applications of all namespaces, without the copies of remotes; the worst first. */
+    public List<ApplicationVerdict> all() {
+        return judge(Stream.concat(listed(), incidents.applications().stream()));
+    }
+
+    /** The part of {@link #all} that is not healthy. */
+    public List<ApplicationVerdict> inTrouble() {
+        return all().stream().filter(each -> each.verdict().isTrouble()).toList();
+    }
+
+    private List<ApplicationVerdict> judge(Stream<StoredName> applications) {
+        return applications
+                .distinct()
+                .flatMap(each -> of(each).stream())
+                .sorted(ApplicationVerdict.WORST_FIRST)
+                .toList();
+    }
+
+    /** The applications that have lost an instance or are in trouble, also those that have stopped within a day. */
+    public List<StoredName> remembered() {
+        return incidents.applications();
+    }
+
+    /** How often the node has forgotten an application for lack of memory. */
+    public long forgotten() {
+        return incidents.dropped();
+    }
+
+    boolean isReady() {
+        return isSynchronized.getAsBoolean();
+    }
+
+    void setHeld(Map<StoredName, Set<String>> ids) {
+        held = ids;
+    }
+
+    Stream<StoredName> listed() {
+        return publisher.all().entrySet().stream()
+                .filter(each -> !views.isRemote(each.getKey()))
+                .flatMap(each -> each.getValue().applications().all().stream())
+                .map(each -> new StoredName(each.name()));
+    }
+
+    /** False for an application that was always borrowed, for the copy of a remote, and for an unknown name. */
+    boolean isOwn(StoredName application) {
+        return incidents.has(application) || (own(application) != null && !views.isRemote(application.namespace()));
+    }
+
+    Facts facts(StoredName application) {
+        if (!isOwn(application)) {
+            return new Facts(census(shown(application)), Facts.Past.NONE, null, isCutOff.getAsBoolean());
+        }
+        Census census = census(own(application));
+        ApplicationView shown = census.living() > 0 ? null : shown(application);
+        return new Facts(
+                census,
+                incidents
+                        .read(application, incident -> Optional.of(incident.past(publisher.nanos())))
+                        .orElse(Facts.Past.NONE),
+                shown == null || shown.name().equals(application.text()) ? null : Namespace.ofStored(shown.name()),
+                isCutOff.getAsBoolean());
+    }
+
+    Census census(@Nullable ApplicationView view) {
+        return view == null ? Census.NONE : Census.of(view, held.getOrDefault(new StoredName(view.name()), Set.of()));
+    }
+
+    @Nullable
+    ApplicationView own(StoredName application) {
+        return publisher.own(application.namespace()).applications().get(application.text());
+    }
+
+    private @Nullable ApplicationView shown(StoredName application) {
+        return views.current(application.namespace()).applications().get(application.text());
+    }
+}

@@ -1,0 +1,79 @@
+package io.rollcall.server.registry.verdict;
+
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.platform.memory.NoRoomException;
+import io.rollcall.server.registry.read.CallerList;
+import io.rollcall.server.registry.read.RegistryReader;
+import io.rollcall.server.registry.routing.Services;
+import io.rollcall.server.registry.view.Endpoint;
+import io.rollcall.server.registry.watch.CallerTable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** Finds the absent applications that a client of this node asks for. One search serves all of them. */
+record WaitingCallers(CallerTable callers, RegistryReader reader, Services services) {
+    /** An absence is noticed up to a second late, and the table notes a repeated read once a second. */
+    private static final Duration TOLERANCE = Duration.ofSeconds(2);
+
+    /** Readers of the whole list or of a prefix do not count, because they say nothing about what they call. */
+    Set<StoredName> among(List<Absence> absences) {
+        if (absences.isEmpty()) {
+            return Set.of();
+        }
+        Map<String, List<Absence>> byName = new HashMap<>();
+        for (Absence absence : absences) {
+            Stream.concat(Stream.of(absence.application().shown()), absence.aliases().stream())
+                    .filter(name -> !name.endsWith(CallerTable.ALL))
+                    .forEach(name -> byName.computeIfAbsent(name, first -> new ArrayList<>())
+                            .add(absence));
+        }
+        Set<StoredName> asked = new TreeSet<>(Comparator.comparing(StoredName::text));
+        BiConsumer<CallerTable.Interest, Duration> examine = (interest, age) -> {
+            for (Absence absence : byName.getOrDefault(interest.name(), List.of())) {
+                // A caller that has stopped together with the application does not miss it.
+                if (age.compareTo(absence.length().plus(TOLERANCE)) <= 0
+                        && !asked.contains(absence.application())
+                        && misses(interest, absence.application())) {
+                    asked.add(absence.application());
+                }
+            }
+        };
+        callers.forEachRead(examine);
+        callers.forEachSubscription(CallerTable.ALL, (interest, client) -> examine.accept(interest, Duration.ZERO));
+        return asked;
+    }
+
+    private boolean misses(CallerTable.Interest interest, StoredName application) {
+        CallerTable.Claim claim = interest.claim();
+        if (claim != null && claim.names(application.shown())) {
+            return false;
+        }
+        CallerList list = reader.list(interest.namespace());
+        return list.dependsOn(application.shown(), application.namespace())
+                && !isServedByAnother(list, interest.name(), application);
+    }
+
+    /** A renamed application often keeps the virtual address of the old one. */
+    private boolean isServedByAnother(CallerList list, String name, StoredName application) {
+        try {
+            for (Endpoint endpoint : services.endpoints(list, name)) {
+                if (endpoint.status() == InstanceStatus.UP
+                        && !StoredName.of(endpoint.key()).shown().equals(application.shown())) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (NoRoomException unknown) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** One verdict for each application, from its instances, its recent past and its callers. {@link Verdicts} is the entry. */
+@NullMarked
+package io.rollcall.server.registry.verdict;
+
+import org.jspecify.annotations.NullMarked;
