@@ -5,20 +5,24 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.protocol.dns.DnsFeature;
 import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.watch.CallerTable.Interest;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Fills a registry with sample services that change all the time. From time to time, a whole zone stops renewing, which
- * shows self-preservation. The same random numbers and times produce the same events.
+ * shows self-preservation. A {@link FailingHost} shows the outage of an application.
+ * The same random numbers and times produce the same events.
  */
 public final class Demo {
     private static final Logger log = LoggerFactory.getLogger(Demo.class);
@@ -41,6 +45,8 @@ public final class Demo {
     private final List<String> zones;
     private final List<SampleInstance> fleet = new ArrayList<>();
     private final List<SteadySample> steady;
+    private final Consumer<Interest> reads;
+    private @Nullable FailingHost failingHost;
     private long nextOutage;
     private volatile boolean stopped;
     private volatile Outage outage = new Outage("", Long.MIN_VALUE);
@@ -57,6 +63,11 @@ public final class Demo {
             return new Share(Integer.parseInt(parts[0]) - 1, Integer.parseInt(parts[1]));
         }
 
+        /** The last node has them, because the demo invites the user to kill the first. */
+        boolean hasSpecialSamples() {
+            return number == nodes - 1;
+        }
+
         List<Instance> instances() {
             List<Instance> all = SampleFleet.instances();
             return IntStream.range(0, all.size())
@@ -66,17 +77,21 @@ public final class Demo {
         }
     }
 
-    /** @param databasePort that of the {@link SampleDatabase}; empty for a demo without persistent entries */
+    /**
+     * @param reads receives the look-ups of the sample callers
+     * @param databasePort that of the {@link SampleDatabase}; empty for a demo without persistent entries
+     */
     public Demo(
             Registry registry,
+            Consumer<Interest> reads,
             Loop loop,
             RandomGenerator random,
             InstantSource wall,
             Share share,
             OptionalInt databasePort) {
         this.share = share;
-        // The last node has them, because the demo invites the user to kill the first.
-        this.steady = share.number() == share.nodes() - 1 ? SteadySample.all(databasePort) : List.of();
+        this.reads = reads;
+        this.steady = share.hasSpecialSamples() ? SteadySample.all(databasePort) : List.of();
         this.zones = share.instances().stream().map(Demo::zone).distinct().toList();
         this.registry = registry;
         this.loop = loop;
@@ -92,6 +107,7 @@ public final class Demo {
             for (Instance instance : share.instances()) {
                 fleet.add(new SampleInstance(instance, registry, random, wall, now));
             }
+            failingHost = share.hasSpecialSamples() ? new FailingHost(reads, now) : null;
             step();
         });
     }
@@ -110,6 +126,9 @@ public final class Demo {
                 instance.act(now);
             }
             steady.forEach(sample -> sample.act(registry, now));
+            if (failingHost != null) {
+                failingHost.act(registry, now);
+            }
         } finally {
             loop.after(STEP, this::step);
         }
@@ -154,10 +173,11 @@ public final class Demo {
         return "dig +short @" + host + " -p " + dnsPort + " orders.service." + config.get(DnsFeature.DOMAIN) + " SRV";
     }
 
-    /** Returns the commands that show the steady samples. */
+    /** Returns the commands that show the special samples. */
     static List<String> tour(String address, boolean hasDatabase) {
         String at = " --at " + address;
         List<String> lines = new ArrayList<>(List.of(
+                "  An outage, after 25 s:        rollcall why coupons" + at,
                 "  A canary with a low weight:   rollcall ls orders" + at,
                 "  Up, but at a wrong address:   rollcall why reviews " + SampleFleet.WRONG_ADDRESS_ID + at,
                 "  A second namespace:           rollcall ls --namespace staging" + at));

@@ -173,6 +173,7 @@ public final class DemoCommand extends SettingsCommand {
         ThreadLoop loop = new ThreadLoop("demo");
         Demo demo = new Demo(
                 node.registry(),
+                node.core().watches().callers()::read,
                 loop,
                 new SplittableRandom(SEED + share.number()),
                 InstantSource.system(),

@@ -8,9 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 final class SampleFleet {
     static final List<String> ZONES = List.of("zone-a", "zone-b", "zone-c");
+
+    static final int HOSTS_PER_ZONE = 3;
 
     /** Short, so that users can watch instances expire. */
     static final LeaseTerms LEASE = new LeaseTerms(5, 15);
@@ -34,7 +37,35 @@ final class SampleFleet {
             new Service("shipping", 4),
             new Service("stock", 3));
 
+    /** Only these fail at random. Otherwise nearly all applications would soon count as flapping. */
+    static final Set<String> UNSTABLE = Set.of("INVOICES", "REPORTS");
+
     private record Service(String name, int instances) {}
+
+    /** @param zone an index of {@link #ZONES} */
+    record Host(int zone, int number) {
+        String name() {
+            return "vm-" + (char) ('a' + zone) + number + ".shop.example";
+        }
+
+        String address() {
+            return "10." + (20 + zone) + ".0." + number;
+        }
+
+        Instance instance(String service, String suffix, int port, String version) {
+            Map<String, String> metadata = new LinkedHashMap<>();
+            metadata.put("zone", ZONES.get(zone));
+            metadata.put("version", version);
+            return Instance.of(
+                            service.toUpperCase(Locale.ROOT),
+                            service + "-" + suffix,
+                            name(),
+                            address(),
+                            new Port(port, true))
+                    .withLease(LEASE)
+                    .withMetadata(metadata);
+        }
+    }
 
     private SampleFleet() {}
 
@@ -44,19 +75,9 @@ final class SampleFleet {
             Service service = SERVICES.get(kind);
             for (int number = 1; number <= service.instances; number++) {
                 int zone = all.size() % ZONES.size();
-                String id = service.name + "-" + number;
-                String address = "10." + (20 + zone) + "." + kind + "." + number;
-                Map<String, String> metadata = new LinkedHashMap<>();
-                metadata.put("zone", ZONES.get(zone));
-                metadata.put("version", "1." + kind % 5 + ".0");
-                all.add(Instance.of(
-                                service.name.toUpperCase(Locale.ROOT),
-                                id,
-                                id + ".shop.example",
-                                address,
-                                new Port(8_080 + kind, true))
-                        .withLease(LEASE)
-                        .withMetadata(metadata));
+                int host = all.size() / ZONES.size() % HOSTS_PER_ZONE + 1;
+                all.add(new Host(zone, host)
+                        .instance(service.name, Integer.toString(number), 8_080 + kind, "1." + kind % 5 + ".0"));
             }
         }
         return all;

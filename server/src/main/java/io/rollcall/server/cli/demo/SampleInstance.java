@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 
-/** One sample, which fails, leaves, crashes and comes back at random. Belongs to the demo's loop. */
+/** One sample, which leaves and comes back at random. Some also fail and crash. Belongs to the demo's loop. */
 final class SampleInstance {
     private final Registry registry;
     private final RandomGenerator random;
@@ -80,6 +80,10 @@ final class SampleInstance {
         }
     }
 
+    private boolean isUnstable() {
+        return SampleFleet.UNSTABLE.contains(stated.key().app());
+    }
+
     private Phase next() {
         return switch (phase) {
             case AWAY -> Phase.STARTING;
@@ -87,7 +91,7 @@ final class SampleInstance {
             case UP -> {
                 int chance = random.nextInt(100);
                 if (chance < 30) {
-                    yield Phase.DOWN;
+                    yield isUnstable() ? Phase.DOWN : Phase.UP;
                 }
                 if (chance < 45) {
                     yield Phase.TAKEN_OUT;
@@ -123,7 +127,7 @@ final class SampleInstance {
     }
 
     private void changeMetadataOrCrash(long now) {
-        if (random.nextInt(100) < 15) {
+        if (isUnstable() && random.nextInt(100) < 15) {
             // Longer than the lease, so the instance is evicted and registers again when its renewal is answered with
             // 404.
             silence(now + seconds(20, 35));

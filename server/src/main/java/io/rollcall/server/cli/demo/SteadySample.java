@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A sample that shows one feature, and therefore never fails or leaves. Belongs to the demo's loop. */
+/** A sample that shows one feature, and therefore does not fail or leave at random. Belongs to the demo's loop. */
 final class SteadySample {
     private static final Namespace STAGING = new Namespace("staging");
     private static final double CANARY_WEIGHT = 0.25;
@@ -48,8 +48,7 @@ final class SteadySample {
     /** Returns a canary, an instance with a wrong address, two pods in another namespace, and the database. */
     static List<SteadySample> all(OptionalInt databasePort) {
         List<SteadySample> all = new ArrayList<>();
-        Instance canary = instance("ORDERS", "orders-canary", "orders-canary.shop.example", "10.20.7.9", 8_087)
-                .withMetadata(Map.of("zone", SampleFleet.ZONES.get(0), "version", "2.0.0"));
+        Instance canary = new SampleFleet.Host(0, 1).instance("orders", "canary", 9_087, "2.0.0");
         Change weight = new Change.SetValues(
                 canary.key(), ValueRules.withWeight(ValueRules.metadata(Map.of(), Set.of(), false), CANARY_WEIGHT));
         all.add(new SteadySample(canary.ipAddr(), ephemeral(canary), weight));
@@ -61,8 +60,12 @@ final class SteadySample {
         return all;
     }
 
+    static SteadySample of(Instance instance) {
+        return new SteadySample(instance.ipAddr(), ephemeral(instance));
+    }
+
     private static SteadySample pod(String app, String name, String address) {
-        return new SteadySample(address, ephemeral(STAGING.stored(instance(app, name, address, address, 8_080))));
+        return of(STAGING.stored(instance(app, name, address, address, 8_080)));
     }
 
     /** By default, nodes check a loopback address only if the entry was registered from loopback. */
@@ -79,6 +82,10 @@ final class SteadySample {
 
     private static Change ephemeral(Instance instance) {
         return new Change.Register(instance, Mode.EPHEMERAL);
+    }
+
+    boolean isRegistered() {
+        return done > 0;
     }
 
     /** Makes the next change, or renews. A cluster that has just started refuses some changes, so each is repeated. */

@@ -13,6 +13,8 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.values.OperatorValue;
+import io.rollcall.server.CommandRun;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.config.rules.AddressRules;
 import io.rollcall.server.platform.memory.HeapBudget;
@@ -35,6 +37,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Ten minutes of the demo pass in a moment here, on the registry that a node has. */
@@ -56,7 +59,7 @@ class DemoTest {
             new AddressGuard(AddressRules.NONE, replica, history, new RegistrationSources(wall, 0)),
             new HeapBudget(1L << 30));
     private final Demo demo =
-            new Demo(registry, loop, new SplittableRandom(14), wall, Demo.Share.ALL, OptionalInt.empty());
+            new Demo(registry, read -> {}, loop, new SplittableRandom(14), wall, Demo.Share.ALL, OptionalInt.empty());
 
     private void tick() {
         replica.expiry().tick();
@@ -75,8 +78,8 @@ class DemoTest {
 
         Set<String> applications = new HashSet<>();
         changes.forEach(change -> applications.add(change.key().app()));
-        assertThat(applications).hasSize(16).contains("STAGING/ORDERS");
-        assertThat(registry.size()).isEqualTo(54);
+        assertThat(applications).hasSize(17).contains("STAGING/ORDERS");
+        assertThat(registry.size()).isEqualTo(57);
         assertThat(changes).anyMatch(change -> change.status() == InstanceStatus.UP);
     }
 
@@ -190,5 +193,41 @@ class DemoTest {
 
         loop.advance(Duration.ofSeconds(20));
         assertThat(demo.outage()).isEmpty();
+    }
+
+    @Test
+    void each_host_has_several_applications_on_different_ports() {
+        var byHost = SampleFleet.instances().stream().collect(Collectors.groupingBy(Instance::hostName));
+
+        assertThat(byHost.values()).hasSize(9).allSatisfy(instances -> assertThat(instances)
+                .extracting(Instance::port)
+                .hasSizeGreaterThan(3)
+                .doesNotHaveDuplicates());
+    }
+
+    @Test
+    void an_application_with_a_caller_loses_its_host_and_returns() {
+        try (LocalNode node = new LocalNode()) {
+            new Demo(
+                            node.registry,
+                            node.watches.callers()::read,
+                            node.node.environment().loop("demo"),
+                            new SplittableRandom(14),
+                            node.node.environment().wall(),
+                            Demo.Share.ALL,
+                            OptionalInt.empty())
+                    .start();
+            node.pass(Duration.ofSeconds(25));
+
+            assertThat(CommandRun.at(node, "why", "coupons").out())
+                    .startsWith("COUPONS is unavailable")
+                    .contains("on host vm-c4.shop.example", "also lost instances of SEARCH", "called by CHECKOUT.");
+
+            node.pass(Duration.ofMinutes(11));
+            assertThat(CommandRun.at(node, "why", "coupons").out()).startsWith("COUPONS is healthy");
+            assertThat(node.json("/api/v1/verdicts").findValuesAsText("verdict"))
+                    .filteredOn("FLAPPING"::equals)
+                    .hasSizeLessThan(3);
+        }
     }
 }
