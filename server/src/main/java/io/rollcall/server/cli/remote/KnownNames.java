@@ -10,6 +10,7 @@ import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ApplicationDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.NamespacesDocument;
+import io.rollcall.server.protocol.v1.document.OutageDocument;
 import io.rollcall.server.protocol.v1.document.OverviewDocument;
 import io.rollcall.server.protocol.v1.why.OtherPlaces;
 import java.util.List;
@@ -31,6 +32,11 @@ public record KnownNames(NodeClient node) {
             return CommandFailedException.refused(
                     Words.printable(app) + " is not registered here; it is " + elsewhere.get());
         }
+        Optional<String> remembered = whereRemembered(app);
+        if (remembered.isPresent()) {
+            return CommandFailedException.refused(
+                    Words.printable(app) + " is not registered here; it has recent changes " + remembered.get());
+        }
         return unknown(
                 "no instance of " + app + " is registered",
                 app,
@@ -45,6 +51,27 @@ public record KnownNames(NodeClient node) {
                 .filter(found -> !found.isEmpty())
                 .map(found -> OtherPlaces.describe(wanted, found) + ": rollcall ls "
                         + OtherPlaces.arguments(wanted, found.get(0)));
+    }
+
+    /** Same as {@link #whereElse} for the node's history, which also knows applications without instances. */
+    public Optional<String> whereRemembered(String app) {
+        StoredName wanted = StoredName.of(node.namespace(), app);
+        List<StoredName> found;
+        try {
+            found =
+                    node
+                            .get(NodeClient.path("applications", app, "outage"), OutageDocument.class)
+                            .rememberedIn()
+                            .stream()
+                            .map(place -> StoredName.of(new Namespace(place.namespace()), place.app()))
+                            .toList();
+        } catch (CommandFailedException earlierReleaseOrInvalidName) {
+            return Optional.empty();
+        }
+        return found.stream()
+                .findFirst()
+                .map(first ->
+                        OtherPlaces.describe(wanted, found) + ": rollcall why " + OtherPlaces.arguments(wanted, first));
     }
 
     /** Returns the applications in other namespaces and groups that have this instance. */

@@ -1,13 +1,17 @@
 package io.rollcall.server.cli.why;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cli.remote.KnownNames;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ApplicationDocument;
+import io.rollcall.server.protocol.v1.document.CallersDocument;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
+import io.rollcall.server.protocol.v1.document.OutageDocument;
+import io.rollcall.server.protocol.v1.document.VerdictDocument;
 import io.rollcall.server.protocol.v1.why.Borrowed;
 import io.rollcall.server.protocol.v1.why.InstanceStory;
 import io.rollcall.server.protocol.v1.why.PastEvent;
@@ -22,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What several nodes list of an application, and which of its instances came and went lately.
+ * What several nodes list of an application, and what has happened to its instances lately.
  *
  * @param scope the option of its namespace, for suggested commands
  * @param nodes at least one
@@ -30,7 +34,13 @@ import org.jspecify.annotations.Nullable;
  * @param failures why others could not be asked
  */
 record ApplicationReport(
-        String app, String scope, List<Findings> nodes, List<HistoryDocument> others, List<String> failures)
+        String app,
+        Namespace namespace,
+        String scope,
+        OutageReport summary,
+        List<Findings> nodes,
+        List<HistoryDocument> others,
+        List<String> failures)
         implements WhyCommand.Report {
     /**
      * What one node knows.
@@ -38,7 +48,13 @@ record ApplicationReport(
      * @param history null if the node cannot say
      * @param story what it lists now, in sentences
      */
-    record Findings(String node, int instances, @JsonIgnore @Nullable HistoryDocument history, List<String> story) {
+    record Findings(
+            String node,
+            int instances,
+            @JsonIgnore @Nullable HistoryDocument history,
+            List<String> story,
+            @Nullable VerdictDocument verdict,
+            @JsonIgnore @Nullable OutageDocument outage) {
         static Findings ask(NodeClient node, String app, Instant now) {
             String path = "applications/" + NodeClient.path(app);
             Optional<List<ListedInstance>> listed = node.find("GET", path)
@@ -52,12 +68,20 @@ record ApplicationReport(
             story.addAll(Borrowed.story(node.namespace().stored(app), origin, WhyCommand.ranking(node, app), cluster));
             story.addAll(InstanceStory.ofMemory(history, now));
             String name = Words.printable(cluster.node());
-            return new Findings(name, listed.map(List::size).orElse(0), history, story);
+            return new Findings(
+                    name,
+                    listed.map(List::size).orElse(0),
+                    history,
+                    story,
+                    node.findIfServed(path + "/verdict", VerdictDocument.class).orElse(null),
+                    node.findIfServed(path + "/outage", OutageDocument.class).orElse(null));
         }
 
         private static String missing(KnownNames names, String app, @Nullable HistoryDocument history) {
             return names.whereElse(app)
                     .map(places -> "No instance is listed here. The application is " + places)
+                    .or(() -> names.whereRemembered(app)
+                            .map(places -> "No instance is listed here. The application has recent changes " + places))
                     .orElseGet(() -> history == null || history.events().isEmpty()
                             ? "Check the name: "
                                     + names.unknownApplication(app).getMessage().replaceFirst("[^?]$", "$0.")
@@ -94,8 +118,18 @@ record ApplicationReport(
 
     @Override
     public void print(PrintWriter out) {
+        summary.lines(app, namespace).forEach(out::println);
+        boolean nodesDisagree = nodes.stream()
+                        .flatMap(node -> Stream.ofNullable(node.verdict()))
+                        .map(VerdictDocument::verdict)
+                        .distinct()
+                        .count()
+                > 1;
         for (Findings node : nodes) {
             out.println(Words.printable(app) + " at node " + node.node() + " now:");
+            if (nodesDisagree && node.verdict() != null) {
+                out.println("- Here it is " + OutageReport.describe(node.verdict()) + ".");
+            }
             node.story().forEach(line -> out.println("- " + line));
         }
         List<PastEvent> past = past();
@@ -107,12 +141,22 @@ record ApplicationReport(
         failures.forEach(failure -> out.println("Not asked: " + failure));
     }
 
-    record Printed(String app, List<Findings> nodes, List<PastEvent.Printed> events, List<String> notAsked) {}
+    record Printed(
+            String app,
+            @Nullable VerdictDocument verdict,
+            @Nullable OutageDocument outage,
+            @Nullable CallersDocument callers,
+            List<Findings> nodes,
+            List<PastEvent.Printed> events,
+            List<String> notAsked) {}
 
     @Override
     public Printed json() {
         return new Printed(
                 app,
+                summary.verdict(),
+                summary.outage(),
+                summary.callers(),
                 nodes,
                 past().stream().map(event -> event.printed(event.id())).toList(),
                 failures);

@@ -24,8 +24,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "why",
         description =
-                "Says why callers see an instance, or do not, and what happened to it. Without ID, lists the instances"
-                        + " that came and went lately. Also says which address callers use. Asks every node of --at, because each knows a part.")
+                "Says why callers see an instance, or do not, and what happened to it. Without ID, gives the verdict"
+                        + " of the application, its lost instances and its callers. With ID, also says which address callers use."
+                        + " Asks every node of --at, because each knows a part.")
 public final class WhyCommand extends NodeCommand {
     /** The answer for an instance or an application. */
     interface Report {
@@ -82,7 +83,8 @@ public final class WhyCommand extends NodeCommand {
                 (node, found) -> answered.put(found.node(), node),
                 failures);
         List<HistoryDocument> others = PeerHistories.ask(answered, app, "", failures);
-        return new ApplicationReport(app, all.namespaceOption(), nodes, others, failures);
+        OutageReport summary = OutageReport.ask(app, nodes, answered, failures);
+        return new ApplicationReport(app, all.namespace(), all.namespaceOption(), summary, nodes, others, failures);
     }
 
     /** Returns at least one answer, and adds to {@code failures} why other nodes gave none. */

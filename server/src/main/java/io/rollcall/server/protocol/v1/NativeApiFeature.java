@@ -33,7 +33,7 @@ public final class NativeApiFeature implements Feature {
                         registry, new InstanceResponses(registry, reader), wall, node.deliveries(), node),
                 history,
                 peerHistory,
-                new OutageResource(registry, reader, name),
+                new OutageResource(node),
                 new AddressesResource(node),
                 new RenewalsResource(registry),
                 new WatchResource(

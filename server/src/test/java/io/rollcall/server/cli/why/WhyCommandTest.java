@@ -91,6 +91,13 @@ class WhyCommandTest {
             assertThat(run.code()).isZero();
             assertThat(lines(run))
                     .containsExactly(
+                            "SHOP is unavailable: 0 of 1 up, 1 down.",
+                            "It has lost 2 instances since TIME, Ns ago.",
+                            "All lost instances were on host 10.0.0.1.",
+                            "No known client asks for it by name.",
+                            "Lost instances:",
+                            "- TIME: s-1 (10.0.0.1:8080, s-1.example) was set to DOWN",
+                            "- TIME: s-2 (10.0.0.1:8080, s-2.example) was cancelled",
                             "SHOP at node a now:",
                             "- Instances: 1 listed, 0 of them up.",
                             "Recent changes:",

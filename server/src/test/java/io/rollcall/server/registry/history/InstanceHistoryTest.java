@@ -3,6 +3,7 @@ package io.rollcall.server.registry.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.NodeId;
@@ -155,5 +156,32 @@ class InstanceHistoryTest {
         assertThat(of("gone")).isEmpty();
         assertThat(of("listed")).hasSize(1);
         assertThat(history.bytes() / InstanceHistory.BYTES_PER_EVENT).isEqualTo(1);
+    }
+
+    private void addDetail(EventType type, EventDetail detail) {
+        history.add(new InstanceKey("SHOP", "s"), new InstanceEvent(history.now(), type, "", "", null, 1, detail));
+    }
+
+    @Test
+    void the_last_loss_and_the_last_status_outlast_other_events() {
+        addDetail(EventType.EXPIRED, new EventDetail.Loss(null));
+        for (int i = 0; i < 20; i++) {
+            addDetail(EventType.CHANGED, new EventDetail.Status(InstanceStatus.DOWN, null));
+        }
+        for (int i = 0; i < 20; i++) {
+            add("s", EventType.MOVED);
+        }
+
+        assertThat(of("s")).startsWith(EventType.EXPIRED, EventType.CHANGED, EventType.MOVED);
+    }
+
+    @Test
+    void an_address_counts_until_its_event_is_forgotten() {
+        addDetail(EventType.EXPIRED, new EventDetail.Loss(new InstanceAddress("h".repeat(250), "", 80, "")));
+        assertThat(history.bytes()).isGreaterThan(InstanceHistory.BYTES_PER_EVENT + 500);
+
+        time.advance(InstanceHistory.KEPT.plusSeconds(1));
+        assertThat(history.gone()).isEmpty();
+        assertThat(history.bytes()).isZero();
     }
 }

@@ -18,12 +18,14 @@ import org.jspecify.annotations.Nullable;
  * An instance that gets no calls, or cannot answer them.
  *
  * @param since null if the node does not remember it
+ * @param goneAt null while it is listed
  * @param isPlanned whether a request has cancelled or drained it
  */
 record LostInstance(
         InstanceKey key,
         @Nullable InstanceAddress address,
         @Nullable Instant since,
+        @Nullable Instant goneAt,
         String cause,
         String says,
         boolean isPlanned) {
@@ -33,6 +35,7 @@ record LostInstance(
                 listed.key(),
                 address(listed),
                 since,
+                null,
                 "HELD",
                 "has stopped renewing, and self-preservation still lists it",
                 false);
@@ -48,6 +51,7 @@ record LostInstance(
                             listed.key(),
                             address(listed),
                             time(loss),
+                            null,
                             status.name(),
                             loss.says() + ". It is starting again",
                             false));
@@ -59,6 +63,7 @@ record LostInstance(
                 listed.key(),
                 address(listed),
                 cause.map(LostInstance::time).orElse(null),
+                null,
                 status.name(),
                 cause.map(InstanceEvent::says).orElse("is " + status),
                 isDrained));
@@ -67,13 +72,33 @@ record LostInstance(
     /** Explains an instance that is not listed. Empty if it has never been listed. */
     static Optional<LostInstance> gone(InstanceKey key, List<InstanceEvent> events) {
         return last(events, event -> event.isLoss() || event.detail() instanceof EventDetail.Cancellation)
-                .map(end -> new LostInstance(
-                        key, end.address(), time(end), end.type().name(), end.says(), !end.isLoss()));
+                .map(end -> gone(key, end, events.subList(0, events.lastIndexOf(end))));
     }
 
-    /** An unknown time is before no other. */
-    boolean isBefore(Instant time) {
-        return since != null && since.isBefore(time);
+    /** The loss has begun earlier if the instance was DOWN or hidden when it went. */
+    private static LostInstance gone(InstanceKey key, InstanceEvent end, List<InstanceEvent> earlier) {
+        Optional<InstanceEvent> before = last(earlier, InstanceEvent::changesAvailability);
+        boolean wasDrained = before.filter(event -> event.status() == InstanceStatus.OUT_OF_SERVICE)
+                .isPresent();
+        Optional<InstanceEvent> start = before.filter(event -> event.isLoss() || event.status() == InstanceStatus.DOWN);
+        return new LostInstance(
+                key,
+                end.address(),
+                time(start.orElse(end)),
+                time(end),
+                end.type().name(),
+                start.map(event -> event.says() + ", and later ").orElse("") + end.says(),
+                wasDrained || !end.isLoss());
+    }
+
+    boolean wentBefore(Instant time) {
+        return goneAt != null && goneAt.isBefore(time);
+    }
+
+    /** The time of its last event; null if unknown. */
+    @Nullable
+    Instant changedAt() {
+        return goneAt != null ? goneAt : since;
     }
 
     OutageDocument.Lost document() {

@@ -2,16 +2,16 @@ package io.rollcall.server.protocol.v1.why;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.OutageDocument;
-import io.rollcall.server.registry.Registry;
-import io.rollcall.server.registry.read.RegistryReader;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The outage of an application. It names neither authors nor callers, because readers may not see them. */
 @Path("api/v1/applications")
-public record OutageResource(Registry registry, RegistryReader reader, String node) {
+public record OutageResource(NodeContext node) {
     private static final int MOST_PLACES = 50;
 
     /** An application without instances is no error, because it may have lost them all. */
@@ -35,16 +35,18 @@ public record OutageResource(Registry registry, RegistryReader reader, String no
     public Response outage(@Context Namespace namespace, @PathParam("app") String app, @Context Request request) {
         new InstanceKey(app, "any").requireAddressable();
         StoredName name = StoredName.of(namespace, app);
-        Instant now = Instant.ofEpochMilli(registry.history().now());
-        List<OutageDocument.Place> elsewhere = reader.own().instances(name).isEmpty()
-                ? rememberedElsewhere(name, Admission.identity(request.getRequest()))
-                : List.of();
-        return Documents.response(
-                new OutageSearch(registry, reader.own(), name, now).run().document(name.shown(), node, now, elsewhere));
+        Instant now = Instant.ofEpochMilli(node.environment().wall().millis());
+        List<OutageDocument.Place> elsewhere =
+                node.reader().own().instances(name).isEmpty()
+                        ? rememberedElsewhere(name, Admission.identity(request.getRequest()))
+                        : List.of();
+        return Documents.response(new OutageSearch(node, name, now)
+                .run()
+                .document(name.shown(), node.config().get(Keys.NAME), now, elsewhere));
     }
 
     private List<OutageDocument.Place> rememberedElsewhere(StoredName wanted, @Nullable Identity sender) {
-        return registry.history().applications().stream()
+        return node.registry().history().applications().stream()
                 .map(StoredName::new)
                 .filter(other -> OtherPlaces.isElsewhere(wanted, other))
                 .filter(other -> sender == null || sender.mayRead(other.namespace()))

@@ -4,6 +4,8 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.cluster.ClusterHolds;
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.network.Placement;
 import io.rollcall.server.registry.Registry;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds an application's outage in the lists and the history of this node. Serves one request. */
 final class OutageSearch {
     /** An instance that went this much earlier belongs to another outage, and has probably been replaced. */
-    private static final Duration WINDOW = Duration.ofMinutes(15);
+    private static final Duration WINDOW = Duration.ofMinutes(10);
 
     /** Limits the instances of other applications that one request decodes. */
     private static final int MOST_SAMPLED = 500;
@@ -34,12 +36,14 @@ final class OutageSearch {
     private final OwnInstances own;
     private final StoredName app;
     private final Instant now;
+    private final ClusterHolds holds;
     private final List<EventOf> goneInNamespace;
     private final List<LiveInstance> living = new ArrayList<>();
 
-    OutageSearch(Registry registry, OwnInstances own, StoredName app, Instant now) {
-        this.registry = registry;
-        this.own = own;
+    OutageSearch(NodeContext node, StoredName app, Instant now) {
+        this.registry = node.registry();
+        this.own = node.reader().own();
+        this.holds = node.holds();
         this.app = app;
         this.now = now;
         this.goneInNamespace = registry.history().gone(app.namespace());
@@ -78,7 +82,7 @@ final class OutageSearch {
         Set<InstanceKey> listed = new HashSet<>();
         for (LiveInstance each : own.instances(app)) {
             listed.add(each.key());
-            if (registry.isHeld(each.key())) {
+            if (holds.isHeld(each.key())) {
                 lost.add(LostInstance.held(each, lastRenewal(each)));
             } else if (each.status() == InstanceStatus.UP) {
                 living.add(each);
@@ -96,7 +100,7 @@ final class OutageSearch {
 
         // Without a living instance, the outage lasts, however old its losses are.
         Instant start = (living.isEmpty() ? lastLoss(lost) : now).minus(WINDOW);
-        lost.removeIf(each -> !listed.contains(each.key()) && each.isBefore(start));
+        lost.removeIf(each -> each.wentBefore(start));
         return withoutDeployments(lost);
     }
 
@@ -111,9 +115,10 @@ final class OutageSearch {
     }
 
     private Instant lastLoss(List<LostInstance> lost) {
-        return lost.isEmpty()
-                ? now
-                : Objects.requireNonNullElse(lost.get(lost.size() - 1).since(), now);
+        return lost.stream()
+                .map(each -> Objects.requireNonNullElse(each.changedAt(), now))
+                .max(Comparator.naturalOrder())
+                .orElse(now);
     }
 
     /** Only the instance's home knows it. */
@@ -131,7 +136,7 @@ final class OutageSearch {
                         .anyMatch(address -> address.placement().isOn(host)))
                 .map(EventOf::key);
         Stream<InstanceKey> held = instancesOfNamespace()
-                .filter(each -> registry.isHeld(each.key()))
+                .filter(each -> holds.isHeld(each.key()))
                 .limit(MOST_SAMPLED)
                 .filter(each -> placement(each).isOn(host))
                 .map(LiveInstance::key);
