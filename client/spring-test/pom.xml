@@ -15,6 +15,7 @@
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
     <servlet.gateway>spring-cloud-starter-gateway-server-webmvc</servlet.gateway>
+    <reactive.gateway>spring-cloud-gateway-server</reactive.gateway>
     <!-- Those of this Spring Boot instead of the server's: users have them too. -->
     <jackson.version>${spring.jackson.version}</jackson.version>
     <logback.version>${spring.logback.version}</logback.version>
@@ -143,6 +144,11 @@
         </dependency>
         <dependency>
           <groupId>org.springframework.cloud</groupId>
+          <artifactId>${reactive.gateway}</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.cloud</groupId>
           <artifactId>${servlet.gateway}</artifactId>
           <scope>test</scope>
           <exclusions>
@@ -184,6 +190,8 @@
               <ignoredDependencies combine.children="append">
                 <!-- Spring's starters bring these, in the versions of the application. -->
                 <ignored>io.projectreactor</ignored>
+                <ignored>io.projectreactor.netty</ignored>
+                <ignored>io.netty</ignored>
                 <ignored>org.apache.tomcat.embed</ignored>
                 <ignored>com.fasterxml.jackson.core:jackson-databind</ignored>
                 <ignored>de.codecentric</ignored>
@@ -286,6 +294,7 @@
         <spring.boot.version>4.0.8</spring.boot.version>
         <spring.cloud.version>2025.1.2</spring.cloud.version>
         <spring.admin.version>4.0.4</spring.admin.version>
+        <reactive.gateway>spring-cloud-gateway-server-webflux</reactive.gateway>
         <jackson.version>2.21.5</jackson.version>
         <logback.version>1.5.38</logback.version>
         <junit.version>6.0.3</junit.version>
@@ -298,6 +307,7 @@
         <spring.boot.version>4.2.1</spring.boot.version>
         <spring.cloud.version>2026.0.1</spring.cloud.version>
         <spring.admin.version>4.2.0</spring.admin.version>
+        <reactive.gateway>spring-cloud-gateway-server-webflux</reactive.gateway>
         <jackson.version>2.21.9</jackson.version>
         <logback.version>1.6.8</logback.version>
         <junit.version>6.1.3</junit.version>

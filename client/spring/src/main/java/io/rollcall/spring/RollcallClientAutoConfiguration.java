@@ -102,7 +102,7 @@ public class RollcallClientAutoConfiguration {
         @Bean
         RollcallReactiveDiscoveryClient rollcallReactiveDiscoveryClient(
                 InstanceLists lists, RollcallProperties properties) {
-            return new RollcallReactiveDiscoveryClient(lists, properties.order());
+            return new RollcallReactiveDiscoveryClient(lists, new ReactiveLookUps(), properties.order());
         }
     }
 }

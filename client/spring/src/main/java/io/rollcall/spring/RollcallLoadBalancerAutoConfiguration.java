@@ -2,13 +2,14 @@ package io.rollcall.spring;
 
 import io.rollcall.spring.balancing.Balancing;
 import io.rollcall.spring.balancing.InstanceLists;
+import io.rollcall.spring.declared.Preloading;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.annotation.Import;
 
-/** Load balancing that asks another instance if one is gone. */
+/** Load balancing that loads the declared services early, and asks another instance if one is gone. */
 @AutoConfiguration(
         after = RollcallClientAutoConfiguration.class,
         afterName = {
@@ -21,5 +22,5 @@ import org.springframework.context.annotation.Import;
         })
 @ConditionalOnClass(LoadBalancerClientFactory.class)
 @ConditionalOnBean({InstanceLists.class, LoadBalancerClientFactory.class})
-@Import(Balancing.class)
+@Import({Balancing.class, Preloading.class})
 public class RollcallLoadBalancerAutoConfiguration {}

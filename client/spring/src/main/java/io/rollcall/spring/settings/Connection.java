@@ -13,9 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.springframework.util.ClassUtils;
 
 /** The settings of the registry's client. No exception contains a URL, because that may contain a secret. */
 public final class Connection {
+    public static final String REACTIVE_GATEWAY = "org.springframework.cloud.gateway.route.RouteLocator";
+
     private static final String CONFIG_DISCOVERY = "spring.cloud.config.discovery";
 
     private Connection() {}
@@ -23,10 +26,12 @@ public final class Connection {
     /** Returns the settings of the application's own client. */
     public static ClientSettings ofApplication(RollcallProperties properties, PropertyLookup lookup) {
         ClientSettings.Builder settings = settings(properties);
-        if (properties.onDemand()) {
-            settings.onDemand();
-        }
-        if (followsSome(properties)) {
+        // The locator looks up every service, and at the start it would wait for one after another.
+        boolean needsAll = properties.onDemand() && hasDiscoveryLocator(lookup);
+        if (followsSome(properties) && !needsAll) {
+            if (properties.onDemand()) {
+                settings.onDemand();
+            }
             properties.applications().forEach(settings::applications);
             // The registration reads its own entry: an operator's override, and the mark of an unfinished drain.
             if (properties.instance().register()) {
@@ -41,7 +46,16 @@ public final class Connection {
         return (properties.lookUp() ? settings : settings.withoutLookUp()).build();
     }
 
-    static boolean followsSome(RollcallProperties properties) {
+    /** Applications that are no gateway may share its properties. */
+    private static boolean hasDiscoveryLocator(PropertyLookup lookup) {
+        return ClassUtils.isPresent(REACTIVE_GATEWAY, null)
+                && lookup.flag(
+                        "spring.cloud.gateway.server.webflux.discovery.locator.enabled",
+                        lookup.flag("spring.cloud.gateway.discovery.locator.enabled", false));
+    }
+
+    /** Whether the properties ask for less than the whole registry. */
+    public static boolean followsSome(RollcallProperties properties) {
         return properties.onDemand() || !properties.applications().isEmpty();
     }
 

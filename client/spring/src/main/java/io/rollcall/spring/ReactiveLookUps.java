@@ -1,0 +1,65 @@
+package io.rollcall.spring;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+
+/**
+ * Chooses the thread on which the subscriber of a look-up continues after a wait. Thread-safe.
+ *
+ * <p>A thread that creates a bean waits itself. It holds Spring's singleton lock and may block for the result, so a
+ * subscriber that needs a new bean on another thread would deadlock.
+ *
+ * <p>Other subscribers continue in a separate pool. On the client's thread, one subscriber could delay all others. Reactor's
+ * {@code boundedElastic} may be full of callers that block for this look-up.
+ */
+final class ReactiveLookUps {
+    private static final int MOST_THREADS = 32;
+
+    private final Scheduler afterWait;
+
+    /** Idle threads end, so the pool needs no closing. Its queue holds at most one task for each waiting call. */
+    ReactiveLookUps() {
+        ClassLoader application = Thread.currentThread().getContextClassLoader();
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                MOST_THREADS, MOST_THREADS, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
+                    Thread thread = new Thread(task, "rollcall-subscriber");
+                    thread.setDaemon(true);
+                    thread.setContextClassLoader(application);
+                    return thread;
+                });
+        pool.allowCoreThreadTimeOut(true);
+        afterWait = Schedulers.fromExecutor(pool);
+    }
+
+    /** Takes both forms of one look-up, and runs it for each subscriber. */
+    <T> Flux<T> of(Supplier<CompletionStage<List<T>>> async, Runnable blocking) {
+        return Flux.defer(() -> {
+            CompletableFuture<List<T>> list = async.get().toCompletableFuture();
+            if (!list.isDone() && !Schedulers.isInNonBlockingThread() && createsBean()) {
+                blocking.run();
+                // Still incomplete on an I/O loop, where the client never waits.
+                list = async.get().toCompletableFuture();
+            }
+            return list.isDone()
+                    ? Flux.fromIterable(list.join())
+                    : Mono.fromFuture(list).publishOn(afterWait).flatMapIterable(all -> all);
+        });
+    }
+
+    /** Reads the stack, because Spring 6.2 and later do not expose the lock. A lazy bean takes it after the start too. */
+    private static boolean createsBean() {
+        String lockOwner = DefaultSingletonBeanRegistry.class.getName();
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(lockOwner)));
+    }
+}
