@@ -2,6 +2,7 @@ package io.rollcall.server;
 
 import io.rollcall.server.cli.Commands;
 import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.cli.console.Terminal;
 import io.rollcall.server.platform.discovery.JdkDns;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -27,7 +28,8 @@ public final class Main {
                 InstantSource.system(),
                 System::nanoTime,
                 duration -> TimeUnit.NANOSECONDS.sleep(duration.toNanos()),
-                usual -> usual);
+                usual -> usual,
+                Terminal::prompt);
         System.exit(Commands.run(console, arguments));
     }
 

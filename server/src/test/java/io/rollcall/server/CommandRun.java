@@ -15,8 +15,10 @@ import java.io.StringWriter;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -36,17 +38,22 @@ public record CommandRun(int code, String out, String err) {
 
     /** Runs a command in this process, with these environment variables. */
     public static CommandRun of(Map<String, String> environment, String... arguments) {
-        return run(environment, InstantSource.system(), () -> 0, pause -> {}, arguments);
+        return run(environment, InstantSource.system(), () -> 0, pause -> {}, null, arguments);
     }
 
     /** Runs a command at a node in virtual time, with the clock of that node. */
     public static CommandRun at(LocalNode node, String... arguments) {
-        return run(Map.of("ROLLCALL_AT", node.url()), node.time, () -> 0, pause -> {}, arguments);
+        return run(Map.of("ROLLCALL_AT", node.url()), node.time, () -> 0, pause -> {}, null, arguments);
+    }
+
+    /** Same as {@link #at}, for a person who answers questions. */
+    public static CommandRun atTerminal(LocalNode node, Console.Prompt person, String... arguments) {
+        return run(Map.of("ROLLCALL_AT", node.url()), node.time, () -> 0, pause -> {}, person, arguments);
     }
 
     /** Runs a command whose monotonic clock and pauses the test controls. */
     public static CommandRun onClock(LongSupplier nanos, Console.Sleeper sleeper, String... arguments) {
-        return run(Map.of(), InstantSource.system(), nanos, sleeper, arguments);
+        return run(Map.of(), InstantSource.system(), nanos, sleeper, null, arguments);
     }
 
     private static CommandRun run(
@@ -54,6 +61,7 @@ public record CommandRun(int code, String out, String err) {
             InstantSource wall,
             LongSupplier nanos,
             Console.Sleeper sleeper,
+            Console.@Nullable Prompt terminal,
             String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
@@ -67,7 +75,8 @@ public record CommandRun(int code, String out, String err) {
                     wall,
                     nanos,
                     sleeper,
-                    usual -> Eventually.PATIENCE);
+                    usual -> Eventually.PATIENCE,
+                    () -> Optional.ofNullable(terminal));
             return new CommandRun(Commands.run(console, arguments), out.toString(), err.toString());
         } finally {
             // Some commands log less, and other tests in this process read the log.

@@ -72,7 +72,7 @@ public final class Commands {
               get, watch               show an instance, follow changes
               why, callers             say why an instance is not seen, and who calls it
               register                 registers a program, or a persistent entry
-              drain, undrain           take an instance out of service, and put it back
+              drain, undrain           take an instance or a host out of service, and back
               override, set            set a status, or a weight and metadata
               cancel, deregister       remove an instance
               import, diff             copy from another registry, compare two

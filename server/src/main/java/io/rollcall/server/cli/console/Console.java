@@ -6,7 +6,9 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -14,6 +16,7 @@ import java.util.function.UnaryOperator;
  * {@code err}. Both flush each line.
  *
  * @param timeouts turns the usual time-out for a connection or an answer into the one to apply; tests lengthen it
+ * @param terminal empty if a script reads the output or writes the input
  */
 public record Console(
         Map<String, String> environment,
@@ -22,7 +25,8 @@ public record Console(
         InstantSource wall,
         LongSupplier nanos,
         Sleeper sleeper,
-        UnaryOperator<Duration> timeouts) {
+        UnaryOperator<Duration> timeouts,
+        Supplier<Optional<Prompt>> terminal) {
     public Console {
         out = new EscapingWriter(out);
     }
@@ -31,6 +35,13 @@ public record Console(
     @FunctionalInterface
     public interface Sleeper {
         void sleep(Duration duration) throws InterruptedException;
+    }
+
+    /** Asks the person at a terminal. */
+    @FunctionalInterface
+    public interface Prompt {
+        /** Returns the typed line; empty at the end of the input. */
+        String ask(String question);
     }
 
     /** Prints a tree, a record, or a list or map of records as indented JSON. */

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.console;
 
+import java.util.Objects;
 import java.util.Optional;
 
 /** The terminal of this process. */
@@ -10,6 +11,10 @@ public final class Terminal {
     @SuppressWarnings("SystemConsoleNull") // isTerminal decides
     public static Optional<java.io.Console> find() {
         return Optional.ofNullable(System.console()).filter(Terminal::isTerminal);
+    }
+
+    public static Optional<Console.Prompt> prompt() {
+        return find().map(terminal -> question -> Objects.requireNonNullElse(terminal.readLine("%s", question), ""));
     }
 
     /** From Java 22 on, there may be a console without a terminal, for example when the input is a file. */

@@ -5,20 +5,25 @@ import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.cli.remote.InstanceClient;
-import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.DrainDocument;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "drain", description = "Takes an instance out of service, and ends when all watching clients know it.")
-public final class DrainCommand extends InstanceCommand {
+@Command(
+        name = "drain",
+        description = "Takes an instance or a host out of service, and ends when all watching clients know it.")
+public final class DrainCommand extends InstanceOrHostCommand {
     /** Each request waits at the node for a second, so that progress can be shown. */
     private static final String REQUEST = "/drain?wait=1s";
 
     private Duration wait = Duration.ofSeconds(30);
+
+    @Option(
+            names = "--take-last",
+            description = "With --host: takes the last living instance of an application without asking.")
+    private boolean takesLast;
 
     @Option(
             names = "--wait",
@@ -29,21 +34,25 @@ public final class DrainCommand extends InstanceCommand {
     }
 
     @Override
-    public int run(Console console) {
-        InstanceClient instance = connect(console);
+    int run(HostChange change) {
+        return change.drain(takesLast, wait);
+    }
+
+    @Override
+    int run(InstanceClient instance, Console console) {
         long start = console.nanos().getAsLong();
         JsonNode answer = instance.ask("POST", REQUEST);
-        DrainDocument report = instance.node().as(DrainDocument.class, answer);
-        while (!report.complete() && console.since(start).compareTo(wait) < 0) {
+        DrainReport report = report(instance, answer);
+        while (!report.isComplete() && console.since(start).compareTo(wait) < 0) {
             if (!json.isWanted()) {
-                console.err().println("Waiting: " + missing(report));
+                console.err().println("Waiting: " + report.missing());
             }
             answer = instance.ask("POST", REQUEST);
-            report = instance.node().as(DrainDocument.class, answer);
+            report = report(instance, answer);
         }
-        if (!report.complete()) {
+        if (!report.isComplete()) {
             throw CommandFailedException.refused(
-                    instance.name() + " is out of service, but not all clients know: " + missing(report)
+                    instance.name() + " is out of service, but not all clients know: " + report.missing()
                             + ". Drain it again to wait longer, or put it back: " + at.suggest("undrain", instance));
         }
         if (json.isWanted()) {
@@ -51,35 +60,13 @@ public final class DrainCommand extends InstanceCommand {
             return 0;
         }
         console.out()
-                .println(instance.name() + " is out of service. Watchers that know of the drain: " + report.confirmed()
-                        + ".");
-        int sent = report.watchers() - report.confirmed();
-        if (sent > 0) {
-            console.out().println("Watchers that were sent the drain, and do not confirm: " + sent + ".");
-        }
-        if (report.pollers() > 0) {
-            console.out()
-                    .println("Others ask from time to time. Wait another "
-                            + Words.time(Duration.ofMillis(report.slowestPollMillis() + 999))
-                            + " before you stop it.");
-        }
+                .println(
+                        instance.name() + " is out of service. " + String.join(System.lineSeparator(), report.lines()));
         console.out().println("To put it back: " + at.suggest("undrain", instance));
         return 0;
     }
 
-    private static String missing(DrainDocument report) {
-        List<String> missing = new ArrayList<>();
-        int behind = report.behind();
-        if (behind > 0) {
-            missing.add(behind + " of " + (behind + report.watchers()) + " watching clients");
-        }
-        for (DrainDocument.Node node : report.nodes()) {
-            String state = node.state();
-            if (state.equals("BEHIND") || (state.equals("UNANSWERED") && !node.dead())) {
-                missing.add("node " + Words.printable(node.name())
-                        + (state.equals("BEHIND") ? " lacks the change" : " does not answer"));
-            }
-        }
-        return missing.isEmpty() ? "some clients" : String.join(", ", missing);
+    private static DrainReport report(InstanceClient instance, JsonNode answer) {
+        return new DrainReport(List.of(instance.node().as(DrainDocument.class, answer)));
     }
 }

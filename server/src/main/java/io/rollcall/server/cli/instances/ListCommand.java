@@ -28,9 +28,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "ls", aliases = "list", description = "Lists all applications, or the instances of one.")
+@Command(
+        name = "ls",
+        aliases = "list",
+        description = "Lists all applications, or the instances of an application, a host or a zone.")
 public final class ListCommand extends NodeCommand {
     @Parameters(
             index = "0",
@@ -39,9 +43,13 @@ public final class ListCommand extends NodeCommand {
             description = "Name of an application, in any letter case.")
     private @Nullable String app;
 
+    @Mixin
+    private final InstanceSelection selection = new InstanceSelection();
+
     @Override
     public int run(Console console) {
-        return show(at.connect(console), app, json, console);
+        NodeClient node = at.connect(console);
+        return selection.isGiven() ? selection.show(node, app, json, console) : show(node, app, json, console);
     }
 
     static int show(NodeClient node, @Nullable String app, JsonOption json, Console console) {

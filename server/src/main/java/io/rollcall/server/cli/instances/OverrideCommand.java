@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "override",
         description = "Sets a status that counts more than what the instance says, or removes it again.")
-public final class OverrideCommand extends StatusChange {
+public final class OverrideCommand extends InstanceCommand {
     private static final String NONE = "NONE";
 
     @Parameters(
@@ -25,11 +25,13 @@ public final class OverrideCommand extends StatusChange {
     public int run(Console console) {
         String status = status(typedStatus);
         InstanceClient instance = connect(console);
+        StatusChange change = new StatusChange(at, json);
         if (status.equals(NONE)) {
-            return removeOverride(instance, instance.document(), console);
+            return change.removeOverride(instance, instance.document(), console);
         }
         instance.ask("PUT", "/override?status=" + status);
-        return report(instance, now -> " now. To undo this: " + at.suggest("override", instance, "none"), console);
+        return change.report(
+                instance, now -> " now. To undo this: " + at.suggest("override", instance, "none"), console);
     }
 
     private static String status(String typed) {

@@ -2,13 +2,15 @@ package io.rollcall.server.cli.instances;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.remote.InstanceClient;
+import io.rollcall.server.cli.remote.NodeOptions;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import java.util.function.Function;
 
-/** A command that sets or removes an override, and prints the status that results. */
-abstract class StatusChange extends InstanceCommand {
+/** Removes an override, and prints the status that results from a change. */
+record StatusChange(NodeOptions at, JsonOption json) {
     private static final String UNKNOWN = InstanceStatus.UNKNOWN.name();
 
     int removeOverride(InstanceClient instance, InstanceDocument before, Console console) {

@@ -8,11 +8,17 @@ import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import picocli.CommandLine.Command;
 
-@Command(name = "undrain", description = "Ends a drain. The instance gets the status that it reports itself.")
-public final class UndrainCommand extends StatusChange {
+@Command(
+        name = "undrain",
+        description = "Ends the drain of an instance or a host. Each instance gets the status that it reports itself.")
+public final class UndrainCommand extends InstanceOrHostCommand {
     @Override
-    public int run(Console console) {
-        InstanceClient instance = connect(console);
+    int run(HostChange change) {
+        return change.undrain();
+    }
+
+    @Override
+    int run(InstanceClient instance, Console console) {
         InstanceDocument before = instance.document();
         String override = before.overriddenStatus();
         if (override == null) {
@@ -22,6 +28,6 @@ public final class UndrainCommand extends StatusChange {
                     + Words.words(override) + ". To remove that: " + at.suggest("override", instance, "none"));
         }
         // Also without an override here, because a node beyond a network split may have the drain.
-        return removeOverride(instance, before, console);
+        return new StatusChange(at, json).removeOverride(instance, before, console);
     }
 }

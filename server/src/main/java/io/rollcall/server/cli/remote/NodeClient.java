@@ -140,7 +140,7 @@ public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddr
 
     private static JsonNode orRefused(Answer answer) {
         if (answer.status == 404) {
-            throw CommandFailedException.refused(answer.detail());
+            throw CommandFailedException.refused(answer.detail(), answer.problem);
         }
         return answer.json;
     }
@@ -175,6 +175,7 @@ public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddr
     /** Returns the answer of the first node that gives one. */
     private <T> T first(Function<RegistryAddress, T> exchange) {
         List<String> failures = new ArrayList<>();
+        boolean allLackRoute = true;
         for (RegistryAddress address : addresses) {
             try {
                 return exchange.apply(address);
@@ -183,9 +184,11 @@ public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddr
                     throw failed;
                 }
                 failures.add(failed.getMessage());
+                allLackRoute &= failed.problem() == ProblemCode.NO_SUCH_PATH;
             }
         }
-        throw new CommandFailedException(String.join("; ", failures));
+        throw new CommandFailedException(String.join("; ", failures))
+                .withProblem(allLackRoute ? ProblemCode.NO_SUCH_PATH : ProblemCode.OTHER);
     }
 
     private static OutgoingRequest request(RegistryAddress address, String method, String path) {
@@ -221,15 +224,29 @@ public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddr
         if (answer.status() / 100 != 2 && (!json.has("detail") || isUnknownPath)) {
             if (isUnknownPath && address.namespace().isPresent()) {
                 throw new CommandFailedException(
-                        address + " answers 404: is its URL right, and does its release have namespaces?");
+                                address + " answers 404: is its URL right, and does its release have namespaces?")
+                        .withProblem(problem);
             }
-            throw notRollcall(address, Integer.toString(answer.status()));
+            throw notRollcall(address, Integer.toString(answer.status())).withProblem(problem);
         }
         return new Answer(answer.status(), problem, json);
     }
 
     private static CommandFailedException notRollcall(Object address, String what) {
         return new CommandFailedException(address + " answers " + what + ": is it a Rollcall node, and its URL right?");
+    }
+
+    /** Same as {@link #ask}, for a route that earlier releases lack. The failure then names the alternative. */
+    public JsonNode askOrAdvise(String method, String path, String alternative) {
+        try {
+            return ask(method, path);
+        } catch (CommandFailedException failed) {
+            throw failed.problem() == ProblemCode.NO_SUCH_PATH
+                    ? failed.withMessage(
+                            this + " runs an earlier release, or its URL is wrong; name an upgraded node with --at, or "
+                                    + alternative)
+                    : failed;
+        }
     }
 
     /** Asks for a document that earlier releases lack. Empty also if the node gives no answer. */

@@ -46,15 +46,28 @@ public final class NodeOptions {
         List<String> words = new ArrayList<>(List.of(
                 "rollcall", command, instance.key().app(), instance.key().id()));
         words.addAll(List.of(more));
+        return withOptions(words, instance.node());
+    }
+
+    /** The same for a host. */
+    public String suggest(String command, HostClient host) {
+        List<String> words = new ArrayList<>(List.of("rollcall", command, "--host", host.host()));
+        if (host.allNamespaces()) {
+            words.add("--all-namespaces");
+        }
+        return withOptions(words, host.node());
+    }
+
+    private String withOptions(List<String> command, NodeClient node) {
+        List<String> words = new ArrayList<>(command);
         if (urls != null) {
             words.add(CommandVariable.AT.option());
-            words.add(instance.node().addresses().stream()
+            words.add(node.addresses().stream()
                     .map(address -> address.typed().toString())
                     .collect(Collectors.joining(",")));
         }
         words.addAll(access.typedFiles());
-        return words.stream().map(Words::argument).collect(Collectors.joining(" "))
-                + instance.node().namespaceOption();
+        return words.stream().map(Words::argument).collect(Collectors.joining(" ")) + node.namespaceOption();
     }
 
     private NodeClient connect(NodeAccess opened, Console console, Duration within) {

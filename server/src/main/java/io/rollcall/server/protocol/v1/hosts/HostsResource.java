@@ -49,7 +49,7 @@ public final class HostsResource {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
     public Response hosts(@Context Namespace namespace) {
-        return Documents.response(inventory.hosts(inventory.instances(namespace)));
+        return Documents.response(inventory.hosts(namespace));
     }
 
     @GET

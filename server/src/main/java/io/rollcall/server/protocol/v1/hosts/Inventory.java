@@ -72,10 +72,10 @@ record Inventory(RegistryReader reader, Predicate<InstanceKey> isHeld) {
                 isHeld.test(shown.key()));
     }
 
-    HostsDocument hosts(Stream<LiveInstance> instances) {
+    HostsDocument hosts(Namespace namespace) {
         try (Grant grant = reader.grant()) {
             Map<String, HostsDocument.Host> hosts = new HashMap<>();
-            instances.forEach(instance -> {
+            instances(namespace).forEach(instance -> {
                 Placement placement = placement(instance);
                 String name = cut(placement.host());
                 String zone = cut(placement.zone());

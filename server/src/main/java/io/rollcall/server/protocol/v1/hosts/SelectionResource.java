@@ -4,7 +4,6 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.feature.NodeContext;
-import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.RoutePolicy;
@@ -20,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the instances that match a selector, across applications and in pages. */
@@ -39,10 +37,11 @@ public final class SelectionResource {
             @QueryParam("where") List<String> where,
             @QueryParam("app") @Nullable String app,
             @QueryParam("after") @Nullable String after) {
-        Stream<LiveInstance> candidates = app == null
-                ? inventory.instances(namespace)
-                : inventory.instances(StoredName.of(namespace, InstanceKey.appName(app)));
-        List<SelectionDocument.Located> found = candidates
+        String name = app == null ? null : InstanceKey.appName(app);
+        List<SelectionDocument.Located> found = inventory
+                .instances(namespace)
+                .filter(each ->
+                        name == null || name.equals(Namespace.shown(each.key().app())))
                 .filter(after == null ? any -> true : follows(after))
                 .filter(InstanceSelector.parse(where))
                 .limit(Inventory.MAX_LISTED + 1)

@@ -1,0 +1,61 @@
+package io.rollcall.server.cli.instances;
+
+import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.protocol.v1.document.DrainDocument;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+
+/**
+ * Says in words which clients know of a drain.
+ *
+ * @param parts one for each namespace
+ */
+record DrainReport(Collection<DrainDocument> parts) {
+    boolean isComplete() {
+        return parts.stream().allMatch(DrainDocument::complete);
+    }
+
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        int confirmed = sum(DrainDocument::confirmed);
+        lines.add("Watchers that know of the drain: " + confirmed + ".");
+        int sent = sum(DrainDocument::watchers) - confirmed;
+        if (sent > 0) {
+            lines.add("Watchers that were sent the drain, and do not confirm: " + sent + ".");
+        }
+        if (sum(DrainDocument::pollers) > 0) {
+            long slowest = parts.stream()
+                    .mapToLong(DrainDocument::slowestPollMillis)
+                    .max()
+                    .orElse(0);
+            lines.add("Others ask from time to time. Wait another " + Words.time(Duration.ofMillis(slowest + 999))
+                    + " before you stop it.");
+        }
+        return lines;
+    }
+
+    String missing() {
+        Set<String> missing = new LinkedHashSet<>();
+        int behind = sum(DrainDocument::behind);
+        if (behind > 0) {
+            missing.add(behind + " of " + (behind + sum(DrainDocument::watchers)) + " watching clients");
+        }
+        parts.stream().flatMap(part -> part.nodes().stream()).forEach(node -> {
+            String state = node.state();
+            if (state.equals("BEHIND") || (state.equals("UNANSWERED") && !node.dead())) {
+                missing.add("node " + Words.printable(node.name())
+                        + (state.equals("BEHIND") ? " lacks the change" : " does not answer"));
+            }
+        });
+        return missing.isEmpty() ? "some clients" : String.join(", ", missing);
+    }
+
+    private int sum(ToIntFunction<DrainDocument> count) {
+        return parts.stream().mapToInt(count).sum();
+    }
+}

@@ -1,0 +1,112 @@
+package io.rollcall.server.cli.instances;
+
+import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.cli.console.JsonOption;
+import io.rollcall.server.cli.console.PrintedText;
+import io.rollcall.server.cli.console.TextTable;
+import io.rollcall.server.cli.remote.HostClient;
+import io.rollcall.server.cli.remote.InstanceClient;
+import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.protocol.v1.document.SelectionDocument;
+import io.rollcall.server.protocol.v1.document.SelectionDocument.Located;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The selectors of {@code ls}, and the list of the instances that match. */
+final class InstanceSelection {
+    private static final String HOST = "host=";
+
+    @Option(
+            names = "--where",
+            paramLabel = "NAME=VALUE",
+            description = "Lists the instances with this host, zone or metadata value. Repeatable.")
+    private List<String> where = new ArrayList<>();
+
+    @Option(
+            names = "--host",
+            paramLabel = "HOST",
+            description = "Short for --where host=HOST: a host name or an IP address.")
+    private @Nullable String host;
+
+    @Option(names = "--zone", paramLabel = "ZONE", description = "Short for --where zone=ZONE.")
+    private @Nullable String zone;
+
+    private List<String> conditions() {
+        List<String> all = new ArrayList<>(where);
+        if (host != null) {
+            all.add(HOST + host);
+        }
+        if (zone != null) {
+            all.add("zone=" + zone);
+        }
+        return all;
+    }
+
+    boolean isGiven() {
+        return !conditions().isEmpty();
+    }
+
+    int show(NodeClient node, @Nullable String app, JsonOption json, Console console) {
+        MetadataOption.warnOfLists("--where", where, console);
+        List<Located> found = find(node, app);
+        List<String> notes = conditions().stream()
+                .filter(condition -> condition.startsWith(HOST))
+                .map(condition -> new HostClient(node, condition.substring(HOST.length()), false).preview("drain"))
+                .flatMap(preview -> new HostReport("drain", preview).otherPlaces(node.namespace()).stream())
+                .toList();
+        if (found.isEmpty()) {
+            String problem = "no instance of the namespace " + node.namespace() + " matches "
+                    + String.join(" and ", conditions());
+            throw CommandFailedException.refused(
+                    Words.printable(notes.stream().reduce(problem, (text, note) -> text + "; " + note)));
+        }
+        if (json.isWanted()) {
+            console.printJson(new SelectionDocument(found, null));
+        } else {
+            print(found, console.out());
+        }
+        notes.forEach(note -> console.err().println("rollcall: " + Words.printable(note)));
+        return 0;
+    }
+
+    private List<Located> find(NodeClient node, @Nullable String app) {
+        StringJoiner path = new StringJoiner("&", "instances?", "");
+        conditions().forEach(condition -> path.add("where=" + NodeClient.path(condition)));
+        if (app != null) {
+            path.add("app=" + NodeClient.path(InstanceClient.app(app)));
+        }
+        List<Located> found = new ArrayList<>();
+        String next = null;
+        do {
+            String after = next == null ? "" : "&after=" + NodeClient.path(next);
+            SelectionDocument page =
+                    node.as(SelectionDocument.class, node.askOrAdvise("GET", path + after, "use rollcall ls APP"));
+            found.addAll(page.instances());
+            next = page.next();
+        } while (next != null);
+        return found;
+    }
+
+    private static void print(List<Located> instances, PrintWriter out) {
+        TextTable table = new TextTable("APPLICATION", "INSTANCE", "HOST", "ZONE", "ADDRESS", "STATUS");
+        for (Located instance : instances) {
+            table.add(
+                    PrintedText.of(instance.app()),
+                    PrintedText.of(instance.id()),
+                    PrintedText.of(instance.host()),
+                    PrintedText.of(Objects.requireNonNullElse(instance.zone(), "-")),
+                    PrintedText.of(instance.address()),
+                    instance.held()
+                            ? PrintedText.of(Words.words(instance.status()) + ", held")
+                            : PrintedText.status(instance.status()));
+        }
+        table.print(out);
+    }
+}
