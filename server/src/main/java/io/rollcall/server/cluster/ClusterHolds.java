@@ -133,7 +133,7 @@ public final class ClusterHolds {
         }
     }
 
-    /** Whether any node holds an instance. The holds of other nodes count only with a follower. Thread-safe. */
+    /** Whether any node holds an instance. Thread-safe. */
     public boolean isHeld(InstanceKey key) {
         return core.registry().isHeld(key)
                 || last.all().getOrDefault(StoredName.of(key), Set.of()).contains(key.id());

@@ -8,18 +8,13 @@ import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeCommand;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** A command that takes either {@code APP ID} or {@code --host}. */
-@Command(
-        exitCodeList = {
-            "0:done",
-            "1:refused, not found, or failed in part",
-            "2:no node can be asked, or an argument is wrong",
-            HostChange.OTHERS_REMAIN + ":done, but the host has other instances that need the change"
-        })
 abstract class InstanceOrHostCommand extends NodeCommand {
     @Parameters(
             index = "0",
@@ -46,6 +41,17 @@ abstract class InstanceOrHostCommand extends NodeCommand {
 
     @Option(names = "--dry-run", description = "With --host: shows the changes, and makes none.")
     private boolean isDryRun;
+
+    /** An annotation cannot replace the exit codes of the mixin. */
+    @Spec
+    void describeExitCodes(CommandSpec spec) {
+        spec.usageMessage()
+                .exitCodeList(UsageMessageSpec.keyValuesMap(
+                        "0:done",
+                        "1:refused, not found, or failed in part",
+                        "2:no node can be asked, or an argument is wrong",
+                        HostChange.OTHERS_REMAIN + ":done, but the host has other instances that need the change"));
+    }
 
     abstract int run(InstanceClient instance, Console console);
 

@@ -1,8 +1,10 @@
 package io.rollcall.server.cli.instances;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.HostAndPort;
+import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
@@ -13,22 +15,25 @@ import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ApplicationDocument;
+import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.OverviewDocument;
-import io.rollcall.server.protocol.v1.document.ProtectionDocument;
+import io.rollcall.server.protocol.v1.document.VerdictDocument;
 import io.rollcall.server.registry.compose.Origin;
+import io.rollcall.server.registry.verdict.VerdictKind;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -46,65 +51,76 @@ public final class ListCommand extends NodeCommand {
     @Mixin
     private final InstanceSelection selection = new InstanceSelection();
 
+    @Option(
+            names = "--verdicts",
+            description = "Shows the verdicts as at a terminal, also if a program reads the output.")
+    private boolean wantsVerdicts;
+
     @Override
     public int run(Console console) {
         NodeClient node = at.connect(console);
-        return selection.isGiven() ? selection.show(node, app, json, console) : show(node, app, json, console);
+        if (selection.isGiven()) {
+            return selection.show(node, app, json, console);
+        }
+        boolean showsVerdicts = wantsVerdicts || console.terminal().get().isPresent();
+        return app == null ? showAll(node, showsVerdicts, console) : show(node, app, showsVerdicts, json, console);
     }
 
-    static int show(NodeClient node, @Nullable String app, JsonOption json, Console console) {
-        JsonNode found = app == null
-                ? node.ask("GET", "applications")
-                : new KnownNames(node).application(InstanceClient.app(app));
+    /** Scripts get no further column or row, because they may take a listed name for a registered application. */
+    private int showAll(NodeClient node, boolean showsVerdicts, Console console) {
+        JsonNode found = node.ask("GET", "applications");
+        Optional<List<VerdictDocument>> served =
+                node.findIfServed("verdicts", VerdictDocument.Listing.class).map(VerdictDocument.Listing::applications);
         if (json.isWanted()) {
-            console.printJson(found);
-        } else if (app == null) {
-            print(node.as(OverviewDocument.class, found), node, console.out());
-        } else {
-            print(node.as(ApplicationDocument.class, found), node, console.out());
+            console.printJson(served.map(all -> with(found, "verdicts", all)).orElse(found));
+            return 0;
+        }
+        List<VerdictDocument> verdicts = served.orElse(List.of());
+        new ApplicationTable(node, node.as(OverviewDocument.class, found))
+                .print(showsVerdicts ? verdicts : List.of(), console.out());
+        if (!showsVerdicts) {
+            verdicts.forEach(verdict -> warnOfTrouble(verdict, console));
+        } else if (served.isEmpty()) {
+            console.err().println("rollcall: the node gives no verdicts; it may run an earlier release");
         }
         return 0;
     }
 
-    private static void print(OverviewDocument overview, NodeClient node, PrintWriter out) {
-        if (overview.applications().isEmpty()) {
-            out.println(
-                    new KnownNames(node).namespaces().isEmpty()
-                            ? "No instance is registered."
-                            : "No instance is registered in the namespace " + node.namespace()
-                                    + ". Others have instances: rollcall namespaces");
-            return;
+    static int show(NodeClient node, String app, boolean showsVerdict, JsonOption json, Console console) {
+        String name = InstanceClient.app(app);
+        String path = "applications/" + NodeClient.path(name);
+        Optional<JsonNode> listed = node.find("GET", path);
+        Optional<VerdictDocument> verdict = node.findIfServed(path + "/verdict", VerdictDocument.class);
+        JsonNode found = listed.orElseThrow(() -> verdict.map(lost -> CommandFailedException.refused(
+                        "no instance of " + Words.printable(name) + " is registered. " + sentence(lost)
+                                + " To see the cause: rollcall why " + Words.argument(name) + node.namespaceOption()))
+                .orElseGet(() -> new KnownNames(node).unknownApplication(name)));
+        if (json.isWanted()) {
+            console.printJson(verdict.map(one -> with(found, "verdict", one)).orElse(found));
+            return 0;
         }
-        Map<String, Long> held = held(node.get("protection", ProtectionDocument.class));
-        TextTable table = new TextTable("APPLICATION", "INSTANCES", "STATUS");
-        overview.applications().stream()
-                .sorted(Comparator.comparing(OverviewDocument.Application::name))
-                .forEach(application -> table.add(
-                        application.name(),
-                        application.statuses().values().stream()
-                                .reduce(0, Integer::sum)
-                                .toString(),
-                        application.statuses().entrySet().stream()
-                                        .map(count -> count.getValue() + " " + Words.words(count.getKey()))
-                                        .collect(Collectors.joining(", "))
-                                + remark(application, held)));
-        table.print(out);
+        print(node.as(ApplicationDocument.class, found), node, console.out());
+        if (showsVerdict) {
+            verdict.map(ListCommand::sentence).ifPresent(console.out()::println);
+        } else {
+            verdict.ifPresent(one -> warnOfTrouble(one, console));
+        }
+        return 0;
     }
 
-    private static String remark(OverviewDocument.Application application, Map<String, Long> held) {
-        if (application.origin() != null) {
-            return "; borrowed from " + application.origin();
-        }
-        return held.containsKey(application.name()) ? "; " + held.get(application.name()) + " of them held" : "";
+    private static JsonNode with(JsonNode document, String field, Object value) {
+        return document instanceof ObjectNode object ? object.set(field, Documents.tree(value)) : document;
     }
 
-    /** Counts by application the instances that the node lists without renewals. */
-    private static Map<String, Long> held(ProtectionDocument protection) {
-        return Stream.concat(
-                        protection.held().stream(),
-                        protection.silentNodes().stream().flatMap(silent -> silent.held().stream()))
-                .distinct()
-                .collect(Collectors.groupingBy(ProtectionDocument.Held::app, Collectors.counting()));
+    private static void warnOfTrouble(VerdictDocument verdict, Console console) {
+        if (!verdict.verdict().equals(VerdictKind.HEALTHY.name())) {
+            console.err().println("rollcall: " + sentence(verdict));
+        }
+    }
+
+    private static String sentence(VerdictDocument verdict) {
+        return Words.printable(
+                verdict.name() + " is " + Words.words(verdict.verdict()) + ": " + verdict.reason() + ".");
     }
 
     private static void print(ApplicationDocument application, NodeClient node, PrintWriter out) {

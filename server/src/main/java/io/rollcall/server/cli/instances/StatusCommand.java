@@ -29,7 +29,7 @@ public final class StatusCommand extends NodeCommand {
             return ClusterCommand.show(node, json, console);
         }
         return id == null
-                ? ListCommand.show(node, app, json, console)
+                ? ListCommand.show(node, app, console.terminal().get().isPresent(), json, console)
                 : GetCommand.show(new InstanceClient(node, InstanceClient.key(app, id)), json, console);
     }
 }

@@ -18,9 +18,11 @@ import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.PatientMock;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.protocol.nacos.NacosPart;
 import io.rollcall.server.registry.persistent.MemoryStore;
 import io.rollcall.server.registry.routing.Backends;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.HttpTarget;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class HostCommandsTest {
     @AutoClose
-    private final LocalNode node = new LocalNode("fallback=borrower=public");
+    private final LocalNode node = new LocalNode("fallback=borrower=public", "limits.instances=2000");
 
     private final InstanceKey shop = node.register(on(1, "SHOP"));
     private final InstanceKey spare = node.register(on(2, "SHOP"));
@@ -176,9 +178,10 @@ class HostCommandsTest {
 
     @Test
     void a_nacos_instance_is_named_by_the_drain_of_the_host_name_and_drained_by_its_address() {
-        try (LocalNode nacos = LocalNode.withEveryFeature()) {
+        try (LocalNode nacos = new LocalNode("nacos.port=0")) {
             nacos.register(on(1, "SHOP"));
-            nacos.send("POST", "/nacos/v1/ns/instance?serviceName=pay&ip=10.0.0.1&port=81", "")
+            HttpTarget api = HttpTarget.at(nacos.node.part(NacosPart.class).port());
+            api.send("POST", "/nacos/v1/ns/instance?serviceName=pay&ip=10.0.0.1&port=81", "")
                     .expect(200);
             String list = "/nacos/v1/ns/instance/list?serviceName=pay";
 
@@ -187,9 +190,9 @@ class HostCommandsTest {
                             .err())
                     .contains("same machine: 10.0.0.1");
             CommandRun.at(nacos, "drain", "--host", "10.0.0.1", "--take-last").expect(0);
-            assertThat(nacos.json(list).path("hosts")).isEmpty();
+            assertThat(api.json(list).path("hosts")).isEmpty();
             CommandRun.at(nacos, "undrain", "--host", "10.0.0.1").expect(0);
-            assertThat(nacos.json(list).path("hosts")).hasSize(1);
+            assertThat(api.json(list).path("hosts")).hasSize(1);
         }
     }
 
@@ -250,7 +253,7 @@ class HostCommandsTest {
                 " --host .."
             })
     void wrong_arguments_change_nothing(String arguments) {
-        run("drain" + arguments).expectFailure(2);
+        run("drain" + arguments).expectFailure(2, "host");
 
         assertThat(statuses(shop)).containsOnly(UP);
     }

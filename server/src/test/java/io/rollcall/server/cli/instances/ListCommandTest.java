@@ -2,12 +2,14 @@ package io.rollcall.server.cli.instances;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Instances;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -62,6 +64,29 @@ class ListCommandTest {
     @ValueSource(strings = {"", " ", ".", "..", "a/b"})
     void a_name_that_no_application_can_have_is_refused(String name) {
         CommandRun.at(node, "ls", name).expectFailure(2, "no instance can have this name: ");
+    }
+
+    @Test
+    void an_unavailable_application_without_instances_is_shown_and_scripts_keep_their_table() {
+        node.register("CART", "c-1");
+        node.persist(Instances.up("SHOP", "s-1"));
+        node.pass(Duration.ofMinutes(2));
+
+        CommandRun person = CommandRun.atTerminal(node, question -> "", "ls");
+        CommandRun script = CommandRun.at(node, "ls").expect(0);
+        JsonNode json = CommandRun.at(node, "ls", "--json").json();
+
+        assertThat(person.out())
+                .containsPattern("CART +0 +no instance is left.* unavailable")
+                .containsPattern("SHOP +1 +1 up +healthy")
+                .isEqualTo(CommandRun.at(node, "ls", "--verdicts").out());
+        assertThat(script.out().lines())
+                .containsExactly("APPLICATION  INSTANCES  STATUS", "SHOP         1          1 up");
+        assertThat(script.err()).startsWith("rollcall: CART is unavailable: ").hasLineCount(1);
+        assertThat(json.path("applications")).hasSize(1);
+        assertThat(json.at("/verdicts/0/verdict").asText()).isEqualTo("UNAVAILABLE");
+        CommandRun.at(node, "ls", "cart").expectFailure(1, "CART is unavailable", "rollcall why CART");
+        assertThat(CommandRun.at(node, "ls", "shop", "--verdicts").out()).contains("SHOP is healthy: 1 of 1 up.");
     }
 
     @Test

@@ -115,7 +115,7 @@ final class HostDrains {
         return inventory.reader().isRemote(Namespace.of(key));
     }
 
-    /** A remembered instance is no replacement, because nobody knows whether it still runs. */
+    /** A remembered instance does not count as a replacement, because it may have stopped. */
     private List<StoredName> lastOf(List<Item> items) {
         List<InstanceKey> taken = items.stream()
                 .filter(item -> item.step() == Step.CHANGE && inventory.isLiving(item.instance()))

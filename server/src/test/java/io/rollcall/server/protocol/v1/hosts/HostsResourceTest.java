@@ -10,12 +10,14 @@ import io.rollcall.client.model.Port;
 import io.rollcall.raft.entry.Command;
 import io.rollcall.raft.entry.Expected;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.server.registry.routing.Backends;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -43,7 +45,9 @@ class HostsResourceTest {
         assertThat(node.stored(last).status()).isEqualTo(InstanceStatus.UP);
         assertThat(node.json("/api/v1/hosts").path("hosts"))
                 .map(host -> host.path("up") + " of " + host.path("instances"))
-                .containsExactly("0 of 10", "0 of 1", "1 of 1");
+                .hasSize(12)
+                .containsOnlyOnce("1 of 1")
+                .endsWith("0 of 1", "1 of 1");
     }
 
     @Test
@@ -70,6 +74,35 @@ class HostsResourceTest {
 
         assertThat(result.at("/steps/FAILED").asInt()).isOne();
         assertThat(node.stored(db).status()).isEqualTo(InstanceStatus.DOWN);
+    }
+
+    @Test
+    void an_undrain_at_a_node_that_lacks_the_drain_ends_it_after_the_split(@TempDir Path folder) {
+        try (VirtualCluster cluster = new VirtualCluster(folder, 3).start()) {
+            InstanceKey shop = cluster.node("a").register(on(1, "SHOP"));
+            cluster.passSecond();
+            cluster.isolate(cluster.member("c"));
+            cluster.node("a").override(shop, InstanceStatus.OUT_OF_SERVICE);
+            cluster.time.pass(Duration.ofSeconds(30));
+
+            cluster.node("c").post("/api/v1/hosts/web-1/undrain", "").expect(200);
+            cluster.heal();
+            cluster.time.pass(Duration.ofSeconds(30));
+
+            assertThat(cluster.nodes()).map(each -> each.stored(shop).status()).containsOnly(InstanceStatus.UP);
+        }
+    }
+
+    @Test
+    void an_instance_that_another_node_holds_does_not_replace_the_last_living_one(@TempDir Path folder) {
+        try (VirtualCluster cluster = new VirtualCluster(folder, 2).start()) {
+            cluster.node("a").holdTen();
+            cluster.node("b").register(on(1, "HELD"));
+
+            assertThat(cluster.node("b").json(DRAIN).path("lastOf")).hasSize(1);
+            assertThat(cluster.node("b").json("/api/v1/instances").findValuesAsText("held"))
+                    .contains("true");
+        }
     }
 
     @Test
