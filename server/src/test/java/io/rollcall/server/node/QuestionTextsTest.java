@@ -110,6 +110,16 @@ class QuestionTextsTest {
     }
 
     @Test
+    void outages_travel_as_lines() throws MalformedMessageException {
+        cluster.start().time.pass(Duration.ofSeconds(5));
+        String absence = "absent DEV%2FORDERS 1000 60 50 30 900 MY+SHOP\n";
+
+        assertThat(answer("outage-news absent BROKEN x x x x x")).isEmpty();
+        assertThat(answer("outage-news later kind\nended CART 1\n" + absence)).isEmpty();
+        assertThat(answerOfSent("outages")).isEqualTo(absence);
+    }
+
+    @Test
     void the_questions_of_operators_travel_as_json() throws MalformedMessageException {
         LocalNode b = cluster.start().node("b");
         b.get("/ns/dev/api/v1/applications/orders/callers").expect(200);

@@ -173,7 +173,7 @@ public final class VirtualCluster implements AutoCloseable {
     }
 
     /** Shows each request between nodes to the observer, on the sender's thread. */
-    void observeRequests(BiConsumer<PeerRequest.Kind, byte[]> observer) {
+    public void observeRequests(BiConsumer<PeerRequest.Kind, byte[]> observer) {
         this.observer = observer;
     }
 

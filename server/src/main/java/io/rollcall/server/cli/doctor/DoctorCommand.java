@@ -18,6 +18,7 @@ import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.AddressesDocument;
 import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.document.VerdictDocument;
 import io.rollcall.server.protocol.v1.findings.AddressFindings;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -93,12 +94,15 @@ public final class DoctorCommand extends SettingsCommand {
         List<ClockReading> clocks = new ArrayList<>();
         List<AddressesDocument> addresses = new ArrayList<>();
         List<String> earlier = new ArrayList<>();
+        List<VerdictDocument> inTrouble = new ArrayList<>();
         for (NodeClient node : nodes.each()) {
             try {
                 RunningNode running = RunningNode.ask(node);
                 reports.add(running);
                 node.findIfServed("addresses", AddressesDocument.class)
                         .ifPresentOrElse(addresses::add, () -> earlier.add(running.name()));
+                node.findIfServed("verdicts/trouble", VerdictDocument.Listing.class)
+                        .ifPresent(listing -> inTrouble.addAll(listing.applications()));
                 clocks.add(ClockReading.of(node.http(), node.addresses().get(0), console.wall()));
             } catch (CommandFailedException failed) {
                 if (failed.exitCode() == CommandFailedException.REFUSED) {
@@ -108,6 +112,7 @@ public final class DoctorCommand extends SettingsCommand {
             }
         }
         found.addAll(doctor.examineNodes(reports, AddressFindings.of(addresses, earlier), clocks));
+        found.addAll(new ApplicationCheck(inTrouble).run());
         return found;
     }
 

@@ -8,10 +8,12 @@ import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.verdict.ApplicationVerdict;
 import io.rollcall.server.registry.verdict.Verdicts;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Locale;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.LongAdder;
 
 /** The verdicts of the applications. Prometheus sets the label {@code namespace} itself in Kubernetes, so ours has another name. */
 record VerdictMetrics(Verdicts verdicts, RegistryReader reader) implements MetricGroup {
@@ -41,13 +43,20 @@ record VerdictMetrics(Verdicts verdicts, RegistryReader reader) implements Metri
                 APPLICATION,
                 "origin",
                 "kind");
-        Set<StoredName> seen = new HashSet<>();
-        Predicate<StoredName> admits =
-                name -> page.shows(name.namespace()) && seen.add(name) && seen.size() <= MOST_APPLICATIONS;
-        for (ApplicationVerdict each : verdicts.all()) {
-            if (!admits.test(each.application())) {
-                continue;
-            }
+        Set<StoredName> stopped = new LinkedHashSet<>(verdicts.remembered());
+        NavigableSet<ApplicationVerdict> worst = new TreeSet<>(ApplicationVerdict.WORST_FIRST);
+        LongAdder omitted = new LongAdder();
+        verdicts.unsorted()
+                .filter(each -> page.shows(each.application().namespace()))
+                .forEach(each -> {
+                    stopped.remove(each.application());
+                    worst.add(each);
+                    if (worst.size() > MOST_APPLICATIONS) {
+                        worst.pollLast();
+                        omitted.increment();
+                    }
+                });
+        for (ApplicationVerdict each : worst) {
             String namespace = each.application().namespace().name();
             String name = each.application().shown();
             up.add(each.up(), namespace, name);
@@ -59,15 +68,14 @@ record VerdictMetrics(Verdicts verdicts, RegistryReader reader) implements Metri
                 failover.add(1, namespace, name, origin.name(), reader.isRemote(origin) ? "remote" : "namespace");
             }
         }
-        for (StoredName stopped : verdicts.remembered()) {
-            if (admits.test(stopped)) {
-                up.add(0, stopped.namespace().name(), stopped.shown());
-            }
-        }
+        stopped.stream()
+                .filter(each -> page.shows(each.namespace()))
+                .limit(MOST_APPLICATIONS - worst.size())
+                .forEach(each -> up.add(0, each.namespace().name(), each.shown()));
         page.gauge(
                         "registry_applications_omitted",
                         "Applications beyond the limit of registry_application_up_instances")
-                .add(Math.max(0, seen.size() - MOST_APPLICATIONS));
+                .add(omitted.sum());
         page.counter(
                         "registry_applications_forgotten_total",
                         "Stopped or troubled applications whose past was dropped for lack of memory")

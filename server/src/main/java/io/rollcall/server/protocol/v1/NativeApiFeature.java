@@ -47,7 +47,7 @@ public final class NativeApiFeature implements Feature {
                 new ProtectionResource(registry),
                 new SelectionResource(node),
                 new HostsResource(node),
-                new VerdictsResource(node.verdicts()),
+                new VerdictsResource(node.verdicts(), reader),
                 new VerdictsResource.OfApplication(node.verdicts()),
                 new RaftResource(node.core().entries()),
                 new BackupResource(

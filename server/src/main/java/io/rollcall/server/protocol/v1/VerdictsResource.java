@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.v1;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.feature.http.JsonResponse;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
@@ -11,8 +12,11 @@ import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.route.Scope;
 import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.platform.memory.Grant;
+import io.rollcall.server.platform.memory.GrantedBytes;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.VerdictDocument;
+import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.verdict.ApplicationVerdict;
 import io.rollcall.server.registry.verdict.Verdicts;
 import jakarta.ws.rs.GET;
@@ -20,33 +24,47 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.glassfish.grizzly.http.server.Request;
 
 /** Says how the applications are doing. */
 @Path(NativeApiFeature.BASE + "/verdicts")
-public record VerdictsResource(Verdicts verdicts) {
+public record VerdictsResource(Verdicts verdicts, RegistryReader reader) {
+    /** The heap of a verdict and its document. */
+    private static final int VERDICT_BYTES = 400;
+
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
-    public Response inNamespace(@Context Namespace namespace) {
-        return response(verdicts.in(namespace).stream());
+    public Response inNamespace(@Context Namespace namespace) throws IOException {
+        try (Grant grant = reader.grant()) {
+            grant.take((long) VERDICT_BYTES * reader.list(namespace).applicationCount());
+            return response(verdicts.in(namespace).stream(), grant);
+        }
     }
 
     /** Also covers a namespace that has lost its last instance, which no list of namespaces shows. */
     @GET
     @Path("trouble")
     @RoutePolicy(role = Role.READ, scope = Scope.ANY, pool = WorkerPool.READS, needsSync = true)
-    public Response inTrouble(@Context Request request) {
+    public Response inTrouble(@Context Request request) throws IOException {
         Identity sender = Admission.identity(request.getRequest());
-        return response(verdicts.inTrouble().stream()
-                .filter(each ->
-                        sender == null || sender.mayRead(each.application().namespace())));
+        try (Grant grant = reader.grant()) {
+            return response(
+                    verdicts.inTrouble().stream()
+                            .filter(each -> sender == null
+                                    || sender.mayRead(each.application().namespace())),
+                    grant);
+        }
     }
 
-    private static Response response(Stream<ApplicationVerdict> found) {
-        return Documents.response(
+    private static Response response(Stream<ApplicationVerdict> found, Grant grant) throws IOException {
+        GrantedBytes bytes = new GrantedBytes(grant);
+        Documents.write(
+                bytes,
                 new VerdictDocument.Listing(found.map(VerdictDocument::of).toList()));
+        return JsonResponse.of(bytes.toArray());
     }
 
     /** The verdict of one application. */

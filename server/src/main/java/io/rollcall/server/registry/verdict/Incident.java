@@ -78,6 +78,14 @@ final class Incident {
         }
     }
 
+    /** Readers of the whole list may call the application, so its crash counts longer. They never stop, so this has a limit. */
+    void prolongCrash(long now) {
+        crashedUntil = later(
+                crashedUntil,
+                Duration.ofNanos(Math.min(CRASH_KEPT.toNanos(), absentAt + Outages.KEPT.toNanos() - now)),
+                now);
+    }
+
     void asked(long now) {
         if (absentSince != null) {
             askedUntil = now + CALLER_KEPT.toNanos();
@@ -109,10 +117,13 @@ final class Incident {
     void adopt(Absence told, long now) {
         addAliases(told.aliases());
         long toldAt = now - told.length().toNanos();
-        if (absentSince == null || absentAt - toldAt > Verdicts.REVIEW_INTERVAL.toNanos()) {
+        boolean hasMissedStart = absentSince == null || absentAt - toldAt > Verdicts.REVIEW_INTERVAL.toNanos();
+        if (hasMissedStart) {
             absentSince = told.since();
             absentAt = toldAt;
             keptUntil = now;
+        }
+        if (hasMissedStart || crashedUntil - now > 0) {
             crashedUntil = later(crashedUntil, told.crashedFor(), now);
         }
         askedUntil = later(askedUntil, told.askedFor(), now);

@@ -106,9 +106,9 @@ final class Incidents {
         failureBytes += sign * incident.failures.bytes();
     }
 
-    /** Single instances get half of the memory, so that a mass expiry leaves room for its applications. */
+    /** Single instances get half of the memory, so that a mass expiry leaves room for its applications. They displace no outage. */
     synchronized boolean hasRoomForFailures() {
-        return failureBytes < maxBytes / 2;
+        return failureBytes < maxBytes / 2 && (bytes < maxBytes / 2 || !dispensable.isEmpty());
     }
 
     boolean has(StoredName application) {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +20,11 @@ import java.util.function.LongSupplier;
  * from time to time those with an incident. One thread calls {@link #update}, and any thread the other methods.
  */
 public final class VerdictUpdates {
+    /** Each update tells the peers of the clean ends up to this age. */
     private static final Duration FRESH = Duration.ofSeconds(2);
+
+    /** A crash is prolonged several times before it would end, because a peer may miss a message. */
+    private static final Duration PROLONGED_BELOW = Incident.CRASH_KEPT.minusMinutes(10);
 
     private final Verdicts verdicts;
     private final Incidents incidents;
@@ -82,14 +87,29 @@ public final class VerdictUpdates {
         due.forEach(application -> examine(application, now));
         log.flush(incidents::has);
 
-        Set<StoredName> asked = waitingCallers.among(absences(due, now).stream()
-                .filter(absence -> isReview || absence.length().isZero())
-                .toList());
-        asked.forEach(application -> incidents.ifOpen(application, incident -> incident.asked(now)));
+        Set<StoredName> asked = findCallers(
+                absences(due, now).stream()
+                        .filter(absence -> isReview || absence.length().isZero())
+                        .toList(),
+                now);
         List<InstanceKey> fresh = cleanEnds.within(FRESH, now);
         hasSeenAll = true;
         isWaiting = !log.waiting().isEmpty() || !fresh.isEmpty();
         return new OutageNews(absences(asked, now), isReview ? cleanEnds.all(now) : fresh);
+    }
+
+    /** Returns the applications whose outage goes on because of a client of this node. */
+    private Set<StoredName> findCallers(List<Absence> absences, long now) {
+        Set<StoredName> found = new LinkedHashSet<>(waitingCallers.among(absences));
+        found.forEach(application -> incidents.ifOpen(application, incident -> incident.asked(now)));
+        List<Absence> aging = absences.stream()
+                .filter(each -> !each.crashedFor().isZero() && each.crashedFor().compareTo(PROLONGED_BELOW) < 0)
+                .toList();
+        for (StoredName application : waitingCallers.inWholeLists(aging)) {
+            incidents.ifOpen(application, incident -> incident.prolongCrash(now));
+            found.add(application);
+        }
+        return found;
     }
 
     private void examine(StoredName application, long now) {

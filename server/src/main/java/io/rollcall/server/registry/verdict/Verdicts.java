@@ -13,6 +13,7 @@ import io.rollcall.server.registry.watch.CallerTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -115,12 +116,22 @@ public final class Verdicts {
 
     /** The own applications of all namespaces, without the copies of remotes; the worst first. */
     public List<ApplicationVerdict> all() {
-        return judge(Stream.concat(listed(), incidents.applications().stream()));
+        return unsorted().sorted(ApplicationVerdict.WORST_FIRST).toList();
+    }
+
+    /** Like {@link #all}, for a reader that keeps only some. */
+    public Stream<ApplicationVerdict> unsorted() {
+        Set<StoredName> remembered = new LinkedHashSet<>(incidents.applications());
+        return Stream.concat(remembered.stream(), listed().filter(each -> !remembered.contains(each)))
+                .flatMap(each -> of(each).stream());
     }
 
     /** The part of {@link #all} that is not healthy. */
     public List<ApplicationVerdict> inTrouble() {
-        return all().stream().filter(each -> each.verdict().isTrouble()).toList();
+        return unsorted()
+                .filter(each -> each.verdict().isTrouble())
+                .sorted(ApplicationVerdict.WORST_FIRST)
+                .toList();
     }
 
     private List<ApplicationVerdict> judge(Stream<StoredName> applications) {

@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.verdict;
 
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.memory.NoRoomException;
 import io.rollcall.server.registry.read.CallerList;
@@ -12,11 +13,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Finds the absent applications that a client of this node asks for. One search serves all of them. */
@@ -50,6 +53,25 @@ record WaitingCallers(CallerTable callers, RegistryReader reader, Services servi
         callers.forEachRead(examine);
         callers.forEachSubscription(CallerTable.ALL, (interest, client) -> examine.accept(interest, Duration.ZERO));
         return asked;
+    }
+
+    /** Finds those whose namespace has a reader of the whole list, or lends to one that has. */
+    List<StoredName> inWholeLists(List<Absence> absences) {
+        if (absences.isEmpty()) {
+            return List.of();
+        }
+        Set<Namespace> read = new HashSet<>();
+        Consumer<CallerTable.Interest> examine = interest -> {
+            if (interest.name().endsWith(CallerTable.ALL)) {
+                read.addAll(reader.origins(interest.namespace()));
+            }
+        };
+        callers.forEachRead((interest, age) -> examine.accept(interest));
+        callers.forEachSubscription(CallerTable.ALL, (interest, client) -> examine.accept(interest));
+        return absences.stream()
+                .map(Absence::application)
+                .filter(each -> read.contains(each.namespace()))
+                .toList();
     }
 
     private boolean misses(CallerTable.Interest interest, StoredName application) {

@@ -1,0 +1,50 @@
+package io.rollcall.server.cli.doctor;
+
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.feature.Finding;
+import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.protocol.v1.document.VerdictDocument;
+import io.rollcall.server.registry.verdict.VerdictKind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Names the applications in trouble. They are notes, because the exit code speaks of the registry alone.
+ *
+ * @param reported what all asked nodes have said; the worst verdict of an application counts
+ */
+record ApplicationCheck(List<VerdictDocument> reported) implements Check {
+    private static final int MOST = 20;
+
+    /** From best to worst. */
+    private static final List<String> KINDS =
+            Stream.of(VerdictKind.values()).map(VerdictKind::name).toList();
+
+    @Override
+    public List<Finding> run() {
+        Map<List<String>, VerdictDocument> worst = new LinkedHashMap<>();
+        reported.stream()
+                .sorted(Comparator.comparingInt(each -> -KINDS.indexOf(each.verdict())))
+                .forEachOrdered(each -> worst.putIfAbsent(List.of(each.namespace(), each.name()), each));
+        List<Finding> found = new ArrayList<>(
+                worst.values().stream().limit(MOST).map(ApplicationCheck::note).toList());
+        if (worst.size() > MOST) {
+            found.add(Finding.note("More applications are in trouble: " + (worst.size() - MOST)
+                    + ". GET /api/v1/verdicts/trouble lists all."));
+        }
+        return found;
+    }
+
+    private static Finding note(VerdictDocument application) {
+        boolean isPublic = application.namespace().equals(Namespace.PUBLIC.name());
+        return Finding.note(
+                "Application " + application.name() + (isPublic ? "" : " in namespace " + application.namespace())
+                        + " is " + Words.words(application.verdict()) + ": " + application.reason() + ".",
+                "rollcall why " + Words.argument(application.name())
+                        + (isPublic ? "" : " --namespace " + Words.argument(application.namespace())));
+    }
+}

@@ -1,0 +1,188 @@
+package io.rollcall.server.registry.verdict;
+
+import static io.rollcall.client.model.InstanceStatus.UP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualCluster;
+import io.rollcall.server.node.VirtualNode;
+import io.rollcall.server.platform.logging.CapturedLog;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class VerdictsInClusterTest {
+    @AutoClose
+    private final VirtualCluster cluster;
+
+    @AutoClose
+    private final CapturedLog log = new CapturedLog(OutageLog.class.getName());
+
+    VerdictsInClusterTest(@TempDir Path folder) {
+        cluster = new VirtualCluster(folder, 3).start();
+        at("a").pass(10);
+    }
+
+    private Scene at(String node) {
+        return new Scene(cluster.node(node));
+    }
+
+    private void assertEverywhere(String verdict) {
+        assertThat(cluster.nodes())
+                .extracting(node -> new Scene(node).verdict())
+                .containsOnly(verdict);
+    }
+
+    private void renewAtA(InstanceKey key, int seconds) {
+        for (int i = 0; i < seconds; i += 10) {
+            cluster.node("a").renew(key);
+            at("a").pass(10);
+        }
+    }
+
+    @Test
+    void all_nodes_know_a_crash_also_after_a_rolling_restart() {
+        at("a").crash("1");
+        at("a").pass(60);
+        assertEverywhere("UNAVAILABLE");
+        Instant since = Instant.parse(at("a").document().path("since").asText());
+        for (VirtualNode member : cluster.members()) {
+            member.stop();
+            cluster.start();
+            at("a").pass(5);
+        }
+        assertEverywhere("UNAVAILABLE");
+        assertThat(Instant.parse(at("c").document().path("since").asText()))
+                .isBetween(since.minusSeconds(2), since.plusSeconds(2));
+    }
+
+    @Test
+    void a_stopped_application_causes_no_message_until_a_caller_asks_at_any_node() {
+        LongAdder questions = new LongAdder();
+        cluster.observeRequests((kind, request) -> questions.add(kind == PeerRequest.Kind.INQUIRY ? 1 : 0));
+        InstanceKey key = at("a").run("1", UP);
+        at("b").ask();
+        cluster.node("a").cancel(key);
+        at("a").pass(60);
+        assertEverywhere(Scene.NONE);
+        assertThat(questions.sum()).isZero();
+
+        at("c").ask();
+        assertEverywhere("UNAVAILABLE");
+        at("a").pass(340);
+        assertEverywhere(Scene.NONE);
+    }
+
+    @Test
+    void a_closed_connection_is_a_clean_stop_at_all_nodes() {
+        InstanceKey key = at("a").run("1", UP);
+        at("a").pass(2);
+        at("a").disconnect(key);
+        at("a").pass(3);
+        assertEverywhere(Scene.NONE);
+        at("a").pass(20);
+        assertThat(log.lines()).isEmpty();
+    }
+
+    @Test
+    void the_cancel_of_a_eureka_server_is_a_clean_stop_at_all_nodes() {
+        InstanceKey key = at("a").run("1", UP);
+        at("a").pass(2);
+        Replica replica = cluster.node("a").replica;
+        replica.onBehalfOf(() -> "a Eureka server", () -> replica.cancel(key, RequestOrigin.EUREKA_PEER));
+        at("a").pass(3);
+        assertEverywhere(Scene.NONE);
+    }
+
+    @Test
+    void all_nodes_see_a_crash_loop() {
+        at("b").run("steady", UP);
+        IntStream.range(0, 4).forEach(run -> at("a").crash("1"));
+        assertEverywhere("FLAPPING");
+    }
+
+    @Test
+    void instances_that_another_node_holds_are_not_living() {
+        IntStream.range(0, 10).forEach(number -> cluster.node("a").register("ORDERS", "i" + number));
+        at("a").pass(105);
+        assertEverywhere("UNAVAILABLE");
+        assertThat(at("c").document().path("reason").asText()).contains("held");
+        cluster.node("a").renew(new InstanceKey("ORDERS", "i9"));
+        at("a").pass(5);
+        assertEverywhere("DEGRADED");
+    }
+
+    @Test
+    void a_node_that_is_cut_off_reports_no_outage() {
+        InstanceKey key = cluster.node("a").register("ORDERS", "1");
+        at("a").pass(2);
+        cluster.isolate(cluster.member("c"));
+        renewAtA(key, 1_000);
+        assertThat(at("c").verdict()).isEqualTo("DEGRADED");
+        cluster.heal();
+        renewAtA(key, 60);
+        assertEverywhere("HEALTHY");
+        assertThat(log.lines()).isEmpty();
+    }
+
+    @Test
+    void neither_a_paused_nor_a_dead_node_causes_an_outage() {
+        InstanceKey key = cluster.node("b").register("ORDERS", "1");
+        at("a").pass(2);
+        cluster.member("b").kill();
+        renewAtA(key, 120);
+        cluster.member("c").pause();
+        renewAtA(key, 120);
+        cluster.member("c").wake();
+        renewAtA(key, 30);
+        assertEverywhere("HEALTHY");
+        assertThat(log.lines()).isEmpty();
+    }
+
+    @Test
+    void remembered_instances_live_and_their_end_is_an_outage_only_for_a_caller() {
+        cluster.node("a").register("ORDERS", "1");
+        at("a").pass(20);
+        cluster.members().forEach(VirtualNode::stop);
+        cluster.start();
+        at("a").ask();
+        assertEverywhere("HEALTHY");
+        at("a").pass(300);
+        assertEverywhere(Scene.NONE);
+        assertThat(log.lines()).isEmpty();
+        at("b").ask();
+        assertEverywhere("UNAVAILABLE");
+    }
+
+    @Test
+    void a_failover_to_a_remote_has_its_own_kind_and_copies_have_no_series() {
+        try (LocalNode west = new LocalNode()) {
+            west.register("ORDERS", "w");
+            west.register("BORROWED", "w");
+            VirtualNode a = cluster.member("a");
+            a.stop();
+            a.set("remotes=west=" + west.url(), "fallback=public=west").linkToRemotes(VirtualNode.Link.OPEN);
+            cluster.start();
+            at("a").crash("1");
+
+            assertThat(at("a").verdict()).isEqualTo("FAILED_OVER");
+            assertThat(at("a").series()).hasSize(3).anyMatch(line -> line.contains("kind=\"remote\",origin=\"west\""));
+        }
+    }
+
+    @Test
+    void renewals_leave_the_loop_asleep() {
+        InstanceKey key = cluster.node("a").register("ORDERS", "1");
+        renewAtA(key, 30);
+        assertThat(cluster.time.timers("held-instances", Duration.ofSeconds(1))).isZero();
+    }
+}
