@@ -1,86 +1,124 @@
 package io.rollcall.client;
 
 import io.rollcall.client.internal.EventLoops;
+import io.rollcall.client.internal.directory.Extent;
 import io.rollcall.client.internal.http.FollowRequest;
 import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.loop.Loop;
-import io.rollcall.client.model.Instance;
 import io.rollcall.client.wire.Excerpt;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names that a client follows. Look-ups add names, and none is ever removed. Each name has a <i>wait</i>, which ends when a
+ * The names that a client wants. Look-ups add names, and none is ever removed. Each name has a <i>wait</i>, which ends when a
  * server has answered for it or its time is over. So only the first look-ups wait, also during an outage. Thread-safe.
  */
 final class Demand {
+
     private static final SafeLog log = SafeLog.of(Demand.class);
     private static final CompletableFuture<Void> NO_WAIT = CompletableFuture.completedFuture(null);
+
+    /** Further names share one wait, for the whole registry. */
+    private static final int MOST_WAITS = 1_000;
+
+    /** Loads the wanted names. */
+    interface Supply {
+        /** Called on the loop. */
+        void demandChanged();
+
+        /** A wait has ended without an answer. The subject is a phrase for the log. Called on any thread. */
+        void waitExpired(String subject, Duration wait);
+    }
+
+    private record Wait(Extent part, String subject, CompletableFuture<Void> end) {}
 
     private final boolean isOnDemand;
     private final Duration longestWait;
     private final Loop loop;
-    private final Runnable whenWidened;
+    private final Supplier<Supply> supply;
 
-    /** Null for the whole registry. */
-    private volatile @Nullable Interest interest;
+    private volatile Extent wanted = Extent.EVERYTHING;
+    private volatile Extent loaded = Extent.NOTHING;
 
     /** Replaced at each change. It finds a name in any letter case, without a copy of the name. */
     private volatile SortedMap<String, CompletableFuture<Void>> waits = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
     private @Nullable CompletableFuture<Void> waitForNames;
 
-    /** For all further names, once the client follows the whole registry or is closed. */
+    /** For all further names; null while a new name gets its own wait. */
     private volatile @Nullable CompletableFuture<Void> waitForRest;
 
-    /** The names for which a server has answered, in upper case. */
-    private Set<String> loadedNames = Set.of();
+    /** The recent waits without an answer, oldest first. */
+    private final Queue<Wait> urgent = new ConcurrentLinkedQueue<>();
 
-    private final List<CompletableFuture<Void>> open = new ArrayList<>();
     private final Set<String> explained = ConcurrentHashMap.newKeySet();
 
-    /** @param whenWidened runs on the loop after a change of the interest */
-    Demand(ClientSettings.LookUp lookUp, Loop loop, Runnable whenWidened) {
+    Demand(ClientSettings.LookUp lookUp, Loop loop, Supplier<Supply> supply) {
         LookUpScope scope = lookUp.scope();
         this.isOnDemand = scope.firstLookUp() != null;
         this.longestWait = Objects.requireNonNullElse(scope.firstLookUp(), LookUpScope.USUAL_WAIT);
         this.loop = loop;
-        this.whenWidened = whenWidened;
+        this.supply = supply;
         if (!scope.isEverything() && lookUp.enabled()) {
-            interest = withinLimit(new Interest(new TreeSet<>(scope.applications()), false));
+            wanted = Extent.NOTHING;
+            want(Extent.of(scope.applications()));
         } else if (!scope.isEverything()) {
             log.warn("look-ups are turned off, so the client follows no application; remove one of the two settings");
         }
-        waitForRest = interest == null ? NO_WAIT : null;
+        waitForRest = wanted.interest() == null ? NO_WAIT : null;
         if (!isOnDemand) {
             scope.applications().forEach(name -> waits.put(name, NO_WAIT));
         }
     }
 
-    /** Null for the whole registry. */
-    @Nullable
-    Interest interest() {
-        return interest;
+    boolean isOnDemand() {
+        return isOnDemand;
     }
 
-    /** Whether the client keeps an instance of its snapshot file. On demand, any name may follow. */
-    boolean mayNeed(Instance instance) {
-        Interest now = interest;
-        return now == null || isOnDemand || now.includes(instance);
+    Extent wanted() {
+        return wanted;
+    }
+
+    /** The names that this run has looked up on demand. */
+    Set<String> lookedUp() {
+        return isOnDemand ? waits.keySet() : Set.of();
+    }
+
+    /** The time in which a new name should load. */
+    Duration loadTime() {
+        return longestWait.isZero() ? LookUpScope.USUAL_WAIT : longestWait;
+    }
+
+    /** As many of the names that look-ups wait for as fit into one request; null if there are none. */
+    @Nullable
+    Interest missing() {
+        Extent missing = Extent.NOTHING;
+        for (Wait wait : urgent) {
+            Extent more = missing.plus(wait.part);
+            if (!FollowRequest.fits(more)) {
+                break;
+            }
+            missing = more;
+        }
+        return missing.equals(Extent.NOTHING) ? null : missing.interest();
+    }
+
+    boolean isUrgent() {
+        return !urgent.isEmpty();
     }
 
     /** Notes a look-up, and returns its wait. Takes a lock only for a new name. */
@@ -110,13 +148,11 @@ final class Demand {
 
     private synchronized CompletableFuture<Void> add(String name) {
         CompletableFuture<Void> wait = waits.getOrDefault(name, waitForRest);
-        if (wait == null) {
-            Interest before = Objects.requireNonNull(interest);
-            NavigableSet<String> names = new TreeSet<>(before.names());
-            names.add(name);
-            wait = loadedNames.contains(name.toUpperCase(Locale.ROOT))
-                    ? NO_WAIT
-                    : widen(new Interest(names, before.allNames()));
+        if (wait == null && waits.size() == MOST_WAITS) {
+            wait = waitFor(Extent.EVERYTHING, "the whole registry");
+            waitForRest = wait;
+        } else if (wait == null) {
+            wait = waitFor(Extent.of(List.of(name)), "'" + shown(name) + "'");
             SortedMap<String, CompletableFuture<Void>> next = new TreeMap<>(waits);
             next.put(name, wait);
             waits = next;
@@ -128,33 +164,49 @@ final class Demand {
     synchronized CompletableFuture<Void> allNames() {
         if (waitForNames == null) {
             CompletableFuture<Void> rest = waitForRest;
-            waitForNames = rest != null
-                    ? rest
-                    : widen(new Interest(Objects.requireNonNull(interest).names(), true));
+            waitForNames = rest != null ? rest : waitFor(Extent.ALL_NAMES, "the names of all applications");
         }
         return waitForNames;
     }
 
-    private CompletableFuture<Void> widen(Interest wider) {
-        CompletableFuture<Void> wait = new CompletableFuture<>();
-        open.add(wait);
-        interest = withinLimit(wider);
-        waitForRest = interest == null ? wait : null;
+    private CompletableFuture<Void> waitFor(Extent part, String subject) {
+        if (loaded.covers(part)) {
+            return NO_WAIT;
+        }
+        Wait wait = new Wait(part, subject, new CompletableFuture<>());
+        want(part);
+        urgent.add(wait);
         loop.execute(() -> {
-            loop.after(longestWait, () -> wait.complete(null));
-            whenWidened.run();
+            if (longestWait.isZero()) {
+                wait.end.complete(null);
+            }
+            loop.after(loadTime(), () -> expire(wait));
+            supply.get().demandChanged();
         });
-        return wait;
+        return wait.end;
     }
 
-    private static @Nullable Interest withinLimit(Interest wanted) {
-        if (FollowRequest.fits(wanted)) {
-            return wanted;
+    private void expire(Wait wait) {
+        try {
+            if (urgent.remove(wait)) {
+                supply.get().waitExpired(wait.subject, loadTime());
+            }
+        } finally {
+            wait.end.complete(null);
         }
-        log.warn(
-                "{} names are too many for one request, so the client follows the whole registry and needs more heap",
-                wanted.names().size());
-        return null;
+    }
+
+    /** Adds a part without a wait. */
+    synchronized void want(Extent more) {
+        Extent wider = wanted.plus(more);
+        Interest part = wider.interest();
+        if (part != null && !FollowRequest.fits(wider)) {
+            log.warn(
+                    "{} names are too many for one request, so the client follows the whole registry and needs more heap",
+                    part.names().size());
+            wider = Extent.EVERYTHING;
+        }
+        wanted = wider;
     }
 
     /** Blocks for the rest of a wait, unless this thread is an event loop. An interrupted thread stays interrupted. */
@@ -169,38 +221,46 @@ final class Demand {
         try {
             wait.get(longestWait.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException late) {
-            wait.complete(null);
+            // The loop is late with its timer.
+            urgent.stream().filter(each -> each.end == wait).forEach(this::expire);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
     private void explainOnce(String name, String why) {
-        String shown = Excerpt.of(name).toUpperCase(Locale.ROOT);
-        if (explained.size() < Interest.MOST_NAMES && explained.add(shown)) {
-            log.warn("the look-up of '{}' is empty, because {}", shown, why);
+        if (explained.size() < Interest.MOST_NAMES && explained.add(shown(name))) {
+            log.warn("the look-up of '{}' is empty, because {}", shown(name), why);
         }
     }
 
-    /** Ends all waits if the directory has a server's answer for the present interest. */
-    synchronized void loaded(@Nullable Interest answered) {
-        if (answered != null) {
-            loadedNames = answered.names();
-        }
-        if (Objects.equals(answered, interest)) {
-            endWaits();
-        }
+    private static String shown(String name) {
+        return Excerpt.of(name).toUpperCase(Locale.ROOT);
     }
 
-    /** Also runs after a task threw, which may have lost the timer of a wait. */
-    synchronized void endWaits() {
-        List<CompletableFuture<Void>> ending = List.copyOf(open);
-        ending.forEach(wait -> wait.complete(null));
-        open.removeIf(CompletableFuture::isDone);
+    /** Ends the waits for all that servers have answered. */
+    void loaded(Extent answered) {
+        // Under the lock, so that each new wait either sees this value or is in the queue.
+        synchronized (this) {
+            loaded = answered;
+        }
+        urgent.stream().filter(wait -> answered.covers(wait.part)).forEach(this::end);
     }
 
-    synchronized void stop() {
-        waitForRest = NO_WAIT;
-        endWaits();
+    private void end(Wait wait) {
+        wait.end.complete(null);
+        urgent.remove(wait);
+    }
+
+    /** Goes on after a task threw, which may have lost the timer of a wait. */
+    void restart() {
+        urgent.forEach(wait -> loop.after(loadTime(), () -> expire(wait)));
+    }
+
+    void stop() {
+        synchronized (this) {
+            waitForRest = NO_WAIT;
+        }
+        urgent.forEach(this::end);
     }
 }

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -122,6 +123,16 @@ public final class Directory {
                                 && !hasOtherOrigin(change.instance().instance()))
                         .map(change -> new InstanceUpdate.Shown(change.instance()))
                         .toList());
+    }
+
+    /** Replaces the instances of a part by those that {@code source} has of it. */
+    Directory withPart(Predicate<Instance> part, Directory source) {
+        return with(source.changesSince(this).stream()
+                .filter(change -> part.test(change.instance().instance()))
+                .map(change -> change.action() == ActionType.DELETED
+                        ? new InstanceUpdate.Gone(change.instance().key())
+                        : new InstanceUpdate.Shown(change.instance()))
+                .toList());
     }
 
     /** All instances of an application have the same origin. */

@@ -24,10 +24,10 @@ final class LocalRegistry {
     final Changes changes;
     private final Listeners listeners;
     private final Demand demand;
-    private final RegistryWatcher watcher;
+    private final Following following;
     private final Supervisor loop;
     private final Failover failover;
-    private final boolean watches;
+
     private final RegistryCache cache;
     private final Poller poller;
     private final @Nullable PeriodicSnapshot snapshots;
@@ -56,36 +56,36 @@ final class LocalRegistry {
                     listeners.changed(before, after);
                     changes.changed(before, after);
                 });
-        demand = new Demand(lookUp, loop, this::interestChanged);
+        demand = new Demand(lookUp, loop, this::following);
         poller = new Poller(cache, demand, failover, loop, settings, environment, events);
-        watcher = new RegistryWatcher(
-                cache, demand, servers, poller, loop, settings.calls(), environment, events, whenMoved);
-        watches = lookUp.watch();
+        following = new Following(cache, demand, servers, poller, loop, settings, environment, events, whenMoved);
+
         Path file = lookUp.snapshot();
         snapshots = file == null
                 ? null
-                : new PeriodicSnapshot(new DiskSnapshot(file, lookUp.maxBodyBytes()), cache, environment, events);
+                : new PeriodicSnapshot(
+                        new DiskSnapshot(file, lookUp.maxBodyBytes()), cache, demand, environment, events);
     }
 
     /** Loads the snapshot file, if there is one, and schedules its writes. Blocks, and must run before any task. */
     void restore() {
         if (snapshots != null) {
-            snapshots.restore(demand::mayNeed);
+            snapshots.restore();
             snapshots.start();
         }
     }
 
     /** Starts to read from servers. Completes when the registry is known, from disk or from a server. */
     CompletableFuture<Void> start() {
-        loop.execute(watches ? watcher::start : poller::resume);
+        loop.execute(following::start);
         return cache.loaded();
     }
 
     /** Goes on after a task threw. Confined to the loop. */
     void restart() {
         poller.restart();
-        watcher.restart();
-        demand.endWaits();
+        following.restart();
+        demand.restart();
         listeners.restart();
         changes.restart();
     }
@@ -118,13 +118,12 @@ final class LocalRegistry {
         return demand.allNames().thenApply(loaded -> known().directory().registryNames());
     }
 
-    private void interestChanged() {
-        watcher.interestChanged();
-        poller.interestChanged();
+    private Following following() {
+        return following;
     }
 
     boolean isWatching() {
-        return watcher.isLive();
+        return following.isLive();
     }
 
     /** Names each server, and why it failed last. */
@@ -133,19 +132,19 @@ final class LocalRegistry {
     }
 
     void serverAnswers(ServerAddress server) {
-        loop.execute(() -> watcher.serverAnswers(server));
+        loop.execute(() -> following.serverAnswers(server));
     }
 
     void serversChanged() {
         loop.execute(() -> {
             poller.serversChanged();
-            watcher.serversChanged();
+            following.serversChanged();
         });
     }
 
     /** Polls now, unless a watch has sent everything anyway. */
     CompletableFuture<Void> refresh() {
-        return loop.call(() -> watcher.isLive() ? CompletableFuture.completedFuture(null) : poller.refresh());
+        return loop.call(() -> following.isComplete() ? CompletableFuture.completedFuture(null) : poller.refresh());
     }
 
     /** Completes when the snapshot is written, or writing has failed. */
@@ -154,7 +153,7 @@ final class LocalRegistry {
         return loop.call(() -> {
             poller.stop();
             changes.close();
-            watcher.stop();
+            following.stop();
             return snapshots == null ? CompletableFuture.completedFuture(null) : snapshots.stop();
         });
     }

@@ -2,14 +2,13 @@ package io.rollcall.client;
 
 import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.internal.Supervisor;
-import io.rollcall.client.internal.directory.Outline;
+import io.rollcall.client.internal.directory.Extent;
 import io.rollcall.client.internal.servers.Delays;
 import io.rollcall.client.internal.servers.Failover;
 import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.loop.Loop;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -105,7 +104,12 @@ final class Poller {
         needsFullList = true;
     }
 
-    void interestChanged() {
+    boolean isPolling() {
+        return !paused;
+    }
+
+    /** Starts the next round now, unless polling is paused. */
+    void hurry() {
         if (!paused) {
             startRound();
         }
@@ -186,26 +190,26 @@ final class Poller {
         needsFullList = true;
         // A server that has just started lists few instances; another one may know more.
         Predicate<RegistryReply> doubtful = reply -> registrySize(reply) >= 0 && cache.isDoubtful(registrySize(reply));
-        Interest interest = demand.interest();
+        Extent wanted = demand.wanted();
+        Interest interest = wanted.interest();
         RegistryRequest request =
                 interest == null ? new RegistryRequest.FetchAll() : new RegistryRequest.FetchSome(interest);
         failover.send(request, doubtful, reply -> {
             if (round != current) {
                 return;
             }
-            Directory listed = directoryOf(reply);
-            if (listed == null) {
+            Directory listed = cache.directoryOf(reply);
+            if (listed != null) {
+                needsFullList = !cache.full(listed, wanted, loop.nanos());
+                demand.loaded(cache.extent());
+            }
+            if (listed == null || needsFullList) {
                 failed(current, reply);
-            } else if (!Objects.equals(interest, demand.interest())) {
-                fetchAll(current);
+            } else if (cache.extent().covers(demand.wanted()) || demand.isUrgent()) {
+                succeeded(current);
             } else {
-                needsFullList = !cache.full(listed, loop.nanos());
-                demand.loaded(interest);
-                if (needsFullList) {
-                    failed(current, reply);
-                } else {
-                    succeeded(current);
-                }
+                // The wait for a new name ended during this request.
+                fetchAll(current);
             }
         });
     }
@@ -218,15 +222,6 @@ final class Poller {
         return reply instanceof RegistryReply.Listed listed
                 ? listed.applications().instances().count()
                 : -1;
-    }
-
-    private @Nullable Directory directoryOf(RegistryReply reply) {
-        if (reply instanceof RegistryReply.Selected part) {
-            return cache.directoryOf(part.instances().stream()).partOf(Outline.EMPTY.after(part.overview()));
-        }
-        return reply instanceof RegistryReply.Listed listed
-                ? cache.directoryOf(listed.applications().instances())
-                : null;
     }
 
     private void succeeded(CompletableFuture<Void> current) {

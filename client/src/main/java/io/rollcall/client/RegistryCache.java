@@ -1,7 +1,9 @@
 package io.rollcall.client;
 
 import io.rollcall.client.internal.EventCounter;
+import io.rollcall.client.internal.directory.Extent;
 import io.rollcall.client.internal.directory.InstanceIndex;
+import io.rollcall.client.internal.directory.Outline;
 import io.rollcall.client.internal.directory.RecentPeak;
 import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.model.Applications;
@@ -38,6 +40,12 @@ final class RegistryCache {
     private @Nullable Directory watched;
 
     private boolean isServerBehind;
+
+    /** All for which servers have answered. */
+    private Extent extent = Extent.NOTHING;
+
+    /** The part of the live watch, which no other answer may change. */
+    private Extent pushed = Extent.NOTHING;
 
     /** {@code ageWhenRead} is more than zero only for a snapshot from disk. */
     record Known(Directory directory, Freshness.Source source, boolean stale, long atNanos, Duration ageWhenRead) {
@@ -82,6 +90,45 @@ final class RegistryCache {
         return Directory.of(instances, selection);
     }
 
+    /** Null unless the reply is a list. */
+    @Nullable
+    Directory directoryOf(RegistryReply reply) {
+        if (reply instanceof RegistryReply.Selected part) {
+            return directoryOf(part.instances().stream()).partOf(Outline.EMPTY.after(part.overview()));
+        }
+        return reply instanceof RegistryReply.Listed listed
+                ? directoryOf(listed.applications().instances())
+                : null;
+    }
+
+    Extent extent() {
+        return extent;
+    }
+
+    /** Returns the directory after an answer for a part. Other loaded names stay as they are, and so does {@code kept}. */
+    private Directory after(Directory answer, Extent answered, Extent kept) {
+        return answered.covers(extent) && kept.equals(Extent.NOTHING)
+                ? answer
+                : patched(answer, answered, kept, answer.registrySize());
+    }
+
+    private Directory patched(Directory answer, Extent answered, Extent kept, int registrySize) {
+        boolean bringsNames = answered.covers(Extent.ALL_NAMES) && !kept.covers(Extent.ALL_NAMES);
+        return known.directory
+                .withPart(instance -> answered.includes(instance) && !kept.includes(instance), answer)
+                .partOf(new Outline(registrySize, (bringsNames ? answer : known.directory).registryNames()));
+    }
+
+    /** Takes only the names of an answer that are not loaded yet. The age of the data stays. */
+    void add(Directory answer, Extent answered) {
+        if (!extent.covers(answered)) {
+            Directory next =
+                    patched(answer, answered, extent, Math.max(answer.registrySize(), known.directory.registrySize()));
+            swap(new Known(next, known.source, known.stale, known.atNanos, known.ageWhenRead));
+            extent = extent.plus(answered);
+        }
+    }
+
     void restore(Directory directory, Duration age, long nowNanos) {
         swap(new Known(directory, Freshness.Source.DISK, true, nowNanos, age));
         loaded.complete(null);
@@ -115,7 +162,9 @@ final class RegistryCache {
     }
 
     /** Applies a full list. Returns false if it is not accepted yet. */
-    boolean full(Directory directory, long nowNanos) {
+    boolean full(Directory answer, Extent answered, long nowNanos) {
+        Directory directory = after(answer, answered, pushed);
+        extent = extent.plus(answered);
         if (isDoubtful(directory.registrySize())
                 && !acceptsDoubtful(directory, known.directory.registrySize(), nowNanos)) {
             merge(directory);
@@ -147,9 +196,13 @@ final class RegistryCache {
      *
      * @param list whether the state is a new snapshot, and not the result of changes
      */
-    void watched(Directory state, boolean list, long nowNanos) {
-        boolean isMerged = state == watched && doubtSinceNanos != null;
-        watched = state;
+    void watched(Directory answer, Extent answered, Standing standing, boolean list, long nowNanos) {
+        boolean isMerged = answer == watched && doubtSinceNanos != null;
+        Directory state = after(answer, answered, Extent.NOTHING);
+        watched = answer;
+        pushed = answered;
+        extent = extent.plus(answered);
+        isServerBehind = standing != Standing.CURRENT;
         boolean doubtful = (list || doubtSinceNanos != null)
                 ? isDoubtful(state.registrySize())
                 : state != known.directory && isDoubtfulChange(state.registrySize(), nowNanos);
@@ -191,9 +244,10 @@ final class RegistryCache {
         swap(known.unconfirmed(doubtful.keeping(known.directory)));
     }
 
-    /** Later data is stale unless the standing is current. */
-    void serverIs(Standing standing) {
-        isServerBehind = standing != Standing.CURRENT;
+    /** Records that no watch is live. */
+    void unwatched() {
+        pushed = Extent.NOTHING;
+        isServerBehind = false;
     }
 
     /** Records that no server answered. The time of distrust starts again with the next doubtful list. */

@@ -39,7 +39,7 @@ import java.util.function.UnaryOperator;
  * first look-up of a name {@linkplain ClientSettings.Builder#onDemand on demand}. Each blocking method has
  * an asynchronous variant whose name ends in {@code Async}. Actions attached to its stage run on the client's callback
  * thread, together with listeners, and can delay only each other. Once the client is closed, they run on the thread that
- * closes it or attaches them.
+ * closes it or attaches them. The stages of look-ups, such as {@link #followAsync}, do not use the callback thread.
  *
  * <p>Only {@link #close} ends renewals and updates. They go on whatever a task, a listener or the logger throws.
  */
@@ -72,7 +72,7 @@ public final class RegistryClient implements AutoCloseable {
                 instance -> new Registrar(instance, failover, renewals, calls.retry(), environment, events),
                 failover,
                 renewals);
-        this.stages = new Stages(environment.callbacks());
+        this.stages = new Stages(environment.callbacks(), environment.background());
         this.closing = new Closing(environment.loop(), calls.closeTimeout(), this::stop, this::release);
     }
 
@@ -122,9 +122,12 @@ public final class RegistryClient implements AutoCloseable {
         return registry.known().directory();
     }
 
-    /** Loads a name on demand, for callers that must not block. Completes when its look-up would not wait, and never fails. */
+    /**
+     * Loads a name on demand, for callers that must not block. Completes when its look-up would not wait, and never fails.
+     * Attached actions run on a background thread, so no listener delays them.
+     */
     public CompletionStage<Void> followAsync(String name) {
-        return stages.unlessDone(registry.follow(name));
+        return stages.ofLookUp(registry.follow(name));
     }
 
     /**
@@ -135,9 +138,9 @@ public final class RegistryClient implements AutoCloseable {
         return registry.names();
     }
 
-    /** Same as {@link #applicationNames}, without blocking. */
+    /** Same as {@link #applicationNames}, without blocking. Completes like {@link #followAsync}. */
     public CompletionStage<NavigableSet<String>> applicationNamesAsync() {
-        return stages.unlessDone(registry.namesLater());
+        return stages.ofLookUp(registry.namesLater());
     }
 
     /** The source and age of the directory. */

@@ -16,30 +16,36 @@ import org.jspecify.annotations.Nullable;
 /** Hands the outcomes of the loop to callers. Each outcome completes, at the latest with {@link #close}. Thread-safe. */
 final class Stages {
     private final Executor callbacks;
+    private final Executor background;
     private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
     private volatile boolean callbacksEnded;
 
-    Stages(Executor callbacks) {
+    Stages(Executor callbacks, Executor background) {
         this.callbacks = callbacks;
+        this.background = background;
     }
 
     /** Returns a stage whose dependent actions run on the callback thread while the client is open. */
     <T> CompletionStage<T> of(CompletableFuture<T> outcome) {
-        return tracked(outcome).whenCompleteAsync((value, failure) -> {}, this::callBack);
+        return on(callbacks, outcome);
     }
 
-    /** The same, but the actions of a complete outcome run on the caller's thread. */
-    <T> CompletionStage<T> unlessDone(CompletableFuture<T> outcome) {
-        return outcome.isDone() ? outcome.copy() : of(outcome);
+    /** Returns a stage that no listener delays. The actions of a complete outcome run on the caller's thread. */
+    <T> CompletionStage<T> ofLookUp(CompletableFuture<T> outcome) {
+        return outcome.isDone() ? outcome.copy() : on(background, outcome);
     }
 
-    private void callBack(Runnable action) {
+    private <T> CompletionStage<T> on(Executor executor, CompletableFuture<T> outcome) {
+        return tracked(outcome).whenCompleteAsync((value, failure) -> {}, action -> callBack(executor, action));
+    }
+
+    private void callBack(Executor executor, Runnable action) {
         FutureTask<?> once = new FutureTask<>(action, null);
         if (!callbacksEnded) {
-            callbacks.execute(once);
+            executor.execute(once);
         }
-        // Read again: the callback thread may have ended just before it got the action.
+        // Read again: the executor may have ended just before it got the action.
         if (callbacksEnded) {
             once.run();
         }

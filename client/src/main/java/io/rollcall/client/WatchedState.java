@@ -1,8 +1,10 @@
 package io.rollcall.client;
 
+import io.rollcall.client.internal.directory.Extent;
 import io.rollcall.client.internal.directory.Outline;
 import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.Standing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +19,10 @@ final class WatchedState {
     /** Longest use of a token after its stream has ended; then the directory that belongs to it is released. */
     private static final Duration MAX_TOKEN_AGE = Duration.ofMinutes(10);
 
+    final Extent extent;
+
     private final RegistryCache cache;
+    private Standing standing = Standing.CURRENT;
     private @Nullable Directory directory;
     private @Nullable String token;
 
@@ -30,13 +35,24 @@ final class WatchedState {
     /** Received changes that are not in {@link #directory} yet. */
     private final List<InstanceUpdate> pending = new ArrayList<>();
 
-    WatchedState(RegistryCache cache) {
+    WatchedState(Extent extent, RegistryCache cache) {
+        this.extent = extent;
         this.cache = cache;
+    }
+
+    /** The standing of the current stream's server. */
+    Standing standing() {
+        return standing;
+    }
+
+    void serverIs(Standing next) {
+        standing = next;
     }
 
     /** Returns the token that a new stream continues from; null if it needs a new snapshot. */
     @Nullable
     String beginStream(long nowNanos) {
+        standing = Standing.CURRENT;
         if (token == null || nowNanos - currentNanos > MAX_TOKEN_AGE.toNanos()) {
             discard();
         }
@@ -79,7 +95,7 @@ final class WatchedState {
             endStream();
             token = part.token();
             currentNanos = nowNanos;
-            cache.watched(directory, true, nowNanos);
+            cache.watched(directory, extent, standing, true, nowNanos);
         }
         return part.complete();
     }
@@ -117,7 +133,7 @@ final class WatchedState {
             pending.clear();
             if (live) {
                 currentNanos = nowNanos;
-                cache.watched(directory, false, nowNanos);
+                cache.watched(directory, extent, standing, false, nowNanos);
             }
         }
     }

@@ -50,7 +50,7 @@ class DiskSnapshotTest {
     }
 
     private void save(Applications applications, long atMillis) throws IOException {
-        snapshot().write(new DiskSnapshot.Saved(applications, atMillis));
+        snapshot().write(new DiskSnapshot.Saved(applications, null, atMillis));
     }
 
     private byte[] written() throws IOException {
@@ -68,7 +68,7 @@ class DiskSnapshotTest {
     @Test
     void a_written_snapshot_is_read_back_completely() throws IOException {
         written();
-        assertThat(snapshot().read(any -> true)).contains(new DiskSnapshot.Saved(REGISTRY, 1_700_000_000_000L));
+        assertThat(snapshot().read(any -> true)).contains(new DiskSnapshot.Saved(REGISTRY, null, 1_700_000_000_000L));
         try (var files = Files.list(directory)) {
             assertThat(files).containsExactly(file());
         }

@@ -80,12 +80,14 @@ class FollowTest {
         CompletionStage<Void> db = rig.client.followAsync("db");
         assertThat(rig.ended(rig.client.followAsync("mail"))).isFalse();
 
-        assertThat(first.closed).isTrue();
+        assertThat(first.closed).isFalse();
         assertThat(rig.servers.watches()).isOne();
         assertThat(rig.servers.newestWatch().interest).isEqualTo(interest("DB", "MAIL", "ORDERS"));
         assertThat(rig.client.application("orders")).containsExactly(ORDER);
 
         snapshot(rig, 99, DB);
+
+        assertThat(first.closed).isTrue();
 
         assertThat(rig.ended(db)).isTrue();
         assertThat(rig.client.vip("Db")).containsExactly(DB);
@@ -104,6 +106,34 @@ class FollowTest {
 
         assertThat(rig.ended(db)).isTrue();
         assertThat(rig.client.application("db")).containsExactly(DB);
+    }
+
+    @Test
+    void an_older_answer_for_a_new_name_leaves_the_watched_names_alone() {
+        ClientRig rig = watching(onDemand());
+        for (String host : List.of("a", "b")) {
+            rig.servers.answerWatches(host, new WatchSignal.Refused(503, Duration.ofMinutes(1)));
+            rig.servers.answer(
+                    host, new RegistryReply.Selected(listed(Instances.up("ORDERS", "drained"), DB), size(100)));
+        }
+
+        assertThat(rig.ended(rig.client.followAsync("db"))).isTrue();
+
+        assertThat(rig.client.application("db")).containsExactly(DB);
+        assertThat(rig.client.application("orders")).containsExactly(ORDER);
+    }
+
+    @Test
+    void a_look_up_passes_a_server_that_has_lost_its_instances() {
+        ClientRig rig = new ClientRig(
+                onDemand().withoutWatch().server("http://a/").serverOfZone("far", "http://b/"),
+                servers -> servers.answer("a", new RegistryReply.Selected(listed(ORDER), size(100))));
+        rig.servers.answer("a", new RegistryReply.Selected(List.of(), size(0)));
+        rig.servers.answer("b", new RegistryReply.Selected(listed(DB), size(100)));
+
+        assertThat(rig.ended(rig.client.followAsync("db"))).isTrue();
+
+        assertThat(rig.client.directory().applicationNames()).containsExactly("DB", "ORDERS");
     }
 
     @Test

@@ -164,8 +164,15 @@ public final class EurekaJson {
 
     /** Writes a full list in the format that {@link #readApplications} reads. Leaves the stream open. */
     public static void writeApplications(Applications applications, OutputStream into) throws IOException {
+        writeApplications(json -> {}, applications, into);
+    }
+
+    /** The same, after other fields of the root object. Readers of the list skip them. */
+    public static void writeApplications(Json.Writing firstFields, Applications applications, OutputStream into)
+            throws IOException {
         try (JsonGenerator json = Json.FACTORY.createGenerator(into).disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)) {
             json.writeStartObject();
+            firstFields.write(json);
             json.writeObjectFieldStart("applications");
             json.writeStringField("versions__delta", applications.version());
             json.writeStringField("apps__hashcode", applications.appsHashCode());

@@ -1,5 +1,7 @@
 package io.rollcall.client.internal.directory;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.Instance;
@@ -25,10 +27,12 @@ import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A copy of the registry in a file, for a start while no server answers. It has a header line (format, time of creation,
- * length and checksum) and then the gzipped JSON of a full list.
+ * length and checksum) and then the gzipped JSON of a full list. Its first field has the {@link SavedNames},
+ * which earlier releases skip.
  *
  * <p>Performs blocking I/O, and only one thread may use it at a time. Two processes must not share a file. If they do,
  * the checksum reveals a mixed file.
@@ -48,14 +52,20 @@ public record DiskSnapshot(Path path, long maxBytes) {
         path = path.toAbsolutePath();
     }
 
-    /** The content of the file. Its time is in milliseconds since the epoch, by this machine's clock. */
-    public record Saved(Applications applications, long savedAtMillis) {}
+    /**
+     * The content of the file.
+     *
+     * @param names null in a file of an earlier release
+     * @param savedAtMillis since the epoch, by this machine's clock
+     */
+    public record Saved(Applications applications, @Nullable SavedNames names, long savedAtMillis) {}
 
     /** Replaces the file by a complete new one, so that a crash leaves either of them. */
     public void write(Saved saved) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (GZIPOutputStream json = new GZIPOutputStream(bytes, 8_192)) {
-            EurekaJson.writeApplications(saved.applications(), json);
+            SavedNames names = saved.names();
+            EurekaJson.writeApplications(names == null ? none -> {} : names::write, saved.applications(), json);
         }
         byte[] compressed = bytes.toByteArray();
         Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
@@ -103,8 +113,14 @@ public record DiskSnapshot(Path path, long maxBytes) {
         if (!header.equals(header(savedAt, compressed))) {
             return ignore("it is damaged: its length or checksum does not match its header");
         }
-        InputStream json = new GZIPInputStream(new ByteArrayInputStream(compressed), 8_192);
-        return Optional.of(new Saved(EurekaJson.readSome(new LimitedInputStream(json, maxBytes), wanted), savedAt));
+        Applications applications = EurekaJson.readSome(unpacked(compressed), wanted);
+        try (JsonParser json = new JsonFactory().createParser(unpacked(compressed))) {
+            return Optional.of(new Saved(applications, SavedNames.read(json), savedAt));
+        }
+    }
+
+    private InputStream unpacked(byte[] compressed) throws IOException {
+        return new LimitedInputStream(new GZIPInputStream(new ByteArrayInputStream(compressed), 8_192), maxBytes);
     }
 
     private Optional<Saved> ignore(String reason) {

@@ -3,6 +3,7 @@ package io.rollcall.client.internal.http;
 import io.rollcall.client.Interest;
 import io.rollcall.client.RegistryReply;
 import io.rollcall.client.WatchSignal;
+import io.rollcall.client.internal.directory.Extent;
 import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EurekaJson;
@@ -23,8 +24,12 @@ public final class FollowRequest {
 
     private FollowRequest() {}
 
-    public static boolean fits(Interest interest) {
-        return interest.names().size() <= Interest.MOST_NAMES && names(interest).length() <= LONGEST_NAMES;
+    /** Whether one request can name the part. */
+    public static boolean fits(Extent part) {
+        Interest interest = part.interest();
+        return interest != null
+                && interest.names().size() <= Interest.MOST_NAMES
+                && names(interest).length() <= LONGEST_NAMES;
     }
 
     private static String names(Interest interest) {

@@ -25,6 +25,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -45,14 +46,24 @@ public final class RealEnvironment {
     /** A thread for each request, watch and look-up, so that no slow server or large list delays a renewal. */
     private final ExecutorService requests = Executors.newCachedThreadPool(named("rollcall-client-request"));
 
-    /** For files. It drops tasks after its end. */
+    /** Reads the trusted certificates again. It drops tasks after its end. */
     private final ExecutorService io = new ThreadPoolExecutor(
-            2,
-            2,
+            1,
+            1,
             0,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
             named("rollcall-client-io"),
+            new ThreadPoolExecutor.DiscardPolicy());
+
+    /** A thread for each task, because the action of one look-up may wait for another look-up. It drops tasks after its end. */
+    private final ExecutorService background = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            5,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            named("rollcall-client-background"),
             new ThreadPoolExecutor.DiscardPolicy());
 
     private RealEnvironment() {}
@@ -106,7 +117,7 @@ public final class RealEnvironment {
                                 ? Map.of()
                                 : Map.of(HttpTransport.APPLICATION_HEADER, HttpTransport.encode(caller)),
                         FailureListener.NONE),
-                io,
+                background,
                 callbacks::execute,
                 () -> close(http));
     }
@@ -125,6 +136,7 @@ public final class RealEnvironment {
         loop.close();
         requests.shutdownNow();
         io.shutdown();
+        background.shutdown();
         // After all pending callbacks.
         callbacks.execute(callbacks::close);
         http.close();

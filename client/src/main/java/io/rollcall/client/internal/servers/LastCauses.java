@@ -32,6 +32,10 @@ final class LastCauses {
 
     /** Names each server with its cause. */
     String of(List<ServerAddress> servers) {
+        return of(servers, causes);
+    }
+
+    static String of(List<ServerAddress> servers, Map<ServerAddress, String> causes) {
         return servers.stream()
                 .map(server -> "server " + server + ": " + causes.getOrDefault(server, "no answer yet"))
                 .collect(Collectors.joining("; "));

@@ -52,6 +52,10 @@ public final class OpenWatch {
         return open;
     }
 
+    public boolean isClosed() {
+        return closed;
+    }
+
     public boolean isStable() {
         return open && loop.nanos() - openedNanos >= STABLE_AFTER.toNanos();
     }

@@ -3,9 +3,13 @@ package io.rollcall.client.internal.servers;
 import io.rollcall.client.Backoff;
 import io.rollcall.client.ServerAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +28,9 @@ public final class WatchServers {
     private final RandomGenerator random;
     private final Map<ServerAddress, Block> blocks = new HashMap<>();
 
+    /** The servers that have failed since a watch last became live, in that order. */
+    private final List<ServerAddress> tried = new ArrayList<>();
+
     /** @param failures consecutive failures; 0 if the server has no watch endpoint */
     private record Block(int failures, long sinceNanos, long untilNanos) {}
 
@@ -34,13 +41,32 @@ public final class WatchServers {
     }
 
     public @Nullable ServerAddress best(long nowNanos) {
-        for (ServerAddress server : servers.inOrder(nowNanos)) {
+        return available(nowNanos).findFirst().orElse(null);
+    }
+
+    /**
+     * The server for a new watch; null if all are avoided. Each server gets a try before one gets its second, because the
+     * pause of a silent server ends while the client waits for the next silent one.
+     *
+     * @param watched comes first unless it has failed
+     */
+    public @Nullable ServerAddress next(@Nullable ServerAddress watched, long nowNanos) {
+        return available(nowNanos)
+                .min(Comparator.<ServerAddress>comparingInt(tried::indexOf)
+                        .thenComparing(server -> !server.equals(watched)))
+                .orElse(null);
+    }
+
+    private Stream<ServerAddress> available(long nowNanos) {
+        return servers.inOrder(nowNanos).stream().filter(server -> {
             Block block = blocks.get(server);
-            if (block == null || block.untilNanos - nowNanos <= 0) {
-                return server;
-            }
-        }
-        return null;
+            return block == null || block.untilNanos - nowNanos <= 0;
+        });
+    }
+
+    /** Records that a watch has become live. */
+    public void found() {
+        tried.clear();
     }
 
     /** Time until the next server may be tried, if none may be tried now. */
@@ -60,6 +86,8 @@ public final class WatchServers {
 
     /** Returns the number of consecutive failures. The server may have requested a delay {@code atLeast}. */
     public int failed(ServerAddress server, Duration atLeast, long nowNanos) {
+        tried.remove(server);
+        tried.add(server);
         Block before = blocks.get(server);
         int failures = before == null ? 1 : before.failures + 1;
         long requested = Math.min(atLeast.toNanos(), RECHECK_INTERVAL.toNanos());
@@ -83,6 +111,7 @@ public final class WatchServers {
 
     public void clear() {
         blocks.clear();
+        tried.clear();
     }
 
     /** Records that a server may have been replaced. Returns whether it should be tried now. */

@@ -3,22 +3,28 @@ package io.rollcall.server.protocol.v1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.client.ClientEnvironment;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryClient;
+import io.rollcall.client.RegistryReply;
+import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Vips;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
+import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.AutoClose;
@@ -248,6 +254,29 @@ class WatchResourceTest {
             Eventually.until(() -> node.watches.watchers() == 1);
             node.register(LocalNode.instance("MAIL", "mail-1"));
             Eventually.until(() -> client.choose("mail").isPresent());
+        }
+    }
+
+    @Test
+    void a_look_up_without_an_answer_is_logged_with_its_cause() {
+        ManualLoop loop = new ManualLoop();
+        Random random = new Random(1);
+        RegistryTransport refusing = (server, request, answer) -> answer.accept(new RegistryReply.Refused(401));
+        try (CapturedLog log = new CapturedLog("io.rollcall.client")) {
+            RegistryClient.start(
+                            ClientSettings.builder()
+                                    .server("http://a/")
+                                    .onDemand()
+                                    .build(),
+                            new ClientEnvironment(
+                                    loop, loop, random, () -> random, refusing, Runnable::run, Runnable::run, () -> {}))
+                    .followAsync("ledger");
+            loop.advance(Duration.ofSeconds(10));
+
+            assertThat(log.linesWith("'LEDGER'"))
+                    .singleElement()
+                    .asString()
+                    .contains("within 2000 ms", "server http://a/", "it answered 401");
         }
     }
 

@@ -76,7 +76,10 @@ final class CallerSearch {
                     .add(address + " " + Objects.requireNonNullElse(interest.identity(), ""));
             return;
         }
-        if (claim != null && !isOwn) {
+        if (isOwn) {
+            return;
+        }
+        if (claim != null) {
             calledBy.add(claim.name(), interest, subscriber);
         }
         Client client = new Client(

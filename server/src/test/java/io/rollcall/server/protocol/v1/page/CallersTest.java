@@ -125,6 +125,17 @@ class CallersTest {
     }
 
     @Test
+    void an_application_is_not_its_own_caller() {
+        try (LocalNode node = new LocalNode()) {
+            node.register("ORDERS", "o-1");
+            node.get("/eureka/apps/ORDERS", HEADER, "orders").expect(200);
+            node.get("/eureka/apps/ORDERS", HEADER, "shop").expect(200);
+
+            assertThat(column(node.json(CALLERS), "application")).containsExactly("SHOP");
+        }
+    }
+
+    @Test
     void a_reader_of_a_virtual_address_is_a_caller() {
         try (LocalNode node = new LocalNode()) {
             node.register(LocalNode.instance("ORDERS", "o-1").withVips(new Vips("checkout", null)));

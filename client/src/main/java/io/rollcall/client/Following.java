@@ -1,0 +1,378 @@
+package io.rollcall.client;
+
+import io.rollcall.client.internal.Alarm;
+import io.rollcall.client.internal.EventCounter;
+import io.rollcall.client.internal.Supervisor;
+import io.rollcall.client.internal.directory.Extent;
+import io.rollcall.client.internal.servers.NameLoader;
+import io.rollcall.client.internal.servers.OpenWatch;
+import io.rollcall.client.internal.servers.ServerList;
+import io.rollcall.client.internal.servers.ServerSearch;
+import io.rollcall.client.internal.servers.WatchServers;
+import io.rollcall.client.log.SafeLog;
+import io.rollcall.client.model.Standing;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what the client follows, and at which server. Its state is two watches, each of which may be absent: the <i>live</i> one,
+ * and the one that is <i>opening</i>. After each event, {@link #decide} applies three rules:
+ *
+ * <ol>
+ *   <li>A watch opens unless the live one has all wanted names. It replaces the live one only with its snapshot.
+ *   <li>The {@link Poller} takes over if that watch does not open.
+ *   <li>The {@link NameLoader} asks other servers while look-ups wait.
+ * </ol>
+ *
+ * <p>Confined to the loop.
+ */
+final class Following implements RegistryWatch.Owner, Demand.Supply {
+
+    private static final SafeLog log = SafeLog.of(Following.class);
+
+    /** Longest pause of polling without a live watch. */
+    private static final Duration POLLING_DELAY = Duration.ofSeconds(3);
+
+    /** How often the client checks whether it can return to a preferred server. */
+    private static final Duration PREFERENCE_CHECK = Duration.ofMinutes(5);
+
+    /** Limit of a random delay, so that the clients of a stopped server do not reach the next one at once. */
+    private static final Duration RECONNECT_JITTER = Duration.ofMillis(200);
+
+    private final RegistryCache cache;
+    private final Demand demand;
+    private final WatchServers servers;
+    private final ServerSearch search;
+    private final NameLoader loader;
+    private final Poller poller;
+    private final Supervisor loop;
+    private final ClientSettings settings;
+    private final ClientEnvironment environment;
+    private final EventCounter events;
+    private final Runnable whenMoved;
+
+    /** No watch opens while it is set. */
+    private final Alarm pause;
+
+    private final Alarm polling;
+    private final Alarm preferenceCheck;
+
+    private volatile @Nullable RegistryWatch live;
+    private @Nullable RegistryWatch opening;
+
+    /** The state of the newest watch. The next one continues from its token if it has the same names. */
+    private WatchedState state;
+
+    private boolean everLive;
+    private boolean running;
+
+    /** @param whenMoved runs when the client has moved to a better server */
+    Following(
+            RegistryCache cache,
+            Demand demand,
+            ServerList servers,
+            Poller poller,
+            Supervisor loop,
+            ClientSettings settings,
+            ClientEnvironment environment,
+            EventCounter events,
+            Runnable whenMoved) {
+        Duration snapshotLimit = settings.calls().fetchTimeout();
+        this.cache = cache;
+        this.demand = demand;
+        this.servers = new WatchServers(servers, settings.calls().retry(), environment.random());
+        this.search = new ServerSearch(servers, environment, loop, snapshotLimit, this::moveTo);
+        this.loader = new NameLoader(
+                servers,
+                environment.transport(),
+                loop,
+                demand.loadTime(),
+                snapshotLimit,
+                new MissingNames(demand, cache, poller));
+        this.poller = poller;
+        this.loop = loop;
+        this.settings = settings;
+        this.environment = environment;
+        this.events = events;
+        this.whenMoved = whenMoved;
+        this.pause = new Alarm(loop, this::decide);
+        this.polling = new Alarm(loop, poller::resume);
+        this.preferenceCheck = new Alarm(loop, this::returnToPreferred);
+        this.state = new WatchedState(Extent.NOTHING, cache);
+    }
+
+    void start() {
+        running = true;
+        decide();
+    }
+
+    void stop() {
+        running = false;
+        closeAll();
+        loader.stop();
+    }
+
+    /** Thread-safe. */
+    boolean isLive() {
+        return live != null;
+    }
+
+    /** Whether a server pushes the changes of all wanted names. */
+    boolean isComplete() {
+        return live != null && live.state.extent.covers(demand.wanted());
+    }
+
+    private void decide() {
+        if (!running) {
+            return;
+        }
+        if (!settings.lookUp().watch()) {
+            poller.resume();
+        } else if (!isComplete() && opening == null) {
+            // Beside a live watch, only the new names need polls, and the loader has just read them.
+            polling.setUnlessSet(
+                    live == null ? POLLING_DELAY : settings.lookUp().interval());
+            if (!pause.isSet()) {
+                open();
+            }
+        }
+        if (isComplete()) {
+            loader.stop();
+        } else if (demand.isUrgent()) {
+            loader.start(opening == null ? null : opening.server());
+        }
+    }
+
+    private void open() {
+        long now = loop.nanos();
+        ServerAddress server = servers.next(live == null ? null : live.server(), now);
+        if (server == null) {
+            Duration wait = servers.untilNext(now);
+            pause.set(wait);
+            if (!everLive || wait.compareTo(POLLING_DELAY) > 0) {
+                poller.resume();
+            }
+            return;
+        }
+        Extent wanted = demand.wanted();
+        if (!wanted.equals(state.extent)) {
+            state = new WatchedState(wanted, cache);
+        }
+        OpenWatch stream = new OpenWatch(server, loop, settings.calls().fetchTimeout(), (from, signal) -> {});
+        opening = new RegistryWatch(stream, state, loop, events, this);
+        loader.asked(server);
+        stream.connect(environment.transport(), wanted.interest(), state.beginStream(now));
+    }
+
+    // Events of the client
+
+    @Override
+    public void demandChanged() {
+        decide();
+    }
+
+    @Override
+    public void waitExpired(String subject, Duration wait) {
+        log.warn(
+                "no server sent {} within {} ms, so look-ups may be empty until one does: {}",
+                subject,
+                wait.toMillis(),
+                loader.causes());
+        loop.execute(poller::hurry);
+    }
+
+    /** A server that answers again may have been replaced by one that supports watches. */
+    void serverAnswers(ServerAddress server) {
+        if (servers.mayHaveChanged(server, loop.nanos())) {
+            pause.cancel();
+            decide();
+        }
+    }
+
+    /** The new servers may be another cluster, so the next watch begins with a snapshot. */
+    void serversChanged() {
+        if (live != null) {
+            live.applyLastChanges();
+        }
+        servers.clear();
+        startWithSnapshot();
+    }
+
+    /** Goes on after a task threw, which counts as a failed watch. The task may have lost a change. */
+    void restart() {
+        RegistryWatch newest = opening != null ? opening : live;
+        if (newest != null) {
+            countFailure(newest, Duration.ZERO);
+        }
+        startWithSnapshot();
+    }
+
+    private void startWithSnapshot() {
+        closeAll();
+        loader.stop();
+        state.discard();
+        decide();
+    }
+
+    // Events of a watch
+
+    @Override
+    public void opened() {
+        polling.cancel();
+    }
+
+    @Override
+    public void becameLive(RegistryWatch watch) {
+        RegistryWatch before = live;
+        if (before != null) {
+            before.close();
+        }
+        live = watch;
+        opening = null;
+        everLive = true;
+        if (before == null || !before.server().equals(watch.server())) {
+            log.info("watching server {}", watch.server());
+        }
+        servers.found();
+        loader.answered(watch.server());
+        polling.cancel();
+        poller.pause();
+        schedulePreferenceCheck();
+        leaveIfBehind(watch);
+        demand.loaded(cache.extent());
+        decide();
+    }
+
+    @Override
+    public void refused(RegistryWatch watch, WatchSignal.Refused refusal) {
+        int status = refusal.status();
+        if (status == 400 && watch.state.isKnown()) {
+            log.info("server {} rejected the token, restarting the watch with a snapshot", watch.server());
+            watch.state.discard();
+        } else if (status == 429 || (status >= 500 && status != 501)) {
+            noteFailure(watch, "status " + status, Objects.requireNonNullElse(refusal.retryAfter(), Duration.ZERO));
+        } else {
+            log.debug("server {} does not support watches: it answered {}", watch.server(), status);
+            servers.unsupported(watch.server(), loop.nanos());
+            loader.answered(watch.server());
+        }
+        end(watch);
+    }
+
+    @Override
+    public void failed(RegistryWatch watch, String why) {
+        noteFailure(watch, why, Duration.ZERO);
+        end(watch);
+    }
+
+    private void noteFailure(RegistryWatch watch, String why, Duration retryAfter) {
+        int failures = countFailure(watch, retryAfter);
+        String message = "the watch on server {} ended: {}";
+        if (watch == live) {
+            log.info(message, watch.server(), why);
+        } else {
+            log.failure(failures, message, watch.server(), why);
+        }
+    }
+
+    /** Returns the number of consecutive failures at the server. */
+    private int countFailure(RegistryWatch watch, Duration retryAfter) {
+        if (watch.stream.isStable()) {
+            servers.stable(watch.server());
+        }
+        return servers.failed(watch.server(), retryAfter, loop.nanos());
+    }
+
+    private void end(RegistryWatch watch) {
+        watch.applyLastChanges();
+        if (watch == live) {
+            closeLive();
+            polling.set(POLLING_DELAY);
+            pause.set(Duration.ofNanos(environment.random().nextLong(RECONNECT_JITTER.toNanos())));
+        } else {
+            closeOpening();
+        }
+        decide();
+    }
+
+    private void closeLive() {
+        search.stop();
+        preferenceCheck.cancel();
+        cache.unwatched();
+        if (live != null) {
+            live.close();
+            live = null;
+        }
+    }
+
+    private void closeOpening() {
+        if (opening != null) {
+            opening.close();
+            opening = null;
+        }
+    }
+
+    private void closeAll() {
+        closeLive();
+        closeOpening();
+        pause.cancel();
+        polling.cancel();
+    }
+
+    // Moves to a better server
+
+    @Override
+    public void standingChanged(RegistryWatch watch) {
+        if (watch.state.standing() == Standing.CURRENT) {
+            log.info("server {} is up to date again", watch.server());
+        }
+        leaveIfBehind(watch);
+    }
+
+    private void leaveIfBehind(RegistryWatch watch) {
+        search.stop();
+        Standing standing = watch.state.standing();
+        if (standing != Standing.CURRENT) {
+            log.info("server {} is behind ({}), so the client looks for a better one", watch.server(), standing);
+            search.leave(watch.server(), standing, watch.state.extent.interest());
+        }
+    }
+
+    /** The stream has the names of the live watch. */
+    private void moveTo(OpenWatch better) {
+        RegistryWatch present = Objects.requireNonNull(live);
+        servers.moved(present.server(), better.server());
+        if (present.state.standing() == Standing.CURRENT) {
+            // Both servers are up to date, so a watch with the token saves the snapshot.
+            better.close();
+            end(present);
+            return;
+        }
+        closeAll();
+        state = new WatchedState(present.state.extent, cache);
+        opening = new RegistryWatch(better, state, loop, events, this);
+        opening.handle(new WatchSignal.Opened());
+        whenMoved.run();
+    }
+
+    private void schedulePreferenceCheck() {
+        preferenceCheck.set(
+                PREFERENCE_CHECK.minusNanos(environment.random().nextLong(PREFERENCE_CHECK.toNanos() / 10)));
+    }
+
+    private void returnToPreferred() {
+        RegistryWatch watch = Objects.requireNonNull(live);
+        schedulePreferenceCheck();
+        servers.stable(watch.server());
+        if (!isComplete() || watch.state.standing() != Standing.CURRENT) {
+            return;
+        }
+        if (!watch.server().equals(servers.best(loop.nanos()))) {
+            log.debug("moving the watch from server {} back to a preferred one", watch.server());
+            end(watch);
+        } else if (servers.isOnDetour()) {
+            search.returnFrom(watch.server(), watch.state.extent.interest());
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package io.rollcall.client;
+
+import io.rollcall.client.internal.directory.Extent;
+import io.rollcall.client.internal.servers.NameLoader;
+import org.jspecify.annotations.Nullable;
+
+/** Connects the {@link NameLoader} to the waits and the cache. Confined to the loop. */
+record MissingNames(Demand demand, RegistryCache cache, Poller poller) implements NameLoader.Names {
+
+    @Override
+    public @Nullable Interest missing() {
+        return demand.missing();
+    }
+
+    @Override
+    public boolean load(Interest asked, RegistryReply reply) {
+        Directory listed = cache.directoryOf(reply);
+        // A server that has just started lacks instances that another one knows.
+        if (listed == null
+                || (cache.isDoubtful(listed.registrySize())
+                        && !asked.names().stream().allMatch(listed::serves))) {
+            return false;
+        }
+        cache.add(listed, new Extent(asked));
+        demand.loaded(cache.extent());
+        return true;
+    }
+
+    @Override
+    public boolean isPolling() {
+        return poller.isPolling();
+    }
+}

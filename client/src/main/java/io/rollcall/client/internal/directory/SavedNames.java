@@ -1,0 +1,71 @@
+package io.rollcall.client.internal.directory;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import io.rollcall.client.wire.Json;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The names that a client has looked up on demand, as the snapshot file keeps them.
+ *
+ * @param lastUse when a run that looked up the name last wrote the file, in milliseconds since the epoch
+ */
+public record SavedNames(Map<String, Long> lastUse) {
+
+    public static final SavedNames NONE = new SavedNames(Map.of());
+
+    /** A followed name makes the client a caller of it, so an unused name must not stay for ever. */
+    private static final Duration KEPT = Duration.ofDays(7);
+
+    private static final String FIELD = "followed";
+
+    public SavedNames {
+        lastUse = Map.copyOf(lastUse);
+    }
+
+    /** Adds the names of this run, and drops those that no run has used lately. */
+    public SavedNames after(Set<String> lookedUp, long nowMillis) {
+        Map<String, Long> next = new HashMap<>(lastUse);
+        next.values().removeIf(used -> nowMillis - used > KEPT.toMillis());
+        lookedUp.forEach(name -> next.put(name.toUpperCase(Locale.ROOT), nowMillis));
+        return new SavedNames(next);
+    }
+
+    public SavedNames only(Predicate<String> wanted) {
+        Map<String, Long> next = new HashMap<>(lastUse);
+        next.keySet().removeIf(wanted.negate());
+        return new SavedNames(next);
+    }
+
+    public Extent extent() {
+        return Extent.of(lastUse.keySet());
+    }
+
+    void write(JsonGenerator json) throws IOException {
+        json.writeObjectFieldStart(FIELD);
+        for (Map.Entry<String, Long> name : lastUse.entrySet()) {
+            json.writeNumberField(name.getKey(), name.getValue());
+        }
+        json.writeEndObject();
+    }
+
+    /** Reads the first field of a document. Returns null if it is another one, as in the files of earlier releases. */
+    static @Nullable SavedNames read(JsonParser json) throws IOException {
+        json.nextToken();
+        if (!FIELD.equals(Json.firstField(json))) {
+            return null;
+        }
+        Map<String, Long> lastUse = new HashMap<>();
+        for (String name = Json.firstField(json); name != null; name = Json.nextField(json)) {
+            lastUse.put(name, json.getLongValue());
+        }
+        return new SavedNames(lastUse);
+    }
+}

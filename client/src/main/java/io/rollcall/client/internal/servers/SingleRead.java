@@ -1,0 +1,88 @@
+package io.rollcall.client.internal.servers;
+
+import io.rollcall.client.Interest;
+import io.rollcall.client.RegistryReply;
+import io.rollcall.client.RegistryRequest;
+import io.rollcall.client.RegistryTransport;
+import io.rollcall.client.RegistryTransport.Answer;
+import io.rollcall.client.ServerAddress;
+import io.rollcall.client.WatchSignal;
+import io.rollcall.client.internal.Supervisor;
+import io.rollcall.client.internal.directory.Outline;
+import io.rollcall.client.model.RegisteredInstance;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads some names once from one server. It prefers the snapshot of a stream, because after a poll the node would make
+ * drains wait for this client's next poll. Confined to the loop.
+ */
+final class SingleRead {
+
+    final ServerAddress server;
+    final RegistryRequest.FetchSome request;
+
+    private final RegistryTransport transport;
+    private final Supervisor loop;
+    private final BiConsumer<SingleRead, Answer> whenAnswered;
+    private final List<RegisteredInstance> instances = new ArrayList<>();
+    private Outline outline = Outline.EMPTY;
+    private @Nullable OpenWatch stream;
+
+    SingleRead(
+            ServerAddress server,
+            Interest names,
+            RegistryTransport transport,
+            Supervisor loop,
+            BiConsumer<SingleRead, Answer> whenAnswered) {
+        this.server = server;
+        this.request = new RegistryRequest.FetchSome(names);
+        this.transport = transport;
+        this.loop = loop;
+        this.whenAnswered = whenAnswered;
+    }
+
+    void poll() {
+        transport.exchange(server, request, loop.callback(answer -> whenAnswered.accept(this, answer)));
+    }
+
+    /** Polls if the server refuses the stream. */
+    void openStream(Duration snapshotLimit) {
+        stream = new OpenWatch(server, loop, snapshotLimit, (from, signal) -> handle(signal));
+        stream.connect(transport, request.interest(), null);
+    }
+
+    private void handle(WatchSignal signal) {
+        if (signal instanceof WatchSignal.Overview overview) {
+            outline = outline.after(overview);
+        } else if (signal instanceof WatchSignal.Snapshot part) {
+            instances.addAll(part.instances());
+            if (part.complete()) {
+                var overview = new WatchSignal.Overview(outline.size(), true, List.copyOf(outline.names()), List.of());
+                end(new RegistryReply.Selected(instances, overview));
+            }
+        } else if (signal instanceof WatchSignal.Refused) {
+            close();
+            poll();
+        } else if (signal instanceof WatchSignal.Unreadable unreadable) {
+            end(new RegistryReply.Unreadable(unreadable.reason()));
+        } else if (signal instanceof WatchSignal.Broken broken) {
+            end(new RegistryReply.Unreachable(broken.reason()));
+        }
+    }
+
+    private void end(RegistryReply reply) {
+        close();
+        whenAnswered.accept(this, new Answer(reply, ""));
+    }
+
+    /** The answer to a poll may still arrive. */
+    void close() {
+        if (stream != null) {
+            stream.close();
+        }
+    }
+}
