@@ -49,7 +49,7 @@ final class OutageLog {
                 logged.put(application, waiting.remove(application));
                 begun.put(
                         name(application),
-                        facts.reason() + ". See rollcall why " + Words.argument(application.shown())
+                        facts.reason() + ". Look at rollcall why " + Words.argument(application.shown())
                                 + (application.namespace().isPublic()
                                         ? ""
                                         : " --namespace " + application.namespace()));
@@ -75,7 +75,7 @@ final class OutageLog {
                 log::warn,
                 begun,
                 "application {} is unavailable: {}",
-                "{} applications are unavailable: {}. See rollcall doctor");
+                "{} applications are unavailable: {}. Look at rollcall doctor");
         write(log::info, returned, "application {} is available again {}", "{} applications are available again: {}");
         write(
                 log::info,

@@ -68,7 +68,7 @@ class VerdictsTest {
         assertThat(log.lines())
                 .hasSize(2)
                 .startsWith(
-                        "WARN application ORDERS is unavailable: no instance is left, the last one expired. See rollcall why ORDERS");
+                        "WARN application ORDERS is unavailable: no instance is left, the last one expired. Look at rollcall why ORDERS");
         assertThat(log.linesWith("INFO application ORDERS is available again after"))
                 .hasSize(1);
     }
