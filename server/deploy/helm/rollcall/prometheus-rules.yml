@@ -1,8 +1,65 @@
-# Alerts for Prometheus, which expect that each cluster is a scrape job of its own. The annotation runbook names a
-# section of Rollcall's documentation.
+# Alerts for Prometheus. The annotation runbook names a section of Rollcall's documentation.
+#
+# A cluster consists of the targets with the same labels job and namespace. The job's name must contain "rollcall".
+# The label namespace is that of Kubernetes, and may be missing. The registry's own is registry_namespace.
+# If a target has the label application, Prometheus renames ours to exported_application. label_replace undoes that.
 groups:
   - name: rollcall
     rules:
+      - alert: RollcallApplicationUnavailable
+        # One node's verdict is enough, because the only caller may ask there. A node that sees a living instance overrules it.
+        # While instances of a silent node are held, the alert waits longer, because Spring leaves such a node after 3 minutes.
+        expr: |-
+          max by (job, namespace, registry_namespace, application) (label_replace(
+            registry_application_verdict{job=~".*rollcall.*", verdict="unavailable"}
+            unless on (job, namespace) (
+              registry_instances_held{job=~".*rollcall.*"} > 0
+              and on (job, instance) registry_protection_active{job=~".*rollcall.*"} == 0)
+            or (
+              registry_application_verdict{job=~".*rollcall.*", verdict="unavailable"}
+              and registry_application_verdict{job=~".*rollcall.*", verdict="unavailable"} offset 3m),
+            "application", "$1", "exported_application", "(.+)"))
+          unless max by (job, namespace, registry_namespace, application) (label_replace(
+            registry_application_up_instances{job=~".*rollcall.*"} > 0,
+            "application", "$1", "exported_application", "(.+)"))
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.application }} in {{ $labels.registry_namespace }} has no living instance"
+          runbook: docs/runbook.md#an-application-is-unavailable
+
+      - alert: RollcallApplicationFlapping
+        # Most nodes must agree, because instances also seem to flap at a node whose links do.
+        # The range bridges the moments in which the application is unavailable.
+        expr: |-
+          count by (job, namespace, registry_namespace, application) (label_replace(
+            max_over_time(registry_application_verdict{job=~".*rollcall.*", verdict="flapping"}[2m]),
+            "application", "$1", "exported_application", "(.+)"))
+          > on (job, namespace) group_left () count by (job, namespace) (registry_ready{job=~".*rollcall.*"}) / 2
+        for: 3m
+        labels: { severity: warning }
+        annotations:
+          summary: "Instances of {{ $labels.application }} in {{ $labels.registry_namespace }} keep failing and returning"
+          runbook: docs/runbook.md#an-application-is-flapping
+
+      - alert: RollcallFailover
+        # A node that is cut off counts only if all are, because the others may have no room for a healthy application's series.
+        expr: |-
+          max by (job, namespace, registry_namespace, application, origin) (label_replace(
+            registry_application_failover{job=~".*rollcall.*"}
+            unless on (job, instance) (
+              registry_standing{job=~".*rollcall.*", standing="cut_off"} == 1
+              and on (job, namespace) registry_standing{job=~".*rollcall.*", standing="cut_off"} == 0),
+            "application", "$1", "exported_application", "(.+)"))
+          unless ignoring (origin) max by (job, namespace, registry_namespace, application) (label_replace(
+            registry_application_up_instances{job=~".*rollcall.*"} > 0,
+            "application", "$1", "exported_application", "(.+)"))
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.application }} in {{ $labels.registry_namespace }} is served from {{ $labels.origin }}"
+          runbook: docs/runbook.md#an-application-is-served-from-a-fallback
+
       - alert: RollcallDown
         expr: up{job=~".*rollcall.*"} == 0
         for: 1m
@@ -12,7 +69,12 @@ groups:
           runbook: docs/runbook.md#a-node-is-down
 
       - alert: RollcallNotReady
-        expr: registry_ready == 0
+        # RollcallLinkDown reports a node that has no link to a working cluster.
+        expr: |-
+          registry_ready{job=~".*rollcall.*"} == 0
+          unless on (job, instance) (
+            max by (job, namespace, instance) (registry_replication_link_up{job=~".*rollcall.*"}) == 0
+            and on (job, namespace) registry_ready{job=~".*rollcall.*"} == 1)
         for: 2m
         labels: { severity: critical }
         annotations:
@@ -20,15 +82,23 @@ groups:
           runbook: docs/runbook.md#a-node-does-not-get-ready
 
       - alert: RollcallLinkDown
-        expr: registry_replication_link_up == 0
+        # A node must lack more links than RollcallDown explains.
+        # The offset keeps the short faults of a rolling restart from adding up.
+        expr: |-
+          max by (job, namespace) (count by (job, namespace, instance) (
+            registry_replication_link_up{job=~".*rollcall.*"} == 0
+            and registry_replication_link_up{job=~".*rollcall.*"} offset 1m == 0))
+          > sum by (job, namespace) (1 - up{job=~".*rollcall.*"})
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} and its peer {{ $labels.peer }} do not reach each other"
+          summary: "Some nodes of {{ $labels.job }} do not reach each other"
           runbook: docs/runbook.md#nodes-do-not-reach-each-other
 
       - alert: RollcallReplicationLag
-        expr: registry_replication_lag_seconds > 10 and registry_replication_link_up == 1
+        expr: >-
+          registry_replication_lag_seconds{job=~".*rollcall.*"} > 10
+          and registry_replication_link_up{job=~".*rollcall.*"} == 1
         for: 1m
         labels: { severity: warning }
         annotations:
@@ -37,9 +107,9 @@ groups:
 
       - alert: RollcallListsDiffer
         expr: >-
-          max by (job) (sum by (job, instance) (registry_instances))
-          - min by (job) (sum by (job, instance) (registry_instances))
-          > 0.05 * max by (job) (sum by (job, instance) (registry_instances))
+          max by (job, namespace) (sum by (job, namespace, instance) (registry_instances{job=~".*rollcall.*"}))
+          - min by (job, namespace) (sum by (job, namespace, instance) (registry_instances{job=~".*rollcall.*"}))
+          > 0.05 * max by (job, namespace) (sum by (job, namespace, instance) (registry_instances{job=~".*rollcall.*"}))
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -47,7 +117,7 @@ groups:
           runbook: docs/runbook.md#nodes-show-different-lists
 
       - alert: RollcallSelfPreservation
-        expr: registry_protection_active == 1
+        expr: registry_protection_active{job=~".*rollcall.*"} == 1
         for: 1m
         labels: { severity: warning }
         annotations:
@@ -56,7 +126,8 @@ groups:
 
       - alert: RollcallWatchersLate
         expr: >-
-          histogram_quantile(0.99, sum by (job, instance, le) (rate(registry_watch_delivery_seconds_bucket[5m]))) > 1
+          histogram_quantile(0.99, sum by (job, namespace, instance, le)
+          (rate(registry_watch_delivery_seconds_bucket{job=~".*rollcall.*"}[5m]))) > 1
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -64,7 +135,15 @@ groups:
           runbook: docs/runbook.md#clients-learn-of-changes-late
 
       - alert: RollcallServerErrors
-        expr: sum by (job, instance, op) (rate(registry_requests_seconds_count{code=~"5.."}[5m])) > 0.1
+        # A node that is not current answers 503 to watchers that look for a better node. Other alerts report the cause.
+        # The range is shorter than the wait, so the refusals during a start raise no alert.
+        expr: |-
+          sum by (job, namespace, instance, op) (
+            rate(registry_requests_seconds_count{job=~".*rollcall.*", code=~"5.."}[3m])
+            unless (
+              registry_requests_seconds_count{job=~".*rollcall.*", code="503", op=~"GET /api/v1/watch.*"}
+              and on (job, instance) registry_standing{job=~".*rollcall.*", standing="current"} == 0)
+          ) > 0.1
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -72,22 +151,32 @@ groups:
           runbook: docs/runbook.md#clients-get-429-503-or-507
 
       - alert: RollcallLimitHit
-        expr: increase(registry_limit_hits_total{limit=~"instances|queue|(connections|watchers).*"}[5m]) > 0
+        expr: |-
+          increase(registry_limit_hits_total{job=~".*rollcall.*", limit=~"namespaces|queue|(instances|connections|watchers).*"}[5m]) > 0
+          or label_replace(
+            increase(registry_heap_refusals_total{job=~".*rollcall.*", share="registry"}[5m]) > 0,
+            "limit", "heap", "", "")
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} has reached its limit of {{ $labels.limit }}"
           runbook: docs/runbook.md#clients-get-429-503-or-507
 
       - alert: RollcallRaftWithoutLeader
-        expr: registry_raft_has_leader == 0 and on (job, instance) registry_raft_state{state="RUNNING"} == 1
-        for: 30s
+        # RollcallLinkDown reports a node that has no link to a working cluster.
+        expr: |-
+          registry_raft_has_leader{job=~".*rollcall.*"} == 0
+          and on (job, instance) registry_raft_state{job=~".*rollcall.*", state="RUNNING"} == 1
+          unless on (job, instance) (
+            max by (job, namespace, instance) (registry_replication_link_up{job=~".*rollcall.*"}) == 0
+            and on (job, namespace) registry_raft_has_leader{job=~".*rollcall.*"} == 1)
+        for: 1m
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} knows no leader, so persistent entries cannot change"
           runbook: docs/runbook.md#persistent-writes-fail
 
       - alert: RollcallRaftStopped
-        expr: registry_raft_state{state=~"FAILED|STALLED"} == 1
+        expr: registry_raft_state{job=~".*rollcall.*", state=~"FAILED|STALLED"} == 1
         for: 1m
         labels: { severity: critical }
         annotations:
@@ -95,14 +184,14 @@ groups:
           runbook: docs/runbook.md#persistent-writes-fail
 
       - alert: RollcallRaftEntriesDiffer
-        expr: registry_raft_entries_differ == 1
+        expr: registry_raft_entries_differ{job=~".*rollcall.*"} == 1
         labels: { severity: critical }
         annotations:
           summary: "The persistent entries of {{ $labels.instance }} differ from those of another member"
           runbook: docs/runbook.md#members-have-different-or-old-entries
 
       - alert: RollcallRaftStale
-        expr: registry_raft_stale == 1
+        expr: registry_raft_stale{job=~".*rollcall.*"} == 1
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -110,7 +199,9 @@ groups:
           runbook: docs/runbook.md#members-have-different-or-old-entries
 
       - alert: RollcallRaftDiskNearlyFull
-        expr: registry_raft_disk_free_bytes < 2 * registry_raft_disk_least_bytes
+        expr: >-
+          registry_raft_disk_free_bytes{job=~".*rollcall.*"}
+          < 2 * registry_raft_disk_least_bytes{job=~".*rollcall.*"}
         for: 1m
         labels: { severity: warning }
         annotations:
@@ -119,8 +210,8 @@ groups:
 
       - alert: RollcallHeapNearlyFull
         expr: >-
-          min_over_time((sum by (job, instance) (jvm_memory_used_bytes{area="heap"})
-          / sum by (job, instance) (jvm_memory_max_bytes{area="heap"}))[10m:1m]) > 0.85
+          min_over_time((sum by (job, namespace, instance) (jvm_memory_used_bytes{job=~".*rollcall.*", area="heap"})
+          / sum by (job, namespace, instance) (jvm_memory_max_bytes{job=~".*rollcall.*", area="heap"}))[10m:1m]) > 0.85
         labels: { severity: warning }
         annotations:
           summary: "Garbage collections no longer free memory of {{ $labels.instance }}"
@@ -128,8 +219,8 @@ groups:
 
       - alert: RollcallHeapBudgetNearlyUsedUp
         expr: >-
-          registry_heap_share_used_bytes{share=~"registry|connections"}
-          / registry_heap_share_capacity_bytes > 0.8
+          registry_heap_share_used_bytes{job=~".*rollcall.*", share=~"registry|connections"}
+          / registry_heap_share_capacity_bytes{job=~".*rollcall.*"} > 0.8
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -138,30 +229,24 @@ groups:
 
       - alert: RollcallCertificateEnds
         # A short-lived certificate always ends within two weeks. The node warns only in its last quarter.
-        expr: registry_tls_certificate_expiry_seconds < 14 * 86400 and on (job, instance) registry_tls_warnings > 0
+        expr: >-
+          registry_tls_certificate_expiry_seconds{job=~".*rollcall.*"} < 14 * 86400
+          and on (job, instance) registry_tls_warnings{job=~".*rollcall.*"} > 0
         labels: { severity: warning }
         annotations:
           summary: "The certificate of {{ $labels.instance }} ends within two weeks"
           runbook: docs/runbook.md#a-certificate-ends
 
       - alert: RollcallAccessFileError
-        expr: registry_access_file_error == 1
+        expr: registry_access_file_error{job=~".*rollcall.*"} == 1
         for: 1m
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} refused its access file and uses an older version"
           runbook: docs/runbook.md#the-access-file-has-an-error
 
-      - alert: RollcallFailover
-        expr: registry_failover_applications{namespace="public"} > 0
-        for: 5m
-        labels: { severity: warning }
-        annotations:
-          summary: "{{ $labels.instance }} serves {{ $value }} applications from {{ $labels.origin }}"
-          runbook: docs/runbook.md#an-application-is-served-from-a-fallback
-
       - alert: RollcallRemoteUnreadable
-        expr: registry_remote_up == 0
+        expr: registry_remote_up{job=~".*rollcall.*"} == 0
         for: 1m
         labels: { severity: warning }
         annotations:
@@ -169,9 +254,39 @@ groups:
           runbook: docs/runbook.md#a-remote-cannot-be-read
 
       - alert: RollcallRemoteNearlyTooLarge
-        expr: registry_remote_heap_used_bytes / registry_remote_heap_capacity_bytes > 0.8
+        expr: >-
+          registry_remote_heap_used_bytes{job=~".*rollcall.*"}
+          / registry_remote_heap_capacity_bytes{job=~".*rollcall.*"} > 0.8
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} has little heap left for the copy of remote {{ $labels.remote }}"
           runbook: docs/runbook.md#a-remote-is-nearly-too-large
+
+      - alert: RollcallEurekaLinkDown
+        expr: count by (job, namespace, peer) (registry_eureka_link_up{job=~".*rollcall.*"} == 0)
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The Eureka server {{ $labels.peer }} misses changes of {{ $labels.job }}"
+          runbook: docs/runbook.md#the-link-to-eureka-is-broken
+
+      - alert: RollcallDnsFails
+        # Kubernetes and Docker delete the name of a stopped node, which has its own alert.
+        expr: |-
+          count by (job, namespace) (
+            registry_unresolved_hosts{job=~".*rollcall.*"} > 0
+            unless on (job, instance) registry_replication_link_up{job=~".*rollcall.*"} == 0)
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "DNS does not resolve some host names for {{ $labels.job }}"
+          runbook: docs/runbook.md#dns-fails
+
+      - alert: RollcallLogBlocked
+        expr: registry_log_blocked{job=~".*rollcall.*"} == 1
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} cannot write its log"
+          runbook: docs/runbook.md#the-log-is-blocked

@@ -1,11 +1,11 @@
-# Unit tests of deploy/prometheus-rules.yml: promtool test rules prometheus-rules-test.yml
+# Tests of single alerts in deploy/prometheus-rules.yml: promtool test rules prometheus-rules-test.yml
 rule_files:
   - ../../../deploy/prometheus-rules.yml
 
 evaluation_interval: 15s
 
 tests:
-  - name: a killed node is down, and its peer reports the link
+  - name: a killed node is down, which explains its peer's broken link
     interval: 15s
     input_series:
       - { series: 'up{job="rollcall", instance="a:8761"}', values: '1x4 0x40' }
@@ -20,14 +20,7 @@ tests:
             exp_annotations:
               summary: a:8761 does not answer Prometheus
               runbook: docs/runbook.md#a-node-is-down
-      - { eval_time: 1m, alertname: RollcallLinkDown, exp_alerts: [] }
-      - eval_time: 3m
-        alertname: RollcallLinkDown
-        exp_alerts:
-          - exp_labels: { severity: critical, job: rollcall, instance: "b:8761", peer: "http://a:8761" }
-            exp_annotations:
-              summary: b:8761 and its peer http://a:8761 do not reach each other
-              runbook: docs/runbook.md#nodes-do-not-reach-each-other
+      - { eval_time: 5m, alertname: RollcallLinkDown, exp_alerts: [] }
 
   - name: a start within two minutes is no alert
     interval: 15s
@@ -301,18 +294,117 @@ tests:
               summary: a:8761 has no current copy of remote west
               runbook: docs/runbook.md#a-remote-cannot-be-read
 
+  - name: an application has crashed
+    interval: 1m
+    input_series:
+      - { series: 'registry_application_verdict{job="rollcall", instance="a", registry_namespace="prod", application="PAY", verdict="unavailable"}', values: '1x20' }
+      - { series: 'registry_application_verdict{job="rollcall", instance="b", registry_namespace="prod", application="PAY", verdict="unavailable"}', values: '1x20' }
+      - { series: 'registry_application_up_instances{job="rollcall", instance="a", registry_namespace="prod", application="PAY"}', values: '0x20' }
+      - { series: 'registry_application_up_instances{job="rollcall", instance="b", registry_namespace="prod", application="PAY"}', values: '0x20' }
+    alert_rule_test:
+      - { eval_time: 45s, alertname: RollcallApplicationUnavailable, exp_alerts: [] }
+      - eval_time: 1m
+        alertname: RollcallApplicationUnavailable
+        exp_alerts:
+          - exp_labels: { severity: critical, job: rollcall, registry_namespace: prod, application: PAY }
+            exp_annotations:
+              summary: PAY in prod has no living instance
+              runbook: docs/runbook.md#an-application-is-unavailable
+
+  - name: an application flaps, with another verdict in between
+    interval: 1m
+    input_series:
+      - { series: 'registry_application_verdict{job="rollcall", instance="a", registry_namespace="prod", application="PAY", verdict="flapping"}', values: '1 stale 1 1' }
+      - { series: 'registry_application_verdict{job="rollcall", instance="b", registry_namespace="prod", application="PAY", verdict="flapping"}', values: '1 stale 1 1' }
+      - { series: 'registry_ready{job="rollcall", instance="a"}', values: '1x20' }
+      - { series: 'registry_ready{job="rollcall", instance="b"}', values: '1x20' }
+      - { series: 'registry_ready{job="rollcall", instance="c"}', values: '1x20' }
+    alert_rule_test:
+      - { eval_time: 2m45s, alertname: RollcallApplicationFlapping, exp_alerts: [] }
+      - eval_time: 3m
+        alertname: RollcallApplicationFlapping
+        exp_alerts:
+          - exp_labels: { severity: warning, job: rollcall, registry_namespace: prod, application: PAY }
+            exp_annotations:
+              summary: Instances of PAY in prod keep failing and returning
+              runbook: docs/runbook.md#an-application-is-flapping
+
   - name: an application is served from a fallback
     interval: 1m
     input_series:
-      - series: 'registry_failover_applications{job="rollcall", instance="a:8761", namespace="public", origin="west"}'
-        values: "2x10"
-      - series: 'registry_failover_applications{job="rollcall", instance="a:8761", namespace="dev-cart", origin="dev"}'
-        values: "1x10"
+      - { series: 'registry_application_failover{job="rollcall", instance="a", registry_namespace="prod", application="PAY", origin="west"}', values: '1x20' }
+      - { series: 'registry_application_failover{job="rollcall", instance="b", registry_namespace="prod", application="PAY", origin="west"}', values: '1x20' }
+      - { series: 'registry_application_up_instances{job="rollcall", instance="a", registry_namespace="prod", application="PAY"}', values: '0x20' }
     alert_rule_test:
-      - eval_time: 6m
+      - { eval_time: 4m45s, alertname: RollcallFailover, exp_alerts: [] }
+      - eval_time: 5m
         alertname: RollcallFailover
         exp_alerts:
-          - exp_labels: { severity: warning, job: rollcall, instance: "a:8761", namespace: public, origin: west }
+          - exp_labels: { severity: warning, job: rollcall, registry_namespace: prod, application: PAY, origin: west }
             exp_annotations:
-              summary: a:8761 serves 2 applications from west
+              summary: PAY in prod is served from west
               runbook: docs/runbook.md#an-application-is-served-from-a-fallback
+
+  - name: two running nodes do not reach each other
+    interval: 1m
+    input_series:
+      - { series: 'up{job="rollcall", instance="a"}', values: '1x20' }
+      - { series: 'up{job="rollcall", instance="b"}', values: '1x20' }
+      - { series: 'registry_replication_link_up{job="rollcall", instance="a", peer="b"}', values: '0x20' }
+      - { series: 'registry_replication_link_up{job="rollcall", instance="b", peer="a"}', values: '0x20' }
+    alert_rule_test:
+      - { eval_time: 1m45s, alertname: RollcallLinkDown, exp_alerts: [] }
+      - eval_time: 2m
+        alertname: RollcallLinkDown
+        exp_alerts:
+          - exp_labels: { severity: critical, job: rollcall }
+            exp_annotations:
+              summary: Some nodes of rollcall do not reach each other
+              runbook: docs/runbook.md#nodes-do-not-reach-each-other
+
+  - name: two of three nodes do not reach a Eureka server
+    interval: 1m
+    input_series:
+      - { series: 'registry_eureka_link_up{job="rollcall", instance="a", peer="old"}', values: '0x20' }
+      - { series: 'registry_eureka_link_up{job="rollcall", instance="b", peer="old"}', values: '0x20' }
+      - { series: 'registry_eureka_link_up{job="rollcall", instance="c", peer="old"}', values: '1x20' }
+    alert_rule_test:
+      - { eval_time: 1m45s, alertname: RollcallEurekaLinkDown, exp_alerts: [] }
+      - eval_time: 2m
+        alertname: RollcallEurekaLinkDown
+        exp_alerts:
+          - exp_labels: { severity: warning, job: rollcall, peer: old }
+            exp_annotations:
+              summary: The Eureka server old misses changes of rollcall
+              runbook: docs/runbook.md#the-link-to-eureka-is-broken
+
+  - name: nodes work with the last known addresses
+    interval: 1m
+    input_series:
+      - { series: 'registry_unresolved_hosts{job="rollcall", instance="a"}', values: '1x20' }
+      - { series: 'registry_unresolved_hosts{job="rollcall", instance="b"}', values: '1x20' }
+      - { series: 'registry_replication_link_up{job="rollcall", instance="a", peer="b"}', values: '1x20' }
+    alert_rule_test:
+      - { eval_time: 9m, alertname: RollcallDnsFails, exp_alerts: [] }
+      - eval_time: 10m
+        alertname: RollcallDnsFails
+        exp_alerts:
+          - exp_labels: { severity: warning, job: rollcall }
+            exp_annotations:
+              summary: DNS does not resolve some host names for rollcall
+              runbook: docs/runbook.md#dns-fails
+
+  - name: a log stays blocked
+    interval: 1m
+    input_series:
+      - { series: 'registry_log_blocked{job="rollcall", instance="a"}', values: '1x20' }
+      - { series: 'registry_log_blocked{job="rollcall", instance="b"}', values: '1 0x19' }
+    alert_rule_test:
+      - { eval_time: 1m45s, alertname: RollcallLogBlocked, exp_alerts: [] }
+      - eval_time: 2m
+        alertname: RollcallLogBlocked
+        exp_alerts:
+          - exp_labels: { severity: warning, job: rollcall, instance: a }
+            exp_annotations:
+              summary: a cannot write its log
+              runbook: docs/runbook.md#the-log-is-blocked

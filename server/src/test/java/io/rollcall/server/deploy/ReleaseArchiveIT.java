@@ -10,6 +10,7 @@ import io.rollcall.server.process.Shell;
 import io.rollcall.server.process.traffic.FleetInstance;
 import io.rollcall.server.process.traffic.SecuredNode;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.JsonText;
 import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.Ports;
@@ -74,15 +75,10 @@ class ReleaseArchiveIT {
         FleetInstance instance = FleetInstance.of("fleet-1", Duration.ofSeconds(90));
         assertThat(instance.register(node)).isEqualTo(204);
         Eventually.until(() -> instance.renew(node) == 200);
+        node.post("/eureka/apps/FLEET", InstanceBody.up("FLEET", "fleet-2").with("status", "DOWN"))
+                .expect(204);
         assertThat(node.get("/eureka/apps/NONE").status()).isEqualTo(404);
         assertThat(stranger.get("/eureka/apps").status()).isEqualTo(401);
-    }
-
-    private static List<String> dashboardQueries(Path release) throws IOException {
-        JsonNode dashboard = JsonText.read(Files.readString(release.resolve("deploy/grafana-dashboard.json")));
-        return dashboard.findValuesAsText("expr").stream()
-                .map(query -> query.replace("$instance", ".*").replace("$__rate_interval", "1m"))
-                .toList();
     }
 
     /** Returns the first commands of the section of the runbook that an alert names, for secured nodes. */
@@ -141,7 +137,7 @@ class ReleaseArchiveIT {
         try (PrometheusProcess prometheus = PrometheusProcess.start(folder)) {
             Eventually.until(() -> prometheus.query("registry_ready == 1").size() == 3);
             use(node(0, client, "ops:" + ops), node(0, client, ""));
-            for (String query : dashboardQueries(release)) {
+            for (String query : Dashboard.in(release.resolve("deploy")).queries()) {
                 Eventually.asserted(
                         () -> assertThat(prometheus.query(query)).as(query).isNotEmpty());
             }

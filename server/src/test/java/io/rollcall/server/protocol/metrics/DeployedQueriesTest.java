@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.rollcall.server.cluster.EurekaReport;
 import io.rollcall.server.node.VirtualCluster;
+import io.rollcall.server.platform.measurement.MetricPage;
+import io.rollcall.server.protocol.eureka.servers.EurekaMetrics;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.JsonText;
@@ -26,15 +29,17 @@ class DeployedQueriesTest {
     private static final Path DEPLOY = Path.of("deploy");
     private static final Path RULES = DEPLOY.resolve("prometheus-rules.yml");
     private static final Path RULES_TEST = Path.of("src", "test", "resources", "prometheus-rules-test.yml");
+    private static final Path INCIDENTS_TEST = RULES_TEST.resolveSibling("prometheus-incidents-test.yml");
 
-    /** A metric, with its selector if it has one. */
-    private static final Pattern METRIC = Pattern.compile("\\b((?:registry|jvm|process|eureka)_\\w+)(?:\\{([^}]*)})?");
+    /** A metric, with its selector if it has one. The name registry_namespace is that of a label. */
+    private static final Pattern METRIC =
+            Pattern.compile("\\b((?:registry|jvm|process|eureka)_(?!namespace\\b)\\w+)(?:\\{([^}]*)})?");
 
     private static final Pattern SELECTED = Pattern.compile("(\\w+)\\s*(?:=~|!~|!=|=)\\s*\"");
     private static final Pattern GROUPED = Pattern.compile("\\b(?:by|on)\\s*\\(([^)]*)\\)");
 
     /** Labels that Prometheus adds. */
-    private static final Set<String> ADDED = Set.of("instance", "job");
+    private static final Set<String> ADDED = Set.of("instance", "job", "namespace");
 
     /** The metric of Prometheus itself that says whether a node answers. */
     private static final String UP = "up{";
@@ -99,6 +104,10 @@ class DeployedQueriesTest {
             cluster.node("a").getJson("/api/v1/watch?since=" + since).expect(200);
             cluster.time.passUntilAsserted(() -> {
                 Map<String, Set<String>> scraped = ScrapedCluster.labels(cluster);
+                // These metrics have samples only beside a Eureka server.
+                MetricPage.of(List.of(new EurekaMetrics(EurekaReport.NONE)))
+                        .metrics()
+                        .forEach(metric -> scraped.put(metric.name(), Set.copyOf(metric.labels())));
                 assertThat(queries)
                         .allSatisfy(query ->
                                 assertThat(missing(query, scraped)).as(query).isEmpty());
@@ -113,8 +122,17 @@ class DeployedQueriesTest {
     @Test
     void promtool_accepts_the_rules_and_their_tests() {
         assertThat(Promtool.check(RULES, "check", "rules", RULES.toString())).contains("SUCCESS");
-        assertThat(Promtool.check(RULES_TEST, "test", "rules", RULES_TEST.toString()))
+        assertThat(Promtool.check(RULES_TEST, "test", "rules", RULES_TEST.toString(), INCIDENTS_TEST.toString()))
                 .contains("SUCCESS");
+    }
+
+    @Test
+    void each_metric_of_an_alert_selects_only_our_jobs() throws IOException {
+        assertThat(alerts().stream()
+                        .flatMap(alert ->
+                                METRIC.matcher(alert.path("expr").asText()).results()))
+                .isNotEmpty()
+                .allSatisfy(use -> assertThat(use.group()).contains("{job=~\".*rollcall.*\""));
     }
 
     @Test
