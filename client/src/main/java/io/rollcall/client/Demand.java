@@ -214,7 +214,7 @@ final class Demand {
         if (wait.isDone() || longestWait.isZero()) {
             return;
         }
-        if (EventLoops.includes(Thread.currentThread())) {
+        if (EventLoops.includesCurrentThread()) {
             explainOnce(name, "it is still loading, and an event loop must not wait; call the Async method first");
             return;
         }

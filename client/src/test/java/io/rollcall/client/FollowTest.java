@@ -3,6 +3,7 @@ package io.rollcall.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.client.internal.EventLoops;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.RegisteredInstance;
@@ -171,20 +172,12 @@ class FollowTest {
         assertThat(rig.client.followAsync("mail")).isCompleted();
     }
 
-    /** Has the name of Reactor's marker. */
-    private interface NonBlocking {}
-
-    private static final class EventLoop extends Thread implements NonBlocking {
-        EventLoop(Runnable task) {
-            super(task);
-        }
-    }
-
     @Test
     void a_look_up_on_an_event_loop_starts_to_follow_without_a_wait() {
         ClientRig rig = watching(onDemand());
 
-        assertThat(CompletableFuture.supplyAsync(() -> rig.client.choose("db"), task -> new EventLoop(task).start())
+        assertThat(CompletableFuture.supplyAsync(
+                                () -> rig.client.choose("db"), task -> new Thread(task, EventLoops.CLIENT_LOOP).start())
                         .join())
                 .isEmpty();
 

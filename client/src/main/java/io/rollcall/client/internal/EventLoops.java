@@ -1,34 +1,34 @@
 package io.rollcall.client.internal;
 
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
-/** Recognizes threads that must not wait, without a dependency on their libraries. */
+/**
+ * Recognizes threads that run an I/O loop, without a dependency on their libraries. Such a thread must not wait, because
+ * all its connections would stall.
+ *
+ * <p>Only the stack identifies a loop. Netty and Vert.x use one thread class for loops and workers, and Reactor also marks
+ * its {@code parallel} threads as non-blocking, although they serve no connection.
+ */
 public final class EventLoops {
     /** The name of the client's own loop. */
     public static final String CLIENT_LOOP = "rollcall-client";
 
+    /**
+     * Netty's loops, on which Reactor Netty, Vert.x and gRPC run. Netty 4.1 has one for each transport, and those of 4.2 end
+     * in {@code IoEventLoop}. A shaded copy has another package prefix.
+     */
+    private static final Pattern NETTY_LOOP =
+            Pattern.compile(".*\\.channel\\..*(Nio|Epoll|KQueue|IOUring|Io)EventLoop");
+
     private EventLoops() {}
 
-    /** Whether a thread belongs to Reactor's or Netty's event loops, also of a shaded copy, or is a client's loop. */
-    public static boolean includes(Thread thread) {
-        for (Class<?> type = thread.getClass(); type != Thread.class; type = type.getSuperclass()) {
-            if (Stream.of(type.getInterfaces())
-                    .anyMatch(each -> each.getSimpleName().equals("NonBlocking"))) {
-                return true;
-            }
-            if (type.getSimpleName().equals("FastThreadLocalThread")) {
-                return !permitsBlocking(type, thread);
-            }
-        }
-        return thread.getName().equals(CLIENT_LOOP);
+    /** Whether this thread runs a loop of Netty or of a client. It walks the stack, so call it only before a wait. */
+    public static boolean includesCurrentThread() {
+        return Thread.currentThread().getName().equals(CLIENT_LOOP)
+                || StackWalker.getInstance().walk(frames -> frames.anyMatch(frame -> isLoop(frame.getClassName())));
     }
 
-    /** A framework can use Netty's class for its workers too. Old versions of Netty cannot tell. */
-    private static boolean permitsBlocking(Class<?> netty, Thread thread) {
-        try {
-            return Boolean.TRUE.equals(netty.getMethod("permitBlockingCalls").invoke(thread));
-        } catch (ReflectiveOperationException old) {
-            return false;
-        }
+    static boolean isLoop(String className) {
+        return NETTY_LOOP.matcher(className).matches();
     }
 }
