@@ -173,13 +173,10 @@ final class Demand {
         if (loaded.covers(part)) {
             return NO_WAIT;
         }
-        Wait wait = new Wait(part, subject, new CompletableFuture<>());
+        Wait wait = new Wait(part, subject, longestWait.isZero() ? NO_WAIT : new CompletableFuture<>());
         want(part);
         urgent.add(wait);
         loop.execute(() -> {
-            if (longestWait.isZero()) {
-                wait.end.complete(null);
-            }
             loop.after(loadTime(), () -> expire(wait));
             supply.get().demandChanged();
         });
@@ -211,7 +208,7 @@ final class Demand {
 
     /** Blocks for the rest of a wait, unless this thread is an event loop. An interrupted thread stays interrupted. */
     void await(CompletableFuture<Void> wait, String name) {
-        if (wait.isDone() || longestWait.isZero()) {
+        if (wait.isDone()) {
             return;
         }
         if (EventLoops.includesCurrentThread()) {

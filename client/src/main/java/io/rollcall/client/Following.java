@@ -255,8 +255,8 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
         } else {
             log.debug("server {} does not support watches: it answered {}", watch.server(), status);
             servers.unsupported(watch.server(), loop.nanos());
-            loader.answered(watch.server());
         }
+        loader.refusedWatch(watch.server());
         end(watch);
     }
 

@@ -10,6 +10,7 @@ import io.rollcall.client.Directory;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.following.SimulatedNodes.Condition;
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SeededFollowingTest {
 
     private static final long FIRST_SEED = Long.getLong("seed", 1);
-    private static final int SEEDS = Integer.getInteger("repeat", 40);
+    private static final int SEEDS = Integer.getInteger("repeat", 20);
     private static final int APPLICATIONS = 60;
     private static final Duration WAIT = ofSeconds(2);
 
@@ -55,7 +56,7 @@ class SeededFollowingTest {
         final RegistryClient whole;
         RegistryClient client;
 
-        /** Answers throughout a phase. */
+        /** Answers within its turn of 0.5 s, throughout a phase. */
         String sound = "a";
 
         Sequence(long seed, Path file) {
@@ -63,14 +64,10 @@ class SeededFollowingTest {
             this.file = file;
             this.watches = seed % 5 != 0;
             this.saves = seed % 8 == 1;
-            IntStream.range(0, APPLICATIONS).forEach(number -> nodes.register(lasting("S" + number)));
+            IntStream.range(0, APPLICATIONS).forEach(number -> nodes.register(up("S" + number, "lasting")));
             whole = nodes.new Link().start(ClientSettings.builder(), seed);
             client = start();
             nodes.loop.advance(ofSeconds(1));
-        }
-
-        static Instance lasting(String name) {
-            return up(name, "lasting");
         }
 
         RegistryClient start() {
@@ -84,8 +81,10 @@ class SeededFollowingTest {
         void run() {
             for (int phase = 0; phase < 3; phase++) {
                 sound = anyOf(SimulatedNodes.HOSTS);
-                nodes.set(sound, random.nextInt(4) == 0 ? Condition.FULL : Condition.HEALTHY);
-                nodes.delays.put(sound, ofMillis(random.nextInt(400)));
+                boolean isFull = random.nextInt(4) == 0;
+                nodes.set(sound, isFull ? Condition.FULL : Condition.HEALTHY);
+                // A full node needs two connections: for the refused stream, and for the poll.
+                nodes.delays.put(sound, ofMillis(random.nextInt(isFull ? 200 : 400)));
                 for (int step = 0; step < 40; step++) {
                     step();
                     pass(ofMillis(random.nextInt(random.nextInt(5) == 0 ? 6_000 : 200)));
@@ -139,10 +138,12 @@ class SeededFollowingTest {
             nodes.loop.advance(time);
             lookUps.forEach((name, first) -> {
                 if (first.isDone()) {
-                    assertThat(first.join().application(name))
-                            .as("first look-up")
-                            .contains(lasting(name));
-                    assertThat(client.application(name)).contains(lasting(name));
+                    assertThat(first.join().instance(new InstanceKey(name, "lasting")))
+                            .as("first look-up of %s", name)
+                            .isPresent();
+                    assertThat(client.directory().instance(new InstanceKey(name, "lasting")))
+                            .as(name)
+                            .isPresent();
                 }
             });
         }

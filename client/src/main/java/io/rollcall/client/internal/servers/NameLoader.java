@@ -75,6 +75,11 @@ public final class NameLoader {
         askedAt.put(server, loop.nanos());
     }
 
+    /** The server may still answer a poll. It can be asked at once, but after the servers that have had no turn. */
+    public void refusedWatch(ServerAddress server) {
+        askedAt.put(server, loop.nanos() - turnNanos());
+    }
+
     /** Makes the server the first to ask, and ends the current turn. */
     public void answered(ServerAddress server) {
         askedAt.remove(server);
