@@ -19,7 +19,9 @@ type WatchChange = { action: "DELETED"; app: string; id: string }
 type Identity = { name: string | null; role: string; patterns: string[]; namespaces: string[] };
 type DrainReport = { complete: boolean; slowestPollMillis: number; nodes: { name: string; state: string; dead?: boolean }[] };
 
-type Change = InstanceName & { at: string; event: string; says: string; by: string | null; node: string; times: number };
+type Change = InstanceName & {
+  at: string; event: string; says: string; by: string | null; node: string; times: number; address: string | null;
+};
 type PageState = {
   commit: string | null; commitDate: string | null;
   node: string; version: string; now: string; demo: boolean; lost: Change[];
@@ -29,6 +31,28 @@ type Finding = { result: "NOTE" | "PROBLEM"; what: string; change: string };
 type Findings = { node: Finding[]; raft: Finding[] };
 type Place = { namespace: string; app: string; instances: number };
 type Changes = { changes: Change[] };
+
+type Verdict = {
+  name: string; verdict: string; since: string | null; up: number; instances: number; reason: string;
+  flapping: string[]; fallback: string | null;
+};
+type Outage = {
+  app: string; story: string[]; sharedHost: string | null; sharedZone: string | null; lostCount: number;
+  lost: { id: string; address: string | null; host: string | null; zone: string | null; since: string | null; says: string }[];
+};
+
+type Unlisted = InstanceName & {
+  host: string; zone: string; address: string; status: string | null; override: string | null; at: string | null;
+  says: string;
+};
+type UnlistedInstances = { instances: Unlisted[]; isCut: boolean };
+type HostChange = {
+  host: string; plan: string; lastOf: string[]; steps: Record<string, number>; remaining: number;
+  seesAllNamespaces: boolean; deliveries: Record<string, DrainReport>;
+  instances: {
+    instance: InstanceName & { namespace: string; host: string }; step: string; remains: boolean; problem: string | null;
+  }[];
+};
 
 type Hold = { held: InstanceName[] };
 type NodeSummary = { node: string; links: Record<string, string>; holds: Hold[]; outage: string | null };

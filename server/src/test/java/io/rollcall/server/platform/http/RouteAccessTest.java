@@ -57,6 +57,7 @@ class RouteAccessTest {
             read     GET /page/elsewhere
             read     GET /page/findings
             read     GET /page/gone
+            read     GET /page/unlisted
             read     GET /page/leases ?app=orders&id=o-1
             read     GET /page/namespaces
             read     GET /page/nodes

@@ -1,53 +1,28 @@
 package io.rollcall.server.protocol.v1.page;
 
-import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.protocol.v1.why.OtherPlaces;
-import io.rollcall.server.registry.history.InstanceHistory.EventOf;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Looks beyond the namespace that the page has chosen, whose instances are the only ones that it watches. */
 record AllNamespaces(NodeContext node) {
     private static final int MOST_PLACES = 20;
 
-    /**
-     * Returns the namespaces with an application that the page would call degraded or unavailable.
-     *
-     * @param lost the last events of instances that went lately without a cancellation
-     */
-    List<String> troubled(Stream<EventOf> lost) {
-        Protection protection = node.registry().protection();
-        Set<String> troubled = Stream.of(
-                        protection.held().stream(),
-                        protection.silentHomes().stream().flatMap(home -> home.held().stream()),
-                        node.core().replica().lastList().rememberedKeys(),
-                        node.core().entries().checkProblems().keySet().stream(),
-                        lost.map(EventOf::key)
-                                .filter(key -> instances(StoredName.of(key)).isEmpty()))
-                .flatMap(keys -> keys)
-                .map(key -> Namespace.of(key).name())
-                .collect(Collectors.toCollection(TreeSet::new));
-        node.reader().own().namespaces().forEach((namespace, counts) -> {
-            if (counts.of(InstanceStatus.DOWN) + counts.of(InstanceStatus.UNKNOWN) > 0
-                    || applications(namespace).anyMatch(this::hasNoneUp)) {
-                troubled.add(namespace.name());
-            }
-        });
-        return List.copyOf(troubled);
-    }
-
-    private boolean hasNoneUp(StoredName app) {
-        return instances(app).stream().noneMatch(instance -> instance.status() == InstanceStatus.UP);
+    /** Returns the sorted names of the chosen namespaces that have an application in trouble. */
+    List<String> troubled(Predicate<Namespace> isChosen) {
+        return node.verdicts().inTrouble().stream()
+                .map(verdict -> verdict.application().namespace())
+                .filter(isChosen)
+                .map(Namespace::name)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Returns the applications in other namespaces and groups with the same service name. */

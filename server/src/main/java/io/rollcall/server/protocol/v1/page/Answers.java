@@ -54,15 +54,6 @@ record Answers(List<NodeAnswer> nodes, List<String> notAsked) {
         return new PageDocuments.Summaries(summaries, holds);
     }
 
-    PageDocuments.Namespaces troubled(Predicate<Namespace> mayRead) {
-        return new PageDocuments.Namespaces(nodes.stream()
-                .flatMap(node -> node.troubled().stream())
-                .filter(name -> mayRead.test(new Namespace(name)))
-                .distinct()
-                .sorted()
-                .toList());
-    }
-
     PageDocuments.Leases leases() {
         Map<String, PageDocuments.LeaseFacts> leases = new LinkedHashMap<>();
         nodes.stream()

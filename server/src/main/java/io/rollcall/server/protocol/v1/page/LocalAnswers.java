@@ -56,7 +56,7 @@ final class LocalAnswers {
     private static final int MOST_CHECK_PROBLEMS = 5_000;
     private static final int MOST_REMEMBERED = 20_000;
 
-    private static final Duration LOST_FOR = Duration.ofHours(1);
+    static final Duration LOST_FOR = Duration.ofHours(1);
 
     private final NodeContext node;
     private final Registry registry;
@@ -154,7 +154,7 @@ final class LocalAnswers {
             case CHANGES -> newest(history.latest(question.scope(), application(question)).stream(), question);
             case GONE -> newest(history.gone().stream(), question);
             case TROUBLE ->
-                new NodeAnswer(name, null, List.of(), null, Map.of(), new AllNamespaces(node).troubled(lost()));
+                new NodeAnswer(name, null, List.of(), null, Map.of(), new AllNamespaces(node).troubled(any -> true));
         };
     }
 

@@ -39,8 +39,29 @@ final class PageDocuments {
     /** The problems and notes of this node. Those about held instances are in {@link Summaries}. */
     record Findings(List<Finding> node, List<Finding> raft) {}
 
-    /** @param troubled the namespaces with an application that is degraded or unavailable */
+    /** @param troubled the namespaces with an application that is not healthy */
     record Namespaces(List<String> troubled) {}
+
+    /** @param isCut whether there are more than the list may have */
+    record UnlistedInstances(List<Unlisted> instances, boolean isCut) {}
+
+    /**
+     * An instance that is lost, or that a fallback replaces.
+     *
+     * @param zone empty for none
+     * @param status null if it is lost
+     * @param says why callers do not get it, as the end of a sentence about the instance
+     */
+    record Unlisted(
+            String app,
+            String id,
+            String host,
+            String zone,
+            String address,
+            @Nullable String status,
+            @Nullable String override,
+            @Nullable String at,
+            String says) {}
 
     /** @param places where the caller finds what it has looked for in vain */
     record Elsewhere(List<Place> places) {}
@@ -50,7 +71,15 @@ final class PageDocuments {
 
     /** An event with its instance; see {@code PastEvent}. */
     record Happening(
-            String app, String id, String at, String event, String says, @Nullable String by, String node, int times) {
+            String app,
+            String id,
+            String at,
+            String event,
+            String says,
+            @Nullable String by,
+            String node,
+            int times,
+            @Nullable String address) {
         static Happening of(String app, PastEvent past) {
             return new Happening(
                     app,
@@ -60,7 +89,8 @@ final class PageDocuments {
                     past.says(),
                     past.by().orElse(null),
                     past.node(),
-                    past.times());
+                    past.times(),
+                    past.address());
         }
     }
 

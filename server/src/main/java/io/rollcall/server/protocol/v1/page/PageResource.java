@@ -114,9 +114,15 @@ public final class PageResource {
             pool = WorkerPool.READS,
             needsSync = true,
             worksWithoutEntries = true)
-    public CompletionStage<Response> namespaces(@Context Request request) {
-        Predicate<Namespace> mayRead = mayRead(request);
-        return ask(question(Question.Topic.TROUBLE, "", List.of(), "", request), answers -> answers.troubled(mayRead));
+    public Response namespaces(@Context Request request) {
+        return Documents.response(new PageDocuments.Namespaces(new AllNamespaces(node).troubled(mayRead(request))));
+    }
+
+    @GET
+    @Path("page/unlisted")
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true, worksWithoutEntries = true)
+    public Response unlisted(@QueryParam("host") @DefaultValue("") String host, @Context Request request) {
+        return Documents.response(new UnlistedSearch(node, namespace(request), host).run());
     }
 
     /** Searches the other namespaces, or with {@code app} the other places of that application. */

@@ -22,6 +22,7 @@ record Question(Topic topic, String namespace, String app, List<String> ids, Str
         STORY,
         CHANGES,
         GONE,
+        /** Only nodes of earlier releases ask this, because they have no verdicts. */
         TROUBLE
     }
 

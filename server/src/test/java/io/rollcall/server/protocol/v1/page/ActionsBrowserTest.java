@@ -133,10 +133,11 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         visit("#app=ORDERS&id=o-1");
 
         press("Drain host");
-        read("dialog", "Drain 2 instances on host-1?", "rollcall drain ORDERS o-1", "rollcall drain STOCK s-1");
+        read("dialog", "Drain 2 instances on host-1?", "ORDERS o-1", "STOCK s-1");
+        click("#last input");
         confirm();
 
-        read("#outcome", "host-1: its instances are out of service.");
+        read("#outcome", "host-1: drained 2 instances.");
         assertThat(List.of(ORDER, neighbour, elsewhere))
                 .extracting(key -> node.stored(key).status())
                 .containsExactly(InstanceStatus.OUT_OF_SERVICE, InstanceStatus.OUT_OF_SERVICE, InstanceStatus.UP);

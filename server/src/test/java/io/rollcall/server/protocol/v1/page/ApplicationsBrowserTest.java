@@ -18,7 +18,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
-import org.openqa.selenium.interactions.Actions;
 
 /** Tests the lists of applications and instances, with their filters. */
 class ApplicationsBrowserTest extends HeadlessBrowserTest {
@@ -38,11 +37,11 @@ class ApplicationsBrowserTest extends HeadlessBrowserTest {
 
     @Test
     void applications_in_trouble_come_first_and_a_column_sorts_them() {
-        node.override(node.register("STOCK", "st-1"), InstanceStatus.OUT_OF_SERVICE);
+        node.override(node.register("STOCK", "st-1"), InstanceStatus.DOWN);
         visit("");
         see(APPLICATIONS, "STOCK", "SHOP", "APP2", "APP10");
-        see("#applications td.health", "Unavailable", "Degraded", "Healthy", "Healthy");
-        see("#applications td.notes", "1 out of service (override)", "1 down", "", "");
+        see("#applications .health .state", "Unavailable", "Degraded", "Healthy", "Healthy");
+        see("#applications td.notes", "0 of 1 up, 1 down", "1 down", "", "");
         see("#summary", "5 instances in 4 applications · 2 in trouble");
         see(".notices > *");
 
@@ -218,9 +217,14 @@ class ApplicationsBrowserTest extends HeadlessBrowserTest {
         see("#details a[rel='noopener noreferrer']", "https://s.example/" + markup);
         press("Drain host");
         read("dialog pre", "'<img src=x onerror=\"alert('\\''run'\\'')\">'");
+        read("#preview", markup);
         assertOnlyText();
+        click("#last input");
         confirm();
         read("#verdict", "set out of service");
+        assertOnlyText();
+        press("Hosts");
+        read("#hosts", markup);
         assertOnlyText();
     }
 
@@ -232,7 +236,9 @@ class ApplicationsBrowserTest extends HeadlessBrowserTest {
     void only_http_addresses_become_links() {
         visit("");
         showLinks("web", "http://p.example:8080/", "https://p.example/info");
-        assertThat(strings("return [...document.querySelectorAll('#details a')].map(a => a.href + ' ' + a.rel)"))
+        assertThat(
+                        strings(
+                                "return [...document.querySelectorAll('#details a:not([href*=hosts])')].map(a => a.href + ' ' + a.rel)"))
                 .containsExactly(
                         "http://p.example:8080/ noopener noreferrer", "https://p.example/info noopener noreferrer");
 
@@ -240,7 +246,7 @@ class ApplicationsBrowserTest extends HeadlessBrowserTest {
                 List.of("javascript:alert(1)", "data:text/html,x", "//p.example/", "/info", "ftp://p.example/", "");
         for (int i = 0; i < others.size(); i++) {
             showLinks("other-" + i, others.get(i), " " + others.get(i));
-            assertThat(texts("#details a")).as(others.get(i)).isEmpty();
+            assertThat(texts("#details a:not([href*=hosts])")).as(others.get(i)).isEmpty();
         }
     }
 
@@ -270,17 +276,5 @@ class ApplicationsBrowserTest extends HeadlessBrowserTest {
 
     private static WebElement focused() {
         return browser.switchTo().activeElement();
-    }
-
-    private static void key(CharSequence keys) {
-        new Actions(browser).sendKeys(keys).perform();
-    }
-
-    private static void tabTo(String css) {
-        eventually(() -> element(css));
-        for (int i = 0; i < 20 && texts(css + ":focus").isEmpty(); i++) {
-            key(Keys.TAB);
-        }
-        assertThat(texts(css + ":focus")).as(css).hasSize(1);
     }
 }

@@ -33,7 +33,7 @@ class CausesBrowserTest extends HeadlessBrowserTest {
     void an_expired_lease_is_named_although_the_application_has_no_instance_left() {
         expire("ORDERS", "o-1");
         visit("");
-        read("#applications tbody tr:first-child", "ORDERS", "Unavailable", "1 expired");
+        read("#applications tbody tr:first-child", "ORDERS", "Unavailable", "expired");
 
         press("ORDERS");
         press("o-1");
@@ -98,7 +98,7 @@ class CausesBrowserTest extends HeadlessBrowserTest {
         read("#problem", "Self-preservation at node steered holds 10 instances");
         see("#applications td.up", "0 of 10");
         see("#applications .bar .good");
-        see("#applications td.notes", "10 held");
+        read("#applications td.notes", "10 held");
 
         press("Details");
 
@@ -106,15 +106,15 @@ class CausesBrowserTest extends HeadlessBrowserTest {
     }
 
     @Test
-    void an_application_that_is_whole_again_is_healthy_with_a_note_and_below_those_that_lack_instances() {
+    void a_healthy_application_with_a_note_is_above_the_other_healthy_ones() {
         expire("ORDERS", "o-1");
         node.register("ORDERS", "o-2");
         node.register("MAIL", "m-1");
         node.override(node.register("STOCK", "s-2"), InstanceStatus.OUT_OF_SERVICE);
         visit("");
 
-        see("#applications td.notes", "1 out of service (override)", "1 expired", "");
-        see("#applications td.health", "Reduced", "Healthy", "Healthy");
+        see("#applications td.notes", "1 expired", "1 out of service (override)", "");
+        see("#applications .health .state", "Degraded", "Healthy", "Healthy");
     }
 
     @Test
@@ -125,7 +125,7 @@ class CausesBrowserTest extends HeadlessBrowserTest {
             checking.pass(Duration.ofSeconds(1));
             open(checking.url());
 
-            read("#applications", "Degraded", "1 with a check that cannot run");
+            read("#applications", "1 with a check that cannot run");
             press("DB");
             see("#instances .mark.bad", "check cannot run");
             press("db-1");
@@ -140,7 +140,7 @@ class CausesBrowserTest extends HeadlessBrowserTest {
         try (LocalNode restarted = RestartedNodes.remembering(order, folder)) {
             open(restarted.url());
 
-            read("#applications", "0 of 1", "1 remembered");
+            read("#applications", "1 of 1", "1 remembered");
             press("ORDERS");
             see("#instances .mark", "remembered");
             see("#instances td.renewed", "not since the restart");

@@ -18,11 +18,13 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
@@ -179,7 +181,19 @@ abstract class HeadlessBrowserTest {
     }
 
     static void confirm() {
-        click("dialog [type=submit]");
+        click("dialog [type=submit]:not([aria-disabled=true])");
+    }
+
+    static void key(CharSequence keys) {
+        new Actions(browser).sendKeys(keys).perform();
+    }
+
+    static void tabTo(String css) {
+        eventually(() -> element(css));
+        for (int i = 0; i < 20 && texts(css + ":focus").isEmpty(); i++) {
+            key(Keys.TAB);
+        }
+        assertThat(texts(css + ":focus")).as(css).hasSize(1);
     }
 
     static void cdp(String command, Map<String, Object> parameters) {

@@ -162,17 +162,36 @@ class PageDocumentsTest {
     }
 
     @Test
-    void a_namespace_is_in_trouble_while_an_application_is_degraded_or_unavailable() {
+    void a_namespace_is_in_trouble_by_its_verdicts_also_for_a_peer_of_an_earlier_release() {
         node.register(in("lost", "o-1"));
-        node.register(in("healthy", "expired"));
         node.pass(Duration.ofSeconds(91));
         node.register(in("healthy", "o-1"));
         node.register(in("down", "o-1"));
         node.register(in("down", "o-2").withStatus(InstanceStatus.DOWN));
-        node.override(node.register(in("drained", "o-1")), InstanceStatus.OUT_OF_SERVICE);
+        node.cancel(node.register(in("retired", "o-1")));
+        node.cancel(node.register(in("missed", "o-1")));
+        node.get("/ns/missed/eureka/apps/ORDERS");
+        node.pass(Duration.ofSeconds(12));
 
-        assertThat(node.json("/page/namespaces").path("troubled").toString())
-                .isEqualTo("[\"down\",\"drained\",\"lost\"]");
+        String troubled = "\"troubled\":[\"down\",\"lost\",\"missed\"]";
+        assertThat(node.json("/page/namespaces").toString()).contains(troubled);
+        assertThat(node.node.peers().questions().dispatch("{\"topic\":\"TROUBLE\",\"namespace\":\"public\"}"))
+                .contains(troubled);
+    }
+
+    @Test
+    void a_host_keeps_its_lost_instances_for_an_hour_in_their_namespace() {
+        node.register(Instance.of("ORDERS", "expired", "VM-1.", "10.0.0.1", new Port(80, true)));
+        node.cancel(node.register("ORDERS", "cancelled"));
+        node.pass(Duration.ofSeconds(91));
+
+        assertThat(node.json("/page/unlisted").findValuesAsText("host")).containsExactly("vm-1");
+        assertThat(ids("/page/unlisted?host=10.0.0.1")).containsExactly("expired");
+        assertThat(ids("/page/unlisted?host=vm-2")).isEmpty();
+        assertThat(ids("/ns/dev/page/unlisted")).isEmpty();
+
+        node.pass(Duration.ofHours(1));
+        assertThat(ids("/page/unlisted")).isEmpty();
     }
 
     @Test

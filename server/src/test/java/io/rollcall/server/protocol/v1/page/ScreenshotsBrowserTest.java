@@ -33,6 +33,10 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
             "page.png",
             "instance-light",
             "page-instance.png",
+            "outage-light",
+            "page-outage.png",
+            "host-states-light",
+            "page-hosts.png",
             "cluster-dark",
             "page-cluster.png");
 
@@ -192,7 +196,7 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
             take("applications");
             press("ORDERS");
             see("#instances td.protocol", "HTTP", "HTTP", "HTTP");
-            read("#gone", "orders-2");
+            read("#lost", "orders-2");
             read("#changes", "orders-2");
             take("application");
             press("orders-3");

@@ -103,9 +103,10 @@ class TrafficBrowserTest extends HeadlessBrowserTest {
         visit("#app=ORDERS&id=o-1");
         read("#details", "1 · 0%");
         press("Undrain host");
+        read("#preview", "stays: registered as host-2");
         confirm();
 
-        see("#outcome", "host-1: its drains have ended.");
+        see("#outcome", "host-1: undrained 2 instances. 1 other stays drained.");
         assertThat(node.stored(order).status()).isEqualTo(InstanceStatus.UP);
         assertThat(node.stored(stock).status()).isEqualTo(InstanceStatus.UP);
         assertThat(node.stored(down).status()).isEqualTo(InstanceStatus.DOWN);

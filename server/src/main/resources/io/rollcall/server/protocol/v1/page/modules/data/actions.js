@@ -3,7 +3,7 @@
 import { namespace, PUBLIC, ROOT } from "./address.js";
 import { keyOf } from "./registry.js";
 import { asError, change, inNamespace, read, Refusal, withQuery } from "./requests.js";
-import { count, plain, printable, quoted } from "./words.js";
+import { capital, count, plain, printable, quoted } from "./words.js";
 
 /** @typedef {import("./registry.js").Instance} Instance */
 
@@ -15,10 +15,12 @@ import { count, plain, printable, quoted } from "./words.js";
  * @property {string[]} commands
  * @property {string} [warning] about input that is valid, but probably not meant
  * @property {boolean} [isDestructive]
+ * @property {boolean} [isDisabled]
  * @property {() => Promise<string>} run returns what happened
  */
 
 const DRAIN_WAIT_SECONDS = 10;
+const DRAIN_OPTIONS = { waitMillis: DRAIN_WAIT_SECONDS * 1000 };
 
 /** A browser has six connections to a node. The watch and the polls need the others. */
 const PARALLEL_REQUESTS = 3;
@@ -33,7 +35,7 @@ function command(...words) {
 const segments = ({ app, id }) => `${encodeURIComponent(app)}/${encodeURIComponent(id)}`;
 
 /** @param {InstanceName} instance */
-const pathOf = (instance) => inNamespace(`api/v1/instances/${segments(instance)}`);
+const pathOf = (instance, ns = namespace()) => inNamespace(`api/v1/instances/${segments(instance)}`, ns);
 
 /**
  * Runs all steps, also after a failure, and then throws the first failure.
@@ -57,14 +59,17 @@ async function runAll(steps) {
 /** The drains that this page began, by path. @type {Map<string, {report: DrainReport, doneAt: number}>} */
 const drains = new Map();
 
-/**
- * Says how far clients know of a drain that this page began; null without one.
- * @param {InstanceName} instance
- * @returns {{mark: string, text: string} | null}
- */
+/** @param {DrainReport} report */
+const beginning = (report) => ({ report, doneAt: Date.now() + report.slowestPollMillis });
+
+/** Says how far clients know of a drain that this page began; null without one. @param {InstanceName} instance */
 export function drainProgress(instance) {
   const drained = drains.get(pathOf(instance));
-  if (drained === undefined) return null;
+  return drained === undefined ? null : progressOf(drained);
+}
+
+/** @param {ReturnType<typeof beginning>} drained */
+function progressOf(drained) {
   if (!drained.report.complete) {
     const late = drained.report.nodes.filter(({ state, dead }) => state !== "TOLD" && !dead).map(({ name }) => name);
     return { mark: "drain unconfirmed", text: `Clients of these nodes may still call it: ${late.join(", ")}.` };
@@ -72,67 +77,101 @@ export function drainProgress(instance) {
   const seconds = Math.ceil((drained.doneAt - Date.now()) / 1000);
   return seconds > 0
     ? { mark: `draining, wait ${seconds} s`, text: `Clients that poll need ${seconds} s more. Do not stop it yet.` }
-    : { mark: "drained", text: "All clients were sent the change. You can stop it." };
-}
-
-/** @param {Instance} instance */
-function drainStep(instance) {
-  const path = pathOf(instance);
-  const query = `wait=${DRAIN_WAIT_SECONDS}s&ephemeral=${instance.mode === "ephemeral"}`;
-  return async () => {
-    const report = await change("POST", `${path}/drain?${query}`, { waitMillis: DRAIN_WAIT_SECONDS * 1000 });
-    drains.set(path, { report, doneAt: Date.now() + report.slowestPollMillis });
-  };
+    : { mark: "drained", text: "All clients were sent the change. You can stop it.", isDone: true };
 }
 
 /**
- * Warns of applications that have no instance up without the given ones.
- * @param {Instance[]} leaving
+ * Warns if the application has no other instance up.
+ * @param {Instance} leaving
  * @param {import("./registry.js").Registry} registry
  */
-function lastOnes(leaving, registry) {
-  const keys = new Set(leaving.map(keyOf));
-  const apps = new Set(leaving.filter(({ status }) => status === "UP").map(({ app }) => app));
-  const emptied = [...apps].filter((app) =>
-    registry.instancesOf(app).every((other) => other.status !== "UP" || keys.has(keyOf(other))));
-  return emptied.length === 0 ? "" : ` This leaves no instance up in ${emptied.join(", ")}.`;
+function lastOne({ app, id, status }, registry) {
+  const isLast = status === "UP" && registry.instancesOf(app).every((each) => each.status !== "UP" || each.id === id);
+  return isLast ? ` This leaves no instance up in ${app}.` : "";
 }
 
 /** @param {Instance} instance @param {import("./registry.js").Registry} registry @returns {Action} */
 export function drain(instance, registry) {
-  const step = drainStep(instance);
+  const path = pathOf(instance);
+  const query = `wait=${DRAIN_WAIT_SECONDS}s&ephemeral=${instance.mode === "ephemeral"}`;
   return {
     title: `Drain ${instance.id} of ${instance.app}?`,
-    effect: `Clients stop calling it until somebody undrains it.${lastOnes([instance], registry)}`,
+    effect: `Clients stop calling it until somebody undrains it.${lastOne(instance, registry)}`,
     verb: "Drain",
     commands: [command("drain", instance.app, instance.id)],
-    run: () => step().then(() => `${instance.id}: ${drainProgress(instance)?.text ?? "drained"}`),
+    run: async () => {
+      const drained = beginning(await change("POST", `${path}/drain?${query}`, DRAIN_OPTIONS));
+      drains.set(path, drained);
+      return `${instance.id}: ${progressOf(drained).text}`;
+    },
   };
+}
+
+/** @typedef {{host: string, verb: "drain" | "undrain", isEverywhere: boolean}} HostRequest */
+
+/** A GET of this path previews what a POST does. @param {HostRequest} request */
+export const hostPath = ({ host, verb, isEverywhere }) =>
+  inNamespace(`api/v1/hosts/${encodeURIComponent(host)}/${verb}?all-namespaces=${isEverywhere}`);
+
+/** Remembers the drains of a host, or forgets them after an undrain. @param {HostChange} result */
+function noteDrains({ instances, deliveries }) {
+  for (const { instance } of instances.filter(({ step }) => step === "CHANGE" || step === "ALREADY")) {
+    const path = pathOf(instance, instance.namespace);
+    if (Object.hasOwn(deliveries, instance.namespace)) drains.set(path, beginning(deliveries[instance.namespace]));
+    else drains.delete(path);
+  }
 }
 
 /**
- * @param {string} host
- * @param {Instance[]} instances
- * @param {import("./registry.js").Registry} registry
- * @returns {Action}
+ * Says "you can stop it" only if no instance on the host can still get calls.
+ * @param {HostChange} result
+ * @param {boolean} isDrain
  */
-export function drainHost(host, instances, registry) {
-  const steps = instances.map(drainStep);
-  return {
-    title: `Drain ${count(instances.length, "instance")} on ${host}?`,
-    effect: `Clients stop calling them until somebody undrains them.${lastOnes(instances, registry)}`,
-    verb: "Drain host",
-    commands: instances.map(({ app, id }) => command("drain", app, id)),
-    run: () => runAll(steps).then(() => `${host}: its instances are out of service. Wait until each says "drained".`),
-  };
+function hostOutcome({ host, steps, remaining, seesAllNamespaces, deliveries }, isDrain) {
+  const changed = `${host}: ${isDrain ? "drained" : "undrained"} ${count(steps.CHANGE ?? 0, "instance")}.`;
+  if (remaining > 0) {
+    return `${changed} ${count(remaining, "other stays", "others stay")} ${isDrain ? "in service" : "drained"}.`;
+  }
+  const [slowest] = Object.values(deliveries)
+    .sort((a, b) => Number(a.complete) - Number(b.complete) || b.slowestPollMillis - a.slowestPollMillis);
+  if (slowest === undefined) return changed;
+  return `${changed} ${seesAllNamespaces ? progressOf(beginning(slowest)).text : "Other namespaces may still use it."}`;
 }
 
-/** @param {InstanceName & {mode: string}} instance */
-function putBackStep(instance) {
-  const path = pathOf(instance);
-  return async () => {
-    await change("DELETE", `${path}/override?ephemeral=${instance.mode === "ephemeral"}`);
-    drains.delete(path);
+/**
+ * The node refuses the change if it differs from the preview.
+ * @param {HostRequest} request
+ * @param {HostChange | null} preview
+ * @param {boolean} takesLast whether the user has agreed to take the last instances that the preview names
+ * @returns {Action}
+ */
+export function changeHost(request, preview, takesLast) {
+  const { host, verb, isEverywhere } = request;
+  const isDrain = verb === "drain";
+  const { CHANGE: changes = 0, ALREADY: repeats = 0 } = preview?.steps ?? {};
+  const options = isDrain ? `&take-last=${takesLast}&wait=${DRAIN_WAIT_SECONDS}s` : "";
+  const path = `${hostPath(request)}&plan=${preview?.plan}${options}`;
+  const takesAny = preview !== null && preview.lastOf.length > 0;
+  const flags = [...(isEverywhere ? ["--all-namespaces"] : []), ...(takesLast ? ["--take-last"] : [])];
+  return {
+    title: `${capital(verb)} ${preview ? count(changes, "instance") : "the instances"} on ${host}?`,
+    effect: isDrain ? "Clients stop calling them until somebody undrains them."
+      : "This ends their drains. Each gets the status that it reports itself.",
+    verb: `${capital(verb)} host`,
+    isDestructive: takesAny,
+    isDisabled: changes + repeats === 0 || (takesAny && !takesLast),
+    commands: [command(verb, "--host", host, ...flags)],
+    run: async () => {
+      /** @type {HostChange} */
+      const result = await change("POST", path, DRAIN_OPTIONS).catch((failure) => {
+        const outdated = "the instances have changed meanwhile, so nothing was done. Check the new list";
+        throw failure.status === 412 ? new Error(outdated) : failure;
+      });
+      noteDrains(result);
+      const failed = result.instances.find(({ step }) => step === "FAILED");
+      if (failed) throw new Error(`${count(result.steps.FAILED, "change")} failed: ${failed.problem}`);
+      return hostOutcome(result, isDrain);
+    },
   };
 }
 
@@ -142,26 +181,18 @@ export const putBackLabel = (override) => (override === "OUT_OF_SERVICE" ? "Undr
 /** @param {InstanceName & {mode: string, override: string | null}} instance @returns {Action} */
 export function putBack(instance) {
   const { app, id, override } = instance;
-  const step = putBackStep(instance);
+  const path = pathOf(instance);
   const isDrain = override === "OUT_OF_SERVICE";
   return {
     title: `${isDrain ? "Undrain" : "Remove the override of"} ${id} of ${app}?`,
     effect: "The instance gets the status that it reports itself.",
     verb: putBackLabel(override),
     commands: [isDrain ? command("undrain", app, id) : command("override", app, id, "none")],
-    run: () => step().then(() => `${id} has no override any more.`),
-  };
-}
-
-/** @param {string} host @param {Instance[]} drained @returns {Action} */
-export function putHostBack(host, drained) {
-  const steps = drained.map(putBackStep);
-  return {
-    title: `Undrain ${count(drained.length, "instance")} on ${host}?`,
-    effect: "This ends their drains. Each gets the status that it reports itself.",
-    verb: "Undrain host",
-    commands: drained.map(({ app, id }) => command("undrain", app, id)),
-    run: () => runAll(steps).then(() => `${host}: its drains have ended.`),
+    run: async () => {
+      await change("DELETE", `${path}/override?ephemeral=${instance.mode === "ephemeral"}`);
+      drains.delete(path);
+      return `${id} has no override any more.`;
+    },
   };
 }
 
@@ -189,7 +220,7 @@ export function remove(instance, registry) {
     : "If its process runs, it registers again with its next renewal. To keep calls away from it, drain it instead.";
   return {
     title: `Remove ${instance.id} from ${instance.app}?`,
-    effect: effect + lastOnes([instance], registry),
+    effect: effect + lastOne(instance, registry),
     verb: "Remove",
     isDestructive: true,
     commands: [command("cancel", instance.app, instance.id)],

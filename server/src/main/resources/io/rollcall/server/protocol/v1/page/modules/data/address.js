@@ -4,7 +4,8 @@ import { useEffect, useState } from "../lib/hooks.js";
 
 export const PUBLIC = "public";
 
-const FIELDS = /** @type {const} */ (["ns", "view", "app", "id", "filter", "status", "zone", "mode", "sort", "kind"]);
+const FIELDS = /** @type {const} */ (
+  ["ns", "view", "app", "id", "host", "filter", "status", "zone", "mode", "sort", "kind"]);
 
 /** @typedef {Record<typeof FIELDS[number], string>} Address An empty field has its default. */
 
@@ -33,6 +34,9 @@ export function link(fields) {
   const entries = Object.entries({ ns: read().ns, ...fields }).filter(([, value]) => value);
   return `#${new URLSearchParams(entries)}`;
 }
+
+/** @param {string} host */
+export const hostLink = (host) => link({ view: "hosts", host });
 
 /**
  * Changes fields of the present view. Typing in the search field makes one step in the browser's history.

@@ -1,37 +1,36 @@
-// Judges applications. The node judges itself and the cluster.
+// Gives words and colours to the verdicts and findings of the node, and counts instances by their state.
 
 import { keyOf, STATUSES } from "./registry.js";
-import { number, plain, withLocalTimes } from "./words.js";
+import { capital, number, plain, withLocalTimes } from "./words.js";
 
 /** @typedef {import("./registry.js").Instance} Instance */
 
 /** @type {Record<string, Tone>} */
 const TONES = {
   UP: "good", DOWN: "bad", STARTING: "info", OUT_OF_SERVICE: "warn", HELD: "warn", REMEMBERED: "info", UNCHECKED: "bad",
+  UNAVAILABLE: "bad", FAILED_OVER: "warn", FLAPPING: "warn", DEGRADED: "warn", HEALTHY: "good",
 };
 
 /** The statuses, and the reasons why an instance is listed as up although nothing confirms it. */
 export const GROUPS = [...STATUSES, "HELD", "REMEMBERED", "UNCHECKED"];
 
-/** @param {string} status */
+const ZEROS = Object.fromEntries(GROUPS.map((group) => [group, 0]));
+
+/** @param {string} status a group or a verdict */
 export const toneOf = (status) => TONES[status] ?? "plain";
 
-/** The worst comes first. @type {{word: string, tone: Tone}[]} */
-const LEVELS = [
-  { word: "Unavailable", tone: "bad" },
-  { word: "Degraded", tone: "warn" },
-  { word: "Reduced", tone: "warn" },
-  { word: "Healthy", tone: "good" },
-];
+/** The worst comes first. */
+const VERDICTS = ["UNAVAILABLE", "FAILED_OVER", "FLAPPING", "DEGRADED", "HEALTHY"];
 
 /**
  * @typedef {object} Marks What the nodes know of instances beside their status, by the key of the instance.
  * @property {Set<string>} held listed without renewals
  * @property {Set<string>} remembered listed from before a restart, and not registered again
+ * @property {Set<string>} flapping fails and returns again and again
  * @property {Map<string, string>} checkProblems why a health check cannot run
  */
 
-/** @typedef {ReturnType<typeof judge>} Health */
+/** @typedef {ReturnType<typeof healthOf>} Health */
 
 /**
  * Returns the group in which an instance counts: its status, unless nothing confirms that it is up.
@@ -47,23 +46,21 @@ function groupOf(instance, { held, remembered, checkProblems }) {
 /** @param {Instance} instance @param {Marks} marks */
 export const isUnconfirmed = (instance, marks) => groupOf(instance, marks) !== instance.status;
 
-/**
- * @param {string} name
- * @param {Instance[]} instances all of the application
- * @param {Marks} marks
- * @param {Change[]} lost instances that went in the last hour without a cancellation
- */
-export function judge(name, instances, marks, lost) {
-  const groups = Object.fromEntries(GROUPS.map((group) => [group, 0]));
+/** Turns the counts above 0 into notes such as `2 down`. @param {[number, string][]} counts */
+export const notesOf = (counts) =>
+  counts.filter(([amount]) => amount > 0).map(([amount, what]) => `${number(amount)} ${what}`);
+
+/** Counts instances by their group. @param {Instance[]} instances @param {Marks} marks */
+export function census(instances, marks) {
+  const groups = { ...ZEROS };
   const overridden = { ...groups };
   for (const instance of instances) {
     const group = groupOf(instance, marks);
     groups[group]++;
     if (instance.override !== null) overridden[group]++;
   }
-  const expired = lost.filter(({ event }) => event === "EXPIRED").length;
-  /** @type {[number, string][]} */
-  const counts = [
+  /** Returns notes on those that are not simply up. */
+  const notes = () => notesOf([
     ...STATUSES.flatMap((status) => /** @type {[number, string][]} */ ([
       [status === "UP" ? 0 : groups[status] - overridden[status], plain(status)],
       [overridden[status], `${plain(status)} (override)`],
@@ -71,15 +68,36 @@ export function judge(name, instances, marks, lost) {
     [groups.HELD, "held"],
     [groups.REMEMBERED, "remembered"],
     [groups.UNCHECKED, "with a check that cannot run"],
-    [expired, "expired"],
-    [lost.length - expired, "lost"],
-  ];
-  const notes = counts.filter(([amount]) => amount > 0).map(([amount, what]) => `${number(amount)} ${what}`);
-  const unconfirmed = groups.HELD + groups.REMEMBERED + groups.UNCHECKED;
-  const isDegraded = groups.DOWN + groups.UNKNOWN + unconfirmed > 0;
-  const level = groups.UP + unconfirmed === 0 ? 0 : isDegraded ? 1 : groups.OUT_OF_SERVICE > 0 ? 2 : 3;
-  // Within a level, applications with a note come first.
-  return { name, instances, groups, notes, rank: 2 * level + Number(notes.length === 0), ...LEVELS[level] };
+  ]);
+  return { groups, notes };
+}
+
+/**
+ * Returns what the page shows of an application.
+ * @param {string} name
+ * @param {Verdict | undefined} verdict missing if the application is new, or has gone and nobody misses it
+ * @param {Instance[]} instances all that callers get
+ * @param {Marks} marks
+ * @param {Change[]} lost instances that went in the last hour without a cancellation
+ */
+export function healthOf(name, verdict, instances, marks, lost) {
+  const counted = census(instances, marks);
+  const expired = lost.filter(({ event }) => event === "EXPIRED").length;
+  const notes = [...counted.notes(),
+    ...notesOf([[verdict?.flapping.length ?? 0, "flapping"], [expired, "expired"], [lost.length - expired, "lost"]])];
+  const level = VERDICTS.indexOf(verdict?.verdict ?? "HEALTHY");
+  return {
+    name, instances, notes,
+    trouble: verdict?.verdict === "HEALTHY" ? undefined : verdict,
+    // After a failover, the node counts only the own instances.
+    groups: verdict?.fallback ? {} : counted.groups,
+    up: verdict?.up ?? counted.groups.UP,
+    total: verdict?.instances ?? instances.length,
+    word: verdict ? capital(plain(verdict.verdict)) : instances.length > 0 ? "New" : "Not listed",
+    tone: toneOf(verdict?.verdict ?? ""),
+    // Within a level, applications with a note come first.
+    rank: 2 * level + Number(notes.length === 0),
+  };
 }
 
 /** @typedef {{tone: Tone, what: string, next: string}} Problem */

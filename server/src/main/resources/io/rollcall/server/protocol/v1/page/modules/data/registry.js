@@ -4,20 +4,33 @@ export const STATUSES = ["UP", "DOWN", "STARTING", "OUT_OF_SERVICE", "UNKNOWN"];
 
 const INTERNAL_KEY = /^(@class$|rollcall\.)/;
 
+/** Names that every machine has. */
+const ANY_MACHINE = /^(|localhost|127(\.\d+){3}|0\.0\.0\.0|::1?)$/;
+
 /** @typedef {ReturnType<typeof fromEureka>} Instance */
 
 /** @param {string} host @param {number} port */
 const withPort = (host, port) => `${host.includes(":") ? `[${host}]` : host}:${port}`;
 
 /** Such keys compare far faster than a collator does, and keep the order of numbers. @param {string} text */
-const sortKey = (text) => text.toLowerCase().replace(/\d+/g, (digits) => digits.padStart(12, "0"));
+export const sortKey = (text) => text.toLowerCase().replace(/\d+/g, (digits) => digits.padStart(12, "0"));
+
+/** Spells a host name or an IP address as the node's `Placement` does. @param {string} host */
+export function normalized(host) {
+  const text = host.trim().toLowerCase();
+  if (!text.includes(":")) return text.replace(/([^.])\.$/, "$1");
+  const url = `http://[${text.replace(/^\[|]$|%.*/g, "")}]`;
+  const mapped = /^::ffff:(\d+(\.\d+){3})$/.exec(text);
+  return mapped?.[1] ?? (URL.canParse(url) ? new URL(url).hostname.slice(1, -1) : text);
+}
 
 /** @param {EurekaInstance} sent */
 function fromEureka(sent) {
   const all = sent.metadata ?? {};
   const cloud = sent.dataCenterInfo?.metadata ?? {};
   const id = sent.instanceId || cloud["instance-id"] || sent.hostName;
-  const zone = all.zone ?? cloud["availability-zone"] ?? "";
+  const zone = (all.zone?.trim() || cloud["availability-zone"] || "").trim().toLowerCase();
+  const hostNames = [sent.hostName, sent.ipAddr].map(normalized);
   const ports = [sent.port, sent.securePort]
     .flatMap((port) => (String(port?.["@enabled"]) === "true" && port ? port.$ : []));
   /** @param {string} host */
@@ -30,7 +43,9 @@ function fromEureka(sent) {
     id,
     status: sent.status,
     override: sent.overriddenStatus && sent.overriddenStatus !== "UNKNOWN" ? sent.overriddenStatus : null,
-    host: sent.hostName,
+    host: hostNames.find((name) => !ANY_MACHINE.test(name)) ?? (hostNames[0] || hostNames[1]),
+    /** A drain of a host finds it by each of these. */
+    hostNames,
     ip: sent.ipAddr,
     addresses: addresses(sent.hostName),
     zone,
@@ -62,6 +77,22 @@ export const naturally = new Intl.Collator("en", { numeric: true }).compare;
 /** @param {keyof Instance["order"]} field @returns {(a: Instance, b: Instance) => number} */
 export const orderBy = (field) => (a, b) =>
   a.order[field] < b.order[field] ? -1 : Number(a.order[field] > b.order[field]);
+
+/**
+ * @template T
+ * @param {T[]} rows
+ * @param {(row: T) => string} key
+ */
+export function grouped(rows, key) {
+  /** @type {Map<string, T[]>} */
+  const groups = new Map();
+  for (const row of rows) {
+    const group = groups.get(key(row));
+    if (group) group.push(row);
+    else groups.set(key(row), [row]);
+  }
+  return groups;
+}
 
 export class Registry {
   /** @type {Map<string, Map<string, Instance>>} by application and id */
@@ -109,12 +140,12 @@ export const statusesOf = (list) => list.split(",").filter((status) => STATUSES.
 /**
  * Returns the test of the search, the zone and the mode. Each word must occur in a name, an address or the metadata.
  * @param {{filter: string, zone: string, mode: string}} address
- * @returns {(instance: Instance) => boolean}
+ * @returns {(instance: Pick<Instance, "zone" | "mode" | "text">) => boolean}
  */
 export function matcher({ filter, zone, mode }) {
   const words = wordsOf(filter);
   return (instance) =>
-    (zone === "" || instance.zone === zone) &&
+    (zone === "" || instance.zone === zone.toLowerCase()) &&
     (mode === "" || instance.mode === mode) &&
     words.every((word) => instance.text.includes(word));
 }

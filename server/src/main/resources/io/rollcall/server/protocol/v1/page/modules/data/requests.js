@@ -29,8 +29,8 @@ export class Refusal extends Error {
 /** @param {unknown} failure */
 export const asError = (failure) => (failure instanceof Error ? failure : new Error(String(failure)));
 
-/** Returns a path in the present namespace. @param {string} path */
-export const inNamespace = (path) => (namespace() === PUBLIC ? path : `ns/${namespace()}/${path}`);
+/** Returns a path in a namespace. @param {string} path */
+export const inNamespace = (path, ns = namespace()) => (ns === PUBLIC ? path : `ns/${ns}/${path}`);
 
 /** @param {string} path @param {Record<string, string> | string[][]} parameters */
 export const withQuery = (path, parameters) => `${path}?${new URLSearchParams(parameters)}`;

@@ -38,6 +38,9 @@ export function time(at, now) {
   return isToday ? TIME.format(date) : `${DAY.format(date)}, ${TIME.format(date)}`;
 }
 
+/** @param {string} at an ISO 8601 time @param {number} now */
+export const age = (at, now) => duration((now - Date.parse(at)) / 1000);
+
 /** Writes the ISO 8601 times in a node's sentence as `time` does. @param {string} text @param {number} now */
 export const withLocalTimes = (text, now) =>
   text.replace(/\b\d{4}-\d\d-\d\dT[\d:.]+Z/g, (at) => (Number.isNaN(Date.parse(at)) ? at : time(at, now)));

@@ -3,7 +3,8 @@
 import { h } from "../lib/preact.js";
 import { useState } from "../lib/hooks.js";
 import { GROUPS, toneOf } from "../data/health.js";
-import { capital, number, plain, printable, sentence } from "../data/words.js";
+import { naturally } from "../data/registry.js";
+import { age, capital, count, number, plain, printable, sentence, time } from "../data/words.js";
 
 /** In a table, a name with more characters wraps, so that it leaves room for the other columns. */
 const LONGEST_UNWRAPPED = 48;
@@ -70,9 +71,24 @@ export const pending = (failure) =>
 export const heading = (...children) => h("h1", { tabIndex: -1 }, ...children);
 
 /** The shares of the groups. The numbers stand beside it as text. @param {Record<string, number>} groups */
-export const statusBar = (groups) =>
+const statusBar = (groups) =>
   h("span", { class: "bar", "aria-hidden": true }, GROUPS.filter((name) => groups[name] > 0).map((name) =>
     h("span", { key: name, class: toneOf(name), style: { flexGrow: groups[name] } })));
+
+/** @param {{up: number, total: number, groups: Record<string, number>}} counts */
+export const share = ({ up, total, groups }) =>
+  h("span", { class: "share" }, h("span", null, number(up), quiet(` of ${number(total)}`)), statusBar(groups));
+
+/** Names a few values, and counts many. @param {string[]} all @param {string} noun */
+export function distinct(all, noun) {
+  const values = [...new Set(all)].filter(Boolean);
+  if (values.length === 0) return NONE;
+  return values.length > 3 ? count(values.length, noun) : foreign(values.sort(naturally).join(", "));
+}
+
+/** @param {string | null} at an ISO 8601 time @param {number} now */
+export const timeAndAge = (at, now) =>
+  (at === null ? NONE : h("time", { dateTime: at }, time(at, now), " ", quiet(`${age(at, now)} ago`)));
 
 /**
  * @template T

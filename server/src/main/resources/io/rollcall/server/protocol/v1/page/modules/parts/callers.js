@@ -35,7 +35,7 @@ function notes({ wholeList, gaps }) {
  * @param {Dependency} other
  * @param {IsListed} isListed
  */
-function nameOf({ name, namespace }, isListed) {
+export function nameOf({ name, namespace }, isListed) {
   if (namespace !== shownNamespace()) return h(Fragment, null, foreign(name), quiet(` in ${namespace}`));
   return isListed(name) ? h("a", { href: link({ app: name }) }, foreign(name)) : foreign(name);
 }
@@ -65,11 +65,14 @@ function dependencies({ calledBy = [], calls = [], instancesWithWholeList: unkno
         `${count(unknown, "instance reads", "instances read")} the whole list, and may call any application.`)));
 }
 
-/** @param {{app: string, isListed: IsListed}} props */
-export function CallersOf({ app, isListed }) {
-  const path = inNamespace(`api/v1/applications/${encodeURIComponent(app)}/callers`);
-  /** @type {import("../data/requests.js").Polled<Callers>} */
-  const { value, failure } = usePolled(path, PAUSE_MILLIS);
+/** @typedef {import("../data/requests.js").Polled<Callers>} PolledCallers */
+
+/** @param {string | null} app null if the user may not see callers @returns {PolledCallers} */
+export const useCallers = (app) =>
+  usePolled(app && inNamespace(`api/v1/applications/${encodeURIComponent(app)}/callers`), PAUSE_MILLIS);
+
+/** @param {{app: string, callers: PolledCallers, isListed: IsListed}} props */
+export function CallersOf({ app, callers: { value, failure }, isListed }) {
   const [shown, pages] = usePages(value?.callers ?? [], app);
   /** @param {Caller} caller */
   const key = ({ namespace, address, identity, protocol, application }) =>

@@ -3,8 +3,8 @@
 import { h } from "../lib/preact.js";
 import { link } from "../data/address.js";
 import { inNamespace, usePolled, withQuery } from "../data/requests.js";
-import { capital, duration, time } from "../data/words.js";
-import { card, foreign, quiet, state, table, usePages } from "./basics.js";
+import { capital } from "../data/words.js";
+import { card, foreign, quiet, state, table, timeAndAge, usePages } from "./basics.js";
 
 /** @typedef {import("../views/shell.js").World} World */
 
@@ -41,29 +41,31 @@ export const kindOf = (change) => describe(change)[2];
 export function changeTable(changes, now, names) {
   /** @type {import("./basics.js").Column<Change>[]} */
   const columns = [
-    { title: "Time", name: "time", cell: ({ at }) => h("time", { dateTime: at },
-      time(at, now), " ", quiet(`${duration((now - Date.parse(at)) / 1000)} ago`)) },
+    { title: "Time", name: "time", cell: ({ at }) => timeAndAge(at, now) },
     { title: "Event", name: "event", cell: (change) => state(describe(change)[1], describe(change)[0]) },
     { title: "Application", name: "app", cell: ({ app }) => h("a", { href: link({ app }) }, foreign(app)) },
     { title: "Instance", name: "id", cell: ({ app, id }) => h("a", { href: link({ app, id }) }, foreign(id)) },
+    { title: "Address", name: "address", cell: ({ address }) => address && foreign(address) },
     { title: "What happened", name: "says", cell: ({ says, by, times }) => [
       foreign(capital(says)), by && quiet([", by ", foreign(by)]), times > 1 && quiet(` (${times} times)`)] },
     { title: "Node", name: "node", cell: ({ node }) => foreign(node) },
   ];
-  const shown = columns.filter(({ name }) => (name !== "app" && name !== "id") || names.includes(name));
+  const shown = columns
+    .filter(({ name }) => (name !== "app" && name !== "id") || names.includes(name))
+    .filter(({ name }) => name !== "address" || changes.some(({ address }) => address));
   return h("div", { class: "events" }, table(shown, changes, (change) =>
     [change.app, change.id, change.at, change.event, change.node, change.says].join("/")));
 }
 
 /**
  * The instances that have gone, of an application or with the words of the search. Shows nothing if there are none.
- * @param {{world: World}} props
+ * @param {{world: World, except?: string[]}} props `except` has ids that the view shows elsewhere
  */
-export function Gone({ world }) {
+export function Gone({ world, except = [] }) {
   const { app, filter } = world.address;
   /** @type {import("../data/requests.js").Polled<Changes>} */
   const { value } = usePolled(withQuery(inNamespace("page/gone"), { app, filter }));
-  const gone = (value?.changes ?? []).filter((change) => !world.registry.get(change));
+  const gone = (value?.changes ?? []).filter((change) => !world.registry.get(change) && !except.includes(change.id));
   const [shown, pages] = usePages(gone, app + filter);
   return gone.length === 0 ? null
     : card("gone", "Instances that have gone", "in the last day",

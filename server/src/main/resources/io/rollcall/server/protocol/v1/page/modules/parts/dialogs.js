@@ -13,8 +13,14 @@ import { button, select, valueOf } from "./basics.js";
 
 const MOST_COMMANDS = 200;
 
-/** @param {{action: Action, close: Close, children?: Child}} props the children are fields of the action */
-export function Question({ action, close, children }) {
+/**
+ * @param {object} props
+ * @param {Action} props.action
+ * @param {Close} props.close
+ * @param {Child} [props.preview] what the action will change
+ * @param {Child} [props.children] the fields of the action
+ */
+export function Question({ action, close, preview, children }) {
   const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
   const outcome = useRef("");
   const [isRunning, setRunning] = useState(false);
@@ -23,7 +29,7 @@ export function Question({ action, close, children }) {
   /** @param {Event} event */
   const submit = async (event) => {
     event.preventDefault();
-    if (isRunning) return;
+    if (isRunning || action.isDisabled) return;
     setRunning(true);
     setFailure("");
     try {
@@ -43,6 +49,7 @@ export function Question({ action, close, children }) {
   }, h("form", { onSubmit: submit },
     h("h2", { id: "question" }, printable(action.title)),
     h("p", { class: "effect" }, printable(action.effect)),
+    preview,
     children,
     action.warning && h("p", { class: "notice warn", role: "status" }, printable(action.warning)),
     h("figure", null,
@@ -54,7 +61,8 @@ export function Question({ action, close, children }) {
       h("button", { type: "button", disabled: isRunning, autofocus: !children, onClick: () => dialog.current?.close() },
         "Cancel"),
       h("button", {
-        type: "submit", class: action.isDestructive ? "danger" : "primary", "aria-disabled": isRunning,
+        type: "submit", class: action.isDestructive ? "danger" : "primary",
+        "aria-disabled": isRunning || action.isDisabled,
         onClick: (/** @type {MouseEvent} */ event) => event.detail > 1 && event.preventDefault(),
       }, isRunning ? "Working…" : action.verb))));
 }

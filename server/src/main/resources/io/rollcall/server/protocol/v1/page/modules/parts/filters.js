@@ -18,6 +18,13 @@ export const searchField = (filter, placeholder) => h("input", {
   onKeyDown: (/** @type {KeyboardEvent} */ event) => event.key === "Escape" && refine({ filter: "" }),
 });
 
+/** @param {{zone: string}[]} instances */
+export const zonesOf = (instances) => [...new Set(instances.map(({ zone }) => zone))].filter(Boolean).sort(naturally);
+
+/** @param {Address} address @param {string[]} zones */
+export const zoneChoice = (address, zones) => select("Zone", address.zone,
+  [["", "All zones"], ...zones.slice(0, 200).map((zone) => [zone, zone])], (zone) => refine({ zone }));
+
 /** @param {Address} address */
 export const isFiltered = ({ filter, status, zone, mode }) =>
   filter.trim() + zone + mode !== "" || statusesOf(status).length > 0;
@@ -35,7 +42,7 @@ export function applyFilters(all, address) {
   return {
     found: wanted.length === 0 ? matching : matching.filter(({ status }) => wanted.includes(status)),
     counts,
-    zones: [...new Set(all.map(({ zone }) => zone))].filter(Boolean).sort(naturally),
+    zones: zonesOf(all),
   };
 }
 
@@ -56,10 +63,9 @@ export function filters(address, { counts, zones }) {
     searchField(address.filter, "Search names, addresses, metadata"),
     h("div", { class: "chips", role: "group", "aria-label": "Status" },
       STATUSES.filter((status) => status === "UP" || counts[status] > 0 || wanted.includes(status)).map(chip)),
-    select("Zone", address.zone, [["", "All zones"], ...zones.slice(0, 200).map((zone) => [zone, zone])],
-      (zone) => refine({ zone })),
+    zoneChoice(address, zones),
     select("Mode", address.mode, modes, (mode) => refine({ mode })));
 }
 
-export const nothingMatches = () => empty("No listed instance matches. ",
+export const nothingMatches = (noun = "listed instance") => empty(`No ${noun} matches. `,
   button("Clear filters", () => refine({ filter: "", status: "", zone: "", mode: "" })));

@@ -3,7 +3,7 @@
 import { h } from "../lib/preact.js";
 import { useMemo } from "../lib/hooks.js";
 import { drain, drainProgress, putBack, putBackLabel } from "../data/actions.js";
-import { link, refine } from "../data/address.js";
+import { hostLink, link, refine } from "../data/address.js";
 import { isUnconfirmed } from "../data/health.js";
 import { keyOf, orderBy } from "../data/registry.js";
 import { inNamespace, read, usePolled, withQuery } from "../data/requests.js";
@@ -75,6 +75,10 @@ export function renewed(instance, lease, world) {
   return lease.renewedSecondsAgo === null ? quiet("unknown") : `${duration(lease.renewedSecondsAgo)} ago`;
 }
 
+/** @param {InstanceName} instance @param {World} world */
+export const flappingMark = (instance, world) =>
+  world.marks.flapping.has(keyOf(instance)) && mark("warn", "flapping", "It keeps failing and returning.");
+
 /** @param {Instance} instance @param {World} world */
 export function statusWithMarks(instance, world) {
   const progress = instance.override === "OUT_OF_SERVICE" ? drainProgress(instance) : null;
@@ -84,6 +88,7 @@ export function statusWithMarks(instance, world) {
     isUnconfirmed(instance, world.marks) ? state("plain", "Up") : status(instance.status),
     progress && mark("info", progress.mark, progress.text),
     instance.override && !progress && mark("warn", "override", `Somebody set it to ${plain(instance.override)}.`),
+    flappingMark(instance, world),
     world.marks.held.has(key) && mark("warn", "held", "It has stopped renewing, but stays listed."),
     world.marks.remembered.has(key) &&
       mark("info", "remembered", "The node lists it from before its restart. Its client has not registered again."),
@@ -108,7 +113,7 @@ const metadata = (instance) => h("span", { class: "pairs" }, instance.metadata
 /** Those in trouble come first. @param {Instance} instance @param {World} world */
 const rank = (instance, world) =>
   ["DOWN", "UNKNOWN"].includes(instance.status) ? 0
-    : isUnconfirmed(instance, world.marks) ? 1
+    : isUnconfirmed(instance, world.marks) || world.marks.flapping.has(keyOf(instance)) ? 1
       : instance.override !== null ? 2
         : instance.status === "UP" ? 4 : 3;
 
@@ -128,7 +133,8 @@ export function Instances({ instances, world, isOneApplication }) {
     { title: "Status", name: "status", order: (a, b) => rank(a, world) - rank(b, world),
       cell: (instance) => statusWithMarks(instance, world) },
     { title: "Address", name: "address", order: orderBy("address"),
-      cell: ({ addresses }) => foreign(addresses[0]) },
+      cell: ({ addresses, host, origin }) => (origin !== "" || host === address.host ? foreign(addresses[0])
+        : h("a", { href: hostLink(host), title: "Show this host" }, foreign(addresses[0]))) },
     { title: "Zone", name: "zone", order: orderBy("zone"),
       cell: ({ zone }) => (zone ? foreign(zone) : NONE) },
   ];

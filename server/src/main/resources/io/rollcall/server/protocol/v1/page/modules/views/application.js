@@ -1,22 +1,23 @@
-// One application: its instances, those that have gone, and its last changes.
+// One application: its outage, its instances, those that have gone, and its last changes.
 
 import { Fragment, h } from "../lib/preact.js";
 import { useMemo } from "../lib/hooks.js";
 import { release } from "../data/actions.js";
 import { link, namespace } from "../data/address.js";
-import { judge } from "../data/health.js";
+import { healthOf } from "../data/health.js";
 import { keyOf } from "../data/registry.js";
 import { inNamespace, usePolled, withQuery } from "../data/requests.js";
 import { mayChange, mayOperate } from "../data/rights.js";
 import { number, printable } from "../data/words.js";
 import { button, card, empty, foreign, heading, pending, state } from "../parts/basics.js";
-import { CallersOf } from "../parts/callers.js";
+import { CallersOf, useCallers } from "../parts/callers.js";
 import { changeTable, Gone } from "../parts/changes.js";
 import { newEntryButton, setValuesButton } from "../parts/dialogs.js";
 import { Elsewhere } from "../parts/elsewhere.js";
 import { OwnInstances } from "../parts/failover.js";
 import { applyFilters, filters, nothingMatches } from "../parts/filters.js";
 import { Instances, originMark } from "../parts/instances.js";
+import { lostInstances, OutageStory, useOutage } from "../parts/outage.js";
 
 const MOST_CHANGES = 8;
 
@@ -27,14 +28,20 @@ export function Application({ world }) {
   const instances = useMemo(() => registry.instancesOf(app), [version]);
   const filtered = useMemo(() => applyFilters(instances, address), [instances, address]);
   const lost = world.lost.filter((change) => change.app === app);
-  const health = useMemo(() => judge(app, instances, world.marks, lost), [instances, world.marks, world.lost]);
+  const verdict = world.verdicts.get(app);
+  const health = useMemo(
+    () => healthOf(app, verdict, instances, world.marks, lost), [verdict, instances, world.marks, world.lost]);
+  const { trouble } = health;
+  const outage = useOutage(trouble);
+  const callers = useCallers(mayOperate(world.identity) ? app : null);
+  const isListed = (/** @type {string} */ name) => world.verdicts.has(name);
   const { held: heldKeys } = world.marks;
   const held = heldKeys.size === 0 ? [] : instances.filter((instance) => heldKeys.has(keyOf(instance)));
   /** @type {import("../data/requests.js").Polled<Changes>} */
   const { value, failure } = usePolled(withQuery(inNamespace("page/changes"), { app }));
   const group = instances.find((instance) => instance.group)?.group;
-  const summary = [`${number(health.groups.UP)} of ${number(instances.length)} up`, ...health.notes,
-    ...(group ? [`Nacos group ${printable(group)}`] : [])].join(" · ");
+  const up = health.total === 0 ? "no instances" : `${number(health.up)} of ${number(health.total)} up`;
+  const summary = [up, ...health.notes, ...(group ? [`Nacos group ${printable(group)}`] : [])].join(" · ");
   const failover = world.cluster.value?.failovers.find((each) => each.namespace === namespace() && each.app === app);
   const nothing = instances.length > 0 ? nothingMatches() : empty("This application has no instance.");
   return h(Fragment, null,
@@ -48,16 +55,18 @@ export function Application({ world }) {
         held.length > 0 && button("Remove held instances", () => world.ask(release(app, held))),
         instances[0]?.origin === "" && setValuesButton(world, app, null),
         newEntryButton(world))),
+    trouble && h(OutageStory, { trouble, outage, callers: callers.value, isListed, now: world.now }),
+    outage && lostInstances(outage, world.now),
     failover && h(OwnInstances, { failover, world }),
-    filters(address, filtered),
+    instances.length > 0 && filters(address, filtered),
     filtered.found.length === 0
-      ? h("section", { class: "card" }, nothing)
+      ? (instances.length > 0 || !trouble) && h("section", { class: "card" }, nothing)
       : h(Instances, { instances: filtered.found, world, isOneApplication: true }),
     filtered.found.length === 0 && h(Elsewhere, { world }),
-    mayOperate(world.identity) && h(CallersOf, { app, isListed: (name) => registry.applications.has(name) }),
-    h(Gone, { world }),
     card("changes", "Recent changes", h("a", { href: link({ view: "changes", app }) }, "Show all"),
       value === null ? pending(failure)
         : value.changes.length === 0 ? empty("No node remembers a change.")
-          : changeTable(value.changes.slice(0, MOST_CHANGES), world.now, ["id"])));
+          : changeTable(value.changes.slice(0, MOST_CHANGES), world.now, ["id"])),
+    mayOperate(world.identity) && h(CallersOf, { app, callers, isListed }),
+    h(Gone, { world, except: outage?.lost.map(({ id }) => id) }));
 }

@@ -3,12 +3,12 @@
 import { Fragment, h } from "../lib/preact.js";
 import { useMemo } from "../lib/hooks.js";
 import { link, refine, ROOT } from "../data/address.js";
-import { judge } from "../data/health.js";
-import { naturally } from "../data/registry.js";
+import { healthOf } from "../data/health.js";
+import { grouped, naturally, statusesOf, wordsOf } from "../data/registry.js";
 import { inNamespace } from "../data/requests.js";
 import { mayRegister } from "../data/rights.js";
-import { count, number } from "../data/words.js";
-import { empty, foreign, heading, NONE, quiet, sorted, state, statusBar, table, usePages } from "../parts/basics.js";
+import { age, count, number, printable } from "../data/words.js";
+import { distinct, empty, foreign, heading, quiet, share, sorted, state, table, usePages } from "../parts/basics.js";
 import { Gone } from "../parts/changes.js";
 import { newEntryButton } from "../parts/dialogs.js";
 import { Elsewhere } from "../parts/elsewhere.js";
@@ -18,53 +18,55 @@ import { Instances, originMark } from "../parts/instances.js";
 /** @typedef {import("../data/health.js").Health} Health */
 /** @typedef {import("./shell.js").World} World */
 
-/** @param {Health} application @param {"zone" | "mode"} field */
-function distinct({ instances }, field) {
-  const values = [...new Set(instances.map((instance) => instance[field]))].filter(Boolean).sort(naturally);
-  if (values.length === 0) return NONE;
-  return values.length > 3 ? count(values.length, field) : foreign(values.join(", "));
+/** Without a living instance, only the node can say what the verdict rests on. @param {Health} application */
+function notesCell({ trouble, notes, instances }) {
+  if (trouble?.up === 0) return printable(trouble.reason);
+  return instances[0]?.origin ? [originMark(instances[0].origin), " ", notes.join(" · ")] : notes.join(" · ") || null;
 }
 
 /** @param {World} world @returns {import("../parts/basics.js").Column<Health>[]} */
-function columnsOf({ address: { status, zone, mode } }) {
+function columnsOf({ address: { status, zone, mode }, now }) {
   return [
     { title: "Application", name: "name", order: (a, b) => naturally(a.name, b.name),
       cell: ({ name }) => h("a", { href: link({ app: name, status, zone, mode }) }, foreign(name)) },
-    { title: "Health", name: "health", order: (a, b) => a.rank - b.rank, cell: ({ tone, word }) => state(tone, word) },
-    { title: "Instances up", name: "up", order: (a, b) => b.instances.length - a.instances.length,
-      cell: ({ groups, instances }) => h("span", { class: "share" },
-        h("span", null, number(groups.UP), quiet(` of ${number(instances.length)}`)), statusBar(groups)) },
-    { title: "Notes", name: "notes", cell: ({ notes, instances }) =>
-      (instances[0]?.origin ? [originMark(instances[0].origin), " ", notes.join(" · ")] : notes.join(" · ") || null) },
-    { title: "Zones", name: "zone", cell: (application) => distinct(application, "zone") },
-    { title: "Mode", name: "mode", cell: (application) => distinct(application, "mode") },
+    { title: "Health", name: "health", order: (a, b) => a.rank - b.rank,
+      cell: ({ tone, word, trouble }) =>
+        [state(tone, word), trouble?.since && quiet(` for ${age(trouble.since, now)}`)] },
+    { title: "Instances up", name: "up", order: (a, b) => b.total - a.total, cell: share },
+    { title: "Notes", name: "notes", cell: notesCell },
+    { title: "Zones", name: "zone", cell: ({ instances }) => distinct(instances.map((each) => each.zone), "zone") },
+    { title: "Mode", name: "mode", cell: ({ instances }) => distinct(instances.map((each) => each.mode), "mode") },
   ];
 }
 
-/** Judges the listed applications, and those that have just lost their last instance. @param {World} world */
-function judgeAll({ registry, marks, lost }) {
-  /** @type {Map<string, Change[]>} */
-  const lostOf = new Map();
-  for (const change of lost) lostOf.set(change.app, [...(lostOf.get(change.app) ?? []), change]);
-  return [...new Set([...registry.applications.keys(), ...lostOf.keys()])]
+/** Returns the listed applications, and those in trouble that have no instance left. @param {World} world */
+function applicationsOf({ registry, verdicts, marks, lost }) {
+  const lostOf = grouped(lost, ({ app }) => app);
+  const troubled = [...verdicts.values()].filter(({ verdict }) => verdict !== "HEALTHY").map(({ name }) => name);
+  return [...new Set([...registry.applications.keys(), ...troubled])]
     .sort(naturally)
-    .map((name) => judge(name, registry.instancesOf(name), marks, lostOf.get(name) ?? []));
+    .map((name) => healthOf(name, verdicts.get(name), registry.instancesOf(name), marks, lostOf.get(name) ?? []));
 }
+
+/** An application without instances can only be found by its name. @param {Health} application @param {World} world */
+const matchesByName = ({ name }, { address: { filter, status, zone, mode } }) =>
+  zone + mode === "" && statusesOf(status).length === 0 &&
+  wordsOf(filter).every((word) => name.toLowerCase().includes(word));
 
 /** @param {{world: World}} props */
 export function Applications({ world }) {
   const { address, registry, version } = world;
-  const all = useMemo(() => judgeAll(world), [version, world.marks, world.lost]);
+  const all = useMemo(() => applicationsOf(world), [version, world.verdicts, world.marks, world.lost]);
   const instances = useMemo(() => registry.all(), [version]);
   const filtered = useMemo(() => applyFilters(instances, address), [instances, address]);
   const columns = columnsOf(world);
   const by = address.sort || "health";
   const rows = useMemo(() => {
     const names = new Set(filtered.found.map(({ app }) => app));
-    return sorted(isFiltered(address) ? all.filter(({ name }) => names.has(name)) : all, columns, by);
+    return sorted(all.filter((each) => names.has(each.name) || matchesByName(each, world)), columns, by);
   }, [all, filtered]);
   const [shown, pages] = usePages(rows, JSON.stringify(address));
-  const troubled = all.filter(({ tone }) => tone !== "good").length;
+  const troubled = all.filter(({ trouble }) => trouble).length;
   const isSearch = address.filter.trim() !== "";
   const summary = isFiltered(address)
     ? `Found ${number(filtered.found.length)} of ${count(instances.length, "instance")}`

@@ -1,8 +1,8 @@
 // One instance, listed or gone: why callers see it as they do, and what each node knows.
 
 import { Fragment, h } from "../lib/preact.js";
-import { drainHost, drainProgress, putHostBack, remove } from "../data/actions.js";
-import { link } from "../data/address.js";
+import { drainProgress, remove } from "../data/actions.js";
+import { hostLink, link } from "../data/address.js";
 import { isUnconfirmed, toneOf } from "../data/health.js";
 import { keyOf } from "../data/registry.js";
 import { inNamespace, usePolled, withQuery } from "../data/requests.js";
@@ -11,8 +11,9 @@ import { capital, duration, printable, sentence, time, withLocalTimes } from "..
 import { button, card, empty, foreign, heading, pending, quiet, state } from "../parts/basics.js";
 import { changeTable } from "../parts/changes.js";
 import { setValuesButton, StatusQuestion } from "../parts/dialogs.js";
+import { hostButtons } from "../parts/drains.js";
 import {
-  renewed, serviceButton, statusWithMarks, useLeases, useTraffic, weightAndShare, whoFollowsWeights,
+  flappingMark, renewed, serviceButton, statusWithMarks, useLeases, useTraffic, weightAndShare, whoFollowsWeights,
 } from "../parts/instances.js";
 
 /** @typedef {import("../data/registry.js").Instance} Instance */
@@ -32,16 +33,13 @@ const webLink = (url) =>
 
 /** @param {Instance} instance @param {World} world */
 function actions(instance, world) {
-  const { registry, identity } = world;
-  const neighbours = registry.all().filter((other) =>
-    other.host.toLowerCase() === instance.host.toLowerCase() && mayChangeInstance(identity, other));
-  const drained = neighbours.filter(({ override }) => override === "OUT_OF_SERVICE");
+  const { registry } = world;
+  const neighbours = registry.all().filter(({ origin, hostNames }) => !origin && hostNames.includes(instance.host));
   return h("span", { class: "buttons" },
     serviceButton(instance, world),
     button("Override status", () => world.open((close) => h(StatusQuestion, { instance, close }))),
     setValuesButton(world, instance.app, instance.id),
-    button("Drain host", () => world.ask(drainHost(instance.host, neighbours, registry))),
-    drained.length > 0 && button("Undrain host", () => world.ask(putHostBack(instance.host, drained))),
+    hostButtons(instance.host, neighbours, world),
     button("Remove", () => world.ask(remove(instance, registry)), { class: "risky" }));
 }
 
@@ -55,6 +53,7 @@ function details(instance, lease, traffic, world) {
   const left = lease?.secondsLeft;
   return card("details", "Details", null, facts([
     ["Address", foreign(instance.addresses.join(", "))],
+    ["Host", instance.origin === "" && h("a", { href: hostLink(instance.host) }, foreign(instance.host))],
     ["IP address", instance.ip !== instance.host && foreign(instance.ip)],
     ["Virtual address", known(instance.vip)],
     ["Weight · share", traffic && [weightAndShare(traffic), h("p", { class: "quiet" }, whoFollowsWeights(traffic))]],
@@ -102,12 +101,15 @@ const atEachNode = ({ nodes, notAsked }, now) => card("nodes", "At each node", n
 /** @param {Story} story @param {Instance | undefined} instance @param {World} world */
 function verdict({ cause, next, doubtsAddress }, instance, world) {
   const progress = instance?.override === "OUT_OF_SERVICE" ? drainProgress(instance) : null;
+  const isFlapping = instance?.status === "UP" && world.marks.flapping.has(keyOf(instance));
   const tone = !instance || world.marks.checkProblems.has(keyOf(instance)) ? "bad"
-    : isUnconfirmed(instance, world.marks) || instance.override || doubtsAddress ? "warn" : toneOf(instance.status);
+    : isUnconfirmed(instance, world.marks) || instance.override || doubtsAddress || isFlapping ? "warn"
+      : toneOf(instance.status);
   // The advice ends with a command if there is one.
   const [advice, command] = next.split(/: (rollcall .*)/s, 2);
   return h("section", { id: "verdict", class: `notice ${tone}`, "aria-label": "Cause" },
     h("b", null, "It ", foreign(cause), "."),
+    isFlapping && h("span", null, "But it keeps failing and returning, as its history shows."),
     progress && h("span", null, progress.text),
     next && h("span", null, foreign(advice), command && [": ", h("code", null, printable(command))]));
 }
@@ -127,7 +129,7 @@ export function InstanceView({ world }) {
       h("a", { href: link({}) }, "Applications"), h("a", { href: link({ app: name.app }) }, foreign(name.app))),
     h("div", { class: "title" },
       heading(foreign(name.id)),
-      instance ? statusWithMarks(instance, world) : state("plain", "Not listed"),
+      instance ? statusWithMarks(instance, world) : [state("plain", "Not listed"), flappingMark(name, world)],
       instance && mayChangeInstance(world.identity, instance) && actions(instance, world)),
     story ? verdict(story, instance, world) : h("section", { class: "card" }, pending(failure)),
     h("div", { class: "columns" },

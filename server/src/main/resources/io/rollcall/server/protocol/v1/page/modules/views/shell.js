@@ -16,6 +16,8 @@ import { Application } from "./application.js";
 import { Applications } from "./applications.js";
 import { RecentChanges } from "./changes.js";
 import { ClusterView } from "./cluster.js";
+import { HostView } from "./host.js";
+import { Hosts } from "./hosts.js";
 import { InstanceView } from "./instance.js";
 import { Login } from "./login.js";
 import { connectionOf, Notices } from "./notices.js";
@@ -32,6 +34,7 @@ import { Plots } from "./plots.js";
  * @property {number} version rises with each change of the registry
  * @property {number} now by the node's clock, in milliseconds since the epoch
  * @property {Identity | null} identity
+ * @property {Map<string, Verdict>} verdicts by the name of the application
  * @property {Change[]} lost instances that went in the last hour without a cancellation
  * @property {import("../data/health.js").Marks} marks
  * @property {NodeSummary[]} nodes those that answered
@@ -42,7 +45,9 @@ import { Plots } from "./plots.js";
  * @property {(action: import("../data/actions.js").Action) => void} ask
  */
 
-const TABS = [["", "Applications"], ["changes", "Changes"], ["cluster", "Cluster"], ["plots", "Last hour"]];
+const TABS = [
+  ["", "Applications"], ["hosts", "Hosts"], ["changes", "Changes"], ["cluster", "Cluster"], ["plots", "Last hour"],
+];
 const NODE_VIEWS = new Map([["changes", RecentChanges], ["cluster", ClusterView], ["plots", Plots]]);
 const OUTCOME_MILLIS = 10_000;
 const EMPTY = new Registry();
@@ -115,11 +120,19 @@ function useDialog(view) {
   return { dialog: open?.dialog(close), outcome, open: (/** @type {Dialog} */ dialog) => setOpen({ dialog, view }) };
 }
 
+/** @param {Address} address */
+function registryView({ view, host, app, id }) {
+  if (view === "hosts") return host ? HostView : Hosts;
+  return app ? (id ? InstanceView : Application) : Applications;
+}
+
 /** @param {{address: Address, leave: () => void}} props */
 function Shell({ address, leave }) {
   const watched = useWatch(inNamespace("api/v1/watch"));
   /** @type {Polled<PageState>} */
   const page = usePolled(inNamespace("page.json"));
+  /** @type {Polled<{applications: Verdict[]}>} */
+  const judged = usePolled(inNamespace("api/v1/verdicts"));
   /** @type {Polled<Summaries>} */
   const summaries = usePolled(inNamespace("page/nodes"));
   /** @type {Polled<Cluster>} */
@@ -130,35 +143,39 @@ function Shell({ address, leave }) {
   const identity = usePolled(inNamespace("api/v1/identity"), 10_000);
   const now = useNow(page.value?.now);
   const nodes = summaries.value?.nodes ?? [];
+  const applications = judged.value?.applications ?? [];
+  const verdicts = useMemo(() => new Map(applications.map((each) => [each.name, each])), [judged.value]);
   const marks = useMemo(() => ({
     held: new Set(heldAt(nodes).map(keyOf)),
     remembered: new Set((page.value?.remembered ?? []).map(keyOf)),
+    flapping: new Set(applications.flatMap(({ name, flapping }) => flapping.map((id) => keyOf({ app: name, id })))),
     checkProblems: new Map((page.value?.checkProblems ?? []).map((entry) => [keyOf(entry), entry.why])),
-  }), [summaries.value, page.value]);
+  }), [summaries.value, page.value, judged.value]);
   const registry = watched.registry ?? EMPTY;
   const lost = useMemo(
     () => (page.value?.lost ?? []).filter((change) => !registry.get(change)), [page.value, watched.version]);
 
-  const tab = NODE_VIEWS.has(address.view) ? address.view : "";
-  const view = [tab, address.app, address.id].join("/");
+  const [tab, tabLabel] = TABS.find(([name]) => name === address.view) ?? TABS[0];
+  const view = [tab, address.app, address.id, address.host].join("/");
   const { dialog, outcome, open } = useDialog(view);
   useKeyboard(view);
   const { node: ofNode = [], raft: ofRaft = [] } = findings.value ?? {};
   const problems = problemsOf([...(summaries.value?.holds ?? []), ...ofNode, ...ofRaft], now);
   /** @type {World} */
   const world = {
-    address, registry, version: watched.version, now, identity: identity.value, lost, marks, nodes, cluster,
+    address, registry, version: watched.version, now, identity: identity.value, verdicts, lost, marks, nodes, cluster,
     problems, raftProblems: problemsOf(ofRaft, now),
     open, ask: (action) => open((close) => h(Question, { action, close })),
   };
-  const title = [address.id || address.app || TABS.find(([name]) => name === tab)?.[1], page.value?.node, "Rollcall"];
+  const title = [address.id || address.app || address.host || tabLabel, page.value?.node, "Rollcall"];
   useEffect(() => {
     document.title = printable(title.filter(Boolean).join(" · "));
   }, title);
 
-  const failure = page.failure ?? watched.failure;
-  const connection = connectionOf(failure, watched.registry !== null && page.value !== null && identity.value !== null);
-  const View = NODE_VIEWS.get(tab) ?? (address.app ? (address.id ? InstanceView : Application) : Applications);
+  const failure = page.failure ?? watched.failure ?? judged.failure;
+  const hasRegistry = watched.registry !== null && judged.value !== null;
+  const connection = connectionOf(failure, hasRegistry && page.value !== null && identity.value !== null);
+  const View = NODE_VIEWS.get(tab) ?? registryView(address);
   return h(Fragment, null,
     h("header", { class: "top" },
       h("a", { class: "brand", href: link({}) }, h("img", { src: "icon.svg", alt: "" }), "Rollcall"),
@@ -174,7 +191,7 @@ function Shell({ address, leave }) {
     h("main", null,
       h(Notices, { world, failure, isDemo: page.value?.demo ?? false }),
       h("div", { class: failure ? "view stale" : "view" },
-        tab === "" && watched.registry === null ? pending(failure) : h(View, { key: view, world }))),
+        hasRegistry || NODE_VIEWS.has(tab) ? h(View, { key: view, world }) : pending(failure))),
     h("footer", { class: "bottom" },
       page.value && h("span", null, `Rollcall ${page.value.version}`,
         page.value.commit && `, commit ${page.value.commit} of ${page.value.commitDate}`),

@@ -1,0 +1,90 @@
+package io.rollcall.server.protocol.v1.page;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.platform.network.Placement;
+import io.rollcall.server.protocol.v1.page.PageDocuments.Unlisted;
+import io.rollcall.server.registry.history.InstanceAddress;
+import io.rollcall.server.registry.history.InstanceHistory.EventOf;
+import io.rollcall.server.registry.verdict.ApplicationVerdict;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the instances that belong to a host, but are missing in the page's watch. Without them, the page would not show a
+ * host that has lost all its instances, and could not undrain a host whose drain has caused a failover.
+ *
+ * @param host empty for all hosts
+ */
+record UnlistedSearch(NodeContext node, Namespace namespace, String host) {
+    static final int MOST_INSTANCES = 5_000;
+
+    PageDocuments.UnlistedInstances run() {
+        List<Unlisted> found =
+                Stream.concat(failedOver(), lost()).limit(MOST_INSTANCES + 1).toList();
+        boolean isCut = found.size() > MOST_INSTANCES;
+        return new PageDocuments.UnlistedInstances(isCut ? found.subList(0, MOST_INSTANCES) : found, isCut);
+    }
+
+    /** Newest first. */
+    private Stream<Unlisted> lost() {
+        long since = node.environment().wall().millis() - LocalAnswers.LOST_FOR.toMillis();
+        return node.registry().history().gone(namespace).stream()
+                .filter(each -> each.event().isLoss() && each.event().atMillis() >= since)
+                .sorted(Comparator.comparingLong((EventOf each) -> each.event().atMillis())
+                        .reversed())
+                .flatMap(each -> onHost(
+                        each.key(),
+                        each.event().address(),
+                        null,
+                        Instant.ofEpochMilli(each.event().atMillis()),
+                        each.event().says()));
+    }
+
+    private Stream<Unlisted> failedOver() {
+        return node.verdicts().in(namespace).stream()
+                .filter(verdict -> verdict.fallback() != null)
+                .flatMap(this::ownInstances);
+    }
+
+    private Stream<Unlisted> ownInstances(ApplicationVerdict verdict) {
+        return node.reader().own().instances(verdict.application()).stream()
+                .flatMap(each -> onHost(
+                        each.key(),
+                        InstanceAddress.of(each.encoded().instance()),
+                        each,
+                        verdict.since(),
+                        "is " + (each.status() == InstanceStatus.UP ? "held" : each.status())
+                                + ", so callers get the instances of " + verdict.fallback()));
+    }
+
+    /** Empty if the instance is on another host. */
+    private Stream<Unlisted> onHost(
+            InstanceKey key,
+            @Nullable InstanceAddress address,
+            @Nullable LiveInstance registered,
+            @Nullable Instant at,
+            String says) {
+        if (address == null || !(host.isEmpty() || address.placement().isOn(host))) {
+            return Stream.empty();
+        }
+        Placement placement = address.placement();
+        InstanceStatus override = registered == null ? InstanceStatus.UNKNOWN : registered.overriddenStatus();
+        return Stream.of(new Unlisted(
+                Namespace.shown(key.app()),
+                key.id(),
+                placement.host(),
+                placement.zone(),
+                address.ipAndPort(),
+                registered == null ? null : registered.status().name(),
+                override == InstanceStatus.UNKNOWN ? null : override.name(),
+                at == null ? null : at.toString(),
+                says));
+    }
+}

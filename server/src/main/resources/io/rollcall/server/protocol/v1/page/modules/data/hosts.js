@@ -1,0 +1,82 @@
+// Groups instances by their host. The watch gives the listed ones, so a large registry costs the node no search.
+
+import { census, notesOf } from "./health.js";
+import { grouped, keyOf, sortKey } from "./registry.js";
+import { inNamespace, usePolled, withQuery } from "./requests.js";
+
+/** @typedef {import("./registry.js").Instance} Instance */
+/** @typedef {import("./health.js").Marks} Marks */
+/** @typedef {ReturnType<typeof hostOf>} Host */
+
+/**
+ * Polls the instances that the watch lacks: lost ones, and those that a fallback replaces.
+ * @param {string} host empty for all hosts
+ * @returns {import("./requests.js").Polled<UnlistedInstances>}
+ */
+export const useUnlisted = (host) => usePolled(withQuery(inNamespace("page/unlisted"), { host }));
+
+/**
+ * @param {string} name
+ * @param {Instance[]} instances
+ * @param {Unlisted[]} unlisted
+ * @param {Marks} marks
+ */
+export function hostOf(name, instances, unlisted, marks) {
+  const listed = census(instances, marks);
+  const groups = { ...listed.groups };
+  const lost = unlisted.filter(({ status }) => status === null);
+  const replaced = unlisted.filter(({ status }) => status !== null);
+  // A fallback replaces an instance that is up only if it is held.
+  for (const { status } of replaced) groups[status === "UP" ? "HELD" : String(status)]++;
+  const registered = [...instances, ...replaced];
+  // A process may come back with another id.
+  const missing = lost.filter(({ app }) => !registered.some((other) => other.app === app)).length;
+  const flapping = marks.flapping.size && instances.filter((each) => marks.flapping.has(keyOf(each))).length;
+  const up = groups.UP + groups.REMEMBERED + groups.UNCHECKED;
+  const silent = missing + groups.HELD;
+  const down = groups.DOWN + groups.UNKNOWN;
+  const failures = silent + down + flapping;
+  const total = registered.length + missing;
+  /** The first that applies is the host's state. @type {[boolean, Tone, string][]} */
+  const states = [
+    [silent > 0 && silent === total, "bad", "Lost"],
+    [up === 0 && silent + down > 0, "bad", "Down"],
+    [failures > 0, "warn", "Degraded"],
+    [groups.OUT_OF_SERVICE > 0, "warn", up === 0 ? "Drained" : "Partly drained"],
+    [up === 0 && total > 0, "info", "Starting"],
+    [up > 0, "good", "Up"],
+    [true, "plain", "No instances"],
+  ];
+  const rank = states.findIndex(([applies]) => applies);
+  const [, tone, word] = states[rank];
+  // The bar shows missing instances in the colour of those that are down.
+  groups.DOWN += missing;
+  return {
+    name, instances, unlisted, registered, groups, up, total, failures, rank, tone, word,
+    order: sortKey(name),
+    notes: () => [...listed.notes(),
+      ...notesOf([[replaced.length, "failed over"], [flapping, "flapping"], [lost.length, "lost"]])],
+  };
+}
+
+/** @param {Host} a @param {Host} b */
+export const byName = (a, b) => (a.order < b.order ? -1 : Number(a.order > b.order));
+
+/**
+ * Returns the namespace's own instances. One that is in both lists has just changed, and the watch is newer.
+ * @param {import("./registry.js").Registry} registry
+ * @param {UnlistedInstances | null} document
+ */
+export const ownInstances = (registry, document) => ({
+  listed: registry.all().filter(({ origin }) => origin === ""),
+  unlisted: (document?.instances ?? []).filter((each) => registry.get(each)?.origin !== ""),
+});
+
+/** Returns all hosts, sorted by name. @param {ReturnType<typeof ownInstances>} own @param {Marks} marks */
+export function hostsOf(own, marks) {
+  const listed = grouped(own.listed, ({ host }) => host);
+  const unlisted = grouped(own.unlisted, ({ host }) => host);
+  return [...new Set([...listed.keys(), ...unlisted.keys()])]
+    .map((name) => hostOf(name, listed.get(name) ?? [], unlisted.get(name) ?? [], marks))
+    .sort(byName);
+}

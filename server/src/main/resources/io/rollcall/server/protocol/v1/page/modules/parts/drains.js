@@ -1,0 +1,82 @@
+// The question before a drain or an undrain of a host, with the node's preview.
+
+import { Fragment, h } from "../lib/preact.js";
+import { useState } from "../lib/hooks.js";
+import { changeHost, hostPath } from "../data/actions.js";
+import { namespace } from "../data/address.js";
+import { usePolled } from "../data/requests.js";
+import { mayChange } from "../data/rights.js";
+import { capital, number, printable } from "../data/words.js";
+import { button, foreign, pending, quiet, state } from "./basics.js";
+import { Question } from "./dialogs.js";
+
+/** @typedef {import("../data/actions.js").HostRequest["verb"]} Verb */
+
+/** The preview must not change while the user reads it. A refused change still reloads it. */
+const PAUSE_MILLIS = 86_400_000;
+
+/** Why an instance stays as it is. @type {Record<string, string>} */
+const REASONS = {
+  OTHER_OVERRIDE: "keeps its override",
+  FORBIDDEN: "stays: not permitted",
+  OTHER_NAMESPACE: "stays: other namespace",
+  REMOTE: "stays: other registry",
+};
+
+/** @param {HostChange["instances"][number]} row @param {Verb} verb */
+function effect({ step, remains, instance }, verb) {
+  if (step === "CHANGE") return state("info", `will be ${verb}ed`);
+  if (step === "ALREADY") return state("plain", verb === "drain" ? "already drained" : "not drained");
+  return state(remains ? "warn" : "plain", REASONS[step] ?? `stays: registered as ${printable(instance.host)}`);
+}
+
+/** @param {HostChange} preview @param {Verb} verb */
+function list({ instances, steps }, verb) {
+  const more = Object.values(steps).reduce((sum, each) => sum + each, 0) - instances.length;
+  return h("ul", { id: "preview", tabIndex: 0, "aria-label": "Instances on this host" },
+    instances.map((row) => h("li", null,
+      h("span", null, h("b", null, foreign(row.instance.app)), " ", foreign(row.instance.id),
+        row.instance.namespace !== namespace() && quiet(` in ${row.instance.namespace}`)),
+      effect(row, verb))),
+    more > 0 && h("li", null, quiet(`and ${number(more)} more`)));
+}
+
+/** @param {string} name @param {boolean} checked @param {() => void} onChange @param {string} label */
+const checkbox = (name, checked, onChange, label) =>
+  h("label", { class: "check" }, h("input", { type: "checkbox", name, checked, onChange }), label);
+
+/** @param {{host: string, verb: Verb, close: import("./dialogs.js").Close}} props */
+function HostQuestion({ host, verb, close }) {
+  const [isEverywhere, setEverywhere] = useState(/** @type {boolean | null} */ (null));
+  // An agreement holds only for the preview that the user has seen.
+  const [agreedPlan, agree] = useState("");
+  const request = { host, verb, isEverywhere: isEverywhere === true };
+  /** @type {import("../data/requests.js").Polled<HostChange>} */
+  const { value, failure } = usePolled(hostPath(request), PAUSE_MILLIS);
+  const takesLast = value?.plan === agreedPlan;
+  const preview = h(Fragment, null,
+    value === null ? pending(failure) : list(value, verb),
+    (isEverywhere !== null || value?.steps.OTHER_NAMESPACE) &&
+      checkbox("everywhere", request.isEverywhere, () => setEverywhere(!isEverywhere), "Include other namespaces"),
+    value && value.lastOf.length > 0 && h("div", { id: "last", class: "notice bad", role: "alert" },
+      h("b", null, `This leaves no instance up in ${printable(value.lastOf.join(", "))}.`),
+      checkbox("last", takesLast, () => agree(takesLast ? "" : value.plan), "Drain anyway")));
+  return h(Question, { action: changeHost(request, value, takesLast), close, preview });
+}
+
+/**
+ * Returns the buttons that would change something, and that the user's role permits.
+ * @param {string} host
+ * @param {{app: string, override: string | null}[]} instances the namespace's own ones on the host
+ * @param {import("../views/shell.js").World} world
+ */
+export function hostButtons(host, instances, world, suffix = " host") {
+  const overrides = instances.filter(({ app }) => mayChange(world.identity, app)).map(({ override }) => override);
+  /** @type {Verb[]} */
+  const verbs = [];
+  if (overrides.includes(null) || overrides.includes("UP")) verbs.push("drain");
+  if (overrides.includes("OUT_OF_SERVICE")) verbs.push("undrain");
+  return verbs.map((verb) => button(capital(verb) + suffix,
+    () => world.open((close) => h(HostQuestion, { host, verb, close })),
+    { "aria-label": `${capital(verb)} host ${printable(host)}` }));
+}

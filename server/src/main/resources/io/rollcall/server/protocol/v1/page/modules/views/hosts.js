@@ -1,0 +1,85 @@
+// One row for each host, those in trouble on top.
+
+import { Fragment, h } from "../lib/preact.js";
+import { useMemo } from "../lib/hooks.js";
+import { drainProgress } from "../data/actions.js";
+import { hostLink, refine } from "../data/address.js";
+import { byName, hostsOf, ownInstances, useUnlisted } from "../data/hosts.js";
+import { matcher } from "../data/registry.js";
+import { mayRegister } from "../data/rights.js";
+import { count, number } from "../data/words.js";
+import {
+  distinct, empty, foreign, heading, mark, pending, share, sorted, state, table, usePages,
+} from "../parts/basics.js";
+import { hostButtons } from "../parts/drains.js";
+import { nothingMatches, searchField, zoneChoice, zonesOf } from "../parts/filters.js";
+
+/** @typedef {import("../data/hosts.js").Host} Host */
+/** @typedef {import("./shell.js").World} World */
+
+/** Has a mark while clients may not know of a drain that this page began. @param {Host} host */
+export function hostState({ tone, word, registered }) {
+  const waiting = registered
+    .map((each) => (each.override === "OUT_OF_SERVICE" ? drainProgress(each) : null))
+    .find((progress) => progress && !progress.isDone);
+  return h("span", { class: "marks" }, state(tone, word), waiting && mark("info", waiting.mark, waiting.text));
+}
+
+/** @param {World} world */
+function columnsOf(world) {
+  /** @param {Host} host @param {"app" | "zone"} field */
+  const all = ({ instances, unlisted }, field) => [...instances, ...unlisted].map((each) => each[field]);
+  /** @type {import("../parts/basics.js").Column<Host>[]} */
+  const columns = [
+    { title: "Host", name: "name", order: byName, cell: ({ name }) => h("a", { href: hostLink(name) }, foreign(name)) },
+    { title: "State", name: "health", order: (a, b) => a.rank - b.rank || b.failures - a.failures, cell: hostState },
+    { title: "Instances up", name: "up", order: (a, b) => b.total - a.total, cell: share },
+    { title: "Notes", name: "notes", cell: ({ notes }) => notes().join(" · ") || null },
+    { title: "Applications", name: "apps", cell: (host) => distinct(all(host, "app"), "application") },
+    { title: "Zone", name: "zone", cell: (host) => distinct(all(host, "zone"), "zone") },
+  ];
+  if (mayRegister(world.identity)) {
+    columns.push({ title: "Action", name: "action",
+      cell: (host) => hostButtons(host.name, host.registered, world, "") });
+  }
+  return columns;
+}
+
+/** A host matches if one of its instances does, also a lost one. @param {Host[]} hosts @param {World} world */
+function matching(hosts, { address: { filter, zone } }) {
+  const matches = matcher({ filter, zone, mode: "" });
+  /** @param {Unlisted} each */
+  const searched = (each) =>
+    ({ zone: each.zone, mode: "", text: [each.app, each.id, each.host, each.address].join("\n").toLowerCase() });
+  return hosts.filter(({ instances, unlisted }) => instances.some(matches) || unlisted.map(searched).some(matches));
+}
+
+/** @param {{world: World}} props */
+export function Hosts({ world }) {
+  const { address, registry, version, marks } = world;
+  const { value, failure } = useUnlisted("");
+  const own = useMemo(() => ownInstances(registry, value), [version, value]);
+  const all = useMemo(() => hostsOf(own, marks), [own, marks]);
+  const zones = useMemo(() => zonesOf([...own.listed, ...own.unlisted]), [own]);
+  const columns = columnsOf(world);
+  const by = address.sort || "health";
+  const sorting = { by, choose: (/** @type {string} */ sort) => refine({ sort }) };
+  const rows = useMemo(() => sorted(matching(all, world), columns, by), [all, address]);
+  const [shown, pages] = usePages(rows, JSON.stringify(address));
+  const troubled = rows.filter(({ failures }) => failures > 0).length;
+  const isSearch = address.filter.trim() + address.zone !== "";
+  const summary = (isSearch ? `Found ${number(rows.length)} of ` : "") + count(all.length, "host")
+    + (troubled > 0 ? ` · ${number(troubled)} in trouble` : "");
+  return h(Fragment, null,
+    h("div", { class: "title" },
+      heading("Hosts"),
+      h("span", { id: "summary", class: "quiet", "aria-live": isSearch ? "polite" : "off" }, value && summary)),
+    h("div", { class: "filters", role: "search" },
+      searchField(address.filter, "Search hosts, applications, metadata"), zoneChoice(address, zones)),
+    h("section", { id: "hosts", class: "card", "aria-label": "Hosts" },
+      value === null ? pending(failure)
+        : rows.length > 0 ? [table(columns, shown, ({ name }) => name, sorting), pages]
+          : all.length > 0 ? nothingMatches("host") : empty("No instance is registered in this namespace."),
+      value?.isCut && h("footer", { class: "remark" },
+        `Only ${number(value.instances.length)} of the lost instances are counted, so some hosts may be missing.`)));
+}
