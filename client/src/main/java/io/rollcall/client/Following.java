@@ -97,7 +97,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
         this.events = events;
         this.whenMoved = whenMoved;
         this.pause = new Alarm(loop, this::decide);
-        this.polling = new Alarm(loop, poller::resume);
+        this.polling = new Alarm(loop, this::startPolling);
         this.preferenceCheck = new Alarm(loop, this::returnToPreferred);
         this.state = new WatchedState(Extent.NOTHING, cache);
     }
@@ -163,6 +163,14 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
         opening = new RegistryWatch(stream, state, loop, events, this);
         loader.asked(server);
         stream.connect(environment.transport(), wanted.interest(), state.beginStream(now));
+    }
+
+    private void startPolling() {
+        if (opening != null && opening.stream.age().compareTo(POLLING_DELAY.dividedBy(2)) > 0) {
+            // The poll would otherwise wait for the same silent server.
+            servers.silent(opening.server(), loop.nanos());
+        }
+        poller.resume();
     }
 
     // Events of the client

@@ -69,6 +69,18 @@ class FirstLookUpTest {
         assertThat(link.polls).isZero();
     }
 
+    /** Spring's start waits 5 s. A gateway with the discovery locator has such a client. */
+    @Test
+    void a_client_of_the_whole_registry_passes_a_silent_node_within_four_seconds() {
+        nodes.register(up("S0", "one"));
+        nodes.set("a", Condition.SILENT);
+        RegistryClient client = link.start(ClientSettings.builder(), 1);
+
+        nodes.loop.advance(ofSeconds(4));
+
+        assertThat(client.application("s0")).hasSize(1);
+    }
+
     @Test
     void new_names_do_not_keep_the_watch_at_a_silent_node() {
         RegistryClient client = start();

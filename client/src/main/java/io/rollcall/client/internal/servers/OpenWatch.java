@@ -23,6 +23,7 @@ public final class OpenWatch {
     private final ServerAddress server;
     private final Supervisor loop;
     private final Duration snapshotLimit;
+    private final long createdNanos;
     private BiConsumer<OpenWatch, WatchSignal> signals;
 
     private RegistryTransport.Stream stream = () -> {};
@@ -41,6 +42,7 @@ public final class OpenWatch {
         this.server = server;
         this.loop = loop;
         this.snapshotLimit = snapshotLimit;
+        this.createdNanos = loop.nanos();
         this.signals = signals;
     }
 
@@ -50,6 +52,10 @@ public final class OpenWatch {
 
     public boolean isOpen() {
         return open;
+    }
+
+    public Duration age() {
+        return Duration.ofNanos(loop.nanos() - createdNanos);
     }
 
     public boolean isClosed() {

@@ -96,6 +96,11 @@ public final class WatchServers {
         return failures;
     }
 
+    /** Makes all requests avoid a server that has not answered a watch. */
+    public void silent(ServerAddress server, long nowNanos) {
+        servers.failed(server, nowNanos);
+    }
+
     public void stable(ServerAddress server) {
         blocks.remove(server);
     }
