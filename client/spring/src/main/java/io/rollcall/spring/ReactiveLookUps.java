@@ -19,8 +19,8 @@ import reactor.core.scheduler.Schedulers;
  * <p>A thread that creates a bean waits itself. It holds Spring's singleton lock and may block for the result, so a
  * subscriber that needs a new bean on another thread would deadlock.
  *
- * <p>Other subscribers continue in a separate pool. On the client's thread, one subscriber could delay all others. Reactor's
- * {@code boundedElastic} may be full of callers that block for this look-up.
+ * <p>Other subscribers continue in a separate pool. The client would start a thread for each busy subscriber, and
+ * Reactor's {@code boundedElastic} may be full of callers that block for this look-up.
  */
 final class ReactiveLookUps {
     private static final int MOST_THREADS = 32;
