@@ -25,7 +25,6 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -38,6 +37,9 @@ public final class RealEnvironment {
 
     /** Longest wait for threads at the end. Only a listener, a name look-up or a disk can delay one. */
     private static final Duration THREADS_END = Duration.ofMillis(500);
+
+    /** Many, because the action of one look-up may wait for another look-up. */
+    private static final int BACKGROUND_THREADS = 32;
 
     private final Set<Thread> threads = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
     private final ThreadLoop loop = new ThreadLoop(named(EventLoops.CLIENT_LOOP));
@@ -56,17 +58,19 @@ public final class RealEnvironment {
             named("rollcall-client-io"),
             new ThreadPoolExecutor.DiscardPolicy());
 
-    /** A thread for each task, because the action of one look-up may wait for another look-up. It drops tasks after its end. */
-    private final ExecutorService background = new ThreadPoolExecutor(
-            0,
-            Integer.MAX_VALUE,
-            5,
+    /** Its idle threads end. It drops tasks after its end. */
+    private final ThreadPoolExecutor background = new ThreadPoolExecutor(
+            BACKGROUND_THREADS,
+            BACKGROUND_THREADS,
+            1,
             TimeUnit.SECONDS,
-            new SynchronousQueue<>(),
+            new LinkedBlockingQueue<>(),
             named("rollcall-client-background"),
             new ThreadPoolExecutor.DiscardPolicy());
 
-    private RealEnvironment() {}
+    private RealEnvironment() {
+        background.allowCoreThreadTimeOut(true);
+    }
 
     /**
      * Creates the environment of one client.
