@@ -5,6 +5,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.server.feature.Finding;
 import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.feature.http.JsonResponse;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
@@ -14,6 +15,8 @@ import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.route.Scope;
 import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.platform.memory.Grant;
+import io.rollcall.server.platform.memory.GrantedBytes;
 import io.rollcall.server.protocol.v1.AddressesResource;
 import io.rollcall.server.protocol.v1.ClusterResource;
 import io.rollcall.server.protocol.v1.HistoryResource;
@@ -29,6 +32,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -121,8 +125,13 @@ public final class PageResource {
     @GET
     @Path("page/unlisted")
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true, worksWithoutEntries = true)
-    public Response unlisted(@QueryParam("host") @DefaultValue("") String host, @Context Request request) {
-        return Documents.response(new UnlistedSearch(node, namespace(request), host).run());
+    public Response unlisted(@QueryParam("host") @DefaultValue("") String host, @Context Request request)
+            throws IOException {
+        try (Grant grant = node.reader().grant()) {
+            GrantedBytes bytes = new GrantedBytes(grant);
+            Documents.write(bytes, new UnlistedSearch(node, namespace(request), host).run());
+            return JsonResponse.of(bytes.toArray());
+        }
     }
 
     /** Searches the other namespaces, or with {@code app} the other places of that application. */

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param host empty for all hosts
  */
 record UnlistedSearch(NodeContext node, Namespace namespace, String host) {
-    static final int MOST_INSTANCES = 5_000;
+    private static final int MOST_INSTANCES = 5_000;
 
     PageDocuments.UnlistedInstances run() {
         List<Unlisted> found =

@@ -24,7 +24,7 @@ import org.openqa.selenium.Keys;
 /** Tests the view by host, and the drain and undrain of a host. */
 class HostsBrowserTest extends HeadlessBrowserTest {
     private static final String HOSTS = "#hosts tbody th";
-    private static final String STATES = "#hosts td.health";
+    private static final String STATES = "#hosts .health .state";
 
     /** Returns an instance on the host vm-NUMBER. Odd and even hosts are in different zones. */
     static Instance on(int host, String app, String id) {
@@ -59,6 +59,7 @@ class HostsBrowserTest extends HeadlessBrowserTest {
         see(STATES, "Lost", "Degraded", "Drained", "Up");
         see("#hosts td.notes", "2 lost", "1 down", "1 out of service (override)", "");
         see("#hosts td.action", "", "Drain", "Undrain", "Drain");
+        see("nav .badge", "2");
         see("#summary", "4 hosts · 2 in trouble");
         ScreenshotsBrowserTest.take("host-states");
         choose("Zone", "even");
@@ -73,6 +74,19 @@ class HostsBrowserTest extends HeadlessBrowserTest {
         see(".title .state", "Degraded");
         node.register(on(4, "MAIL", "new-id"));
         see(".title .state", "Up");
+    }
+
+    @Test
+    void a_host_that_was_drained_and_switched_off_is_not_in_trouble() {
+        node.register(on(1, "ORDERS", "o-1"));
+        node.override(
+                node.register(on(2, "ORDERS", "o-2").withLease(new LeaseTerms(3, 9))), InstanceStatus.OUT_OF_SERVICE);
+        node.pass(Duration.ofSeconds(12));
+
+        visit("#view=hosts");
+
+        see(STATES, "Gone", "Up");
+        see("#summary", "2 hosts");
     }
 
     @Test
@@ -120,7 +134,8 @@ class HostsBrowserTest extends HeadlessBrowserTest {
         assertThat(status(order)).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         assertThat(status(other)).isEqualTo(InstanceStatus.UP);
 
-        see(".buttons :focus", "Undrain host");
+        see(".buttons :focus", "Drain host");
+        key(Keys.TAB);
         key(Keys.ENTER);
         confirm();
         see("#outcome", "vm-1: undrained 1 instance.");
@@ -172,15 +187,12 @@ class HostsBrowserTest extends HeadlessBrowserTest {
         see("#preview .state", "will be drained", "stays: other namespace");
         confirm();
         see("#outcome", "vm-1: drained 1 instance. 1 other stays in service.");
-        press("Undrain host");
-        confirm();
 
-        see("dialog");
         press("Drain host");
         click("[name=everywhere]");
-        see("#preview .state", "will be drained", "will be drained");
+        see("#preview .state", "will be drained", "already drained");
         confirm();
-        read("#outcome", "drained 2 instances.", "You can stop it.");
+        read("#outcome", "drained 1 instance.", "You can stop it.");
         assertThat(status(trial)).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
     }
 

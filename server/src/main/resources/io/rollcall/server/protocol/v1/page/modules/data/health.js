@@ -22,6 +22,9 @@ export const toneOf = (status) => TONES[status] ?? "plain";
 /** The worst comes first. */
 const VERDICTS = ["UNAVAILABLE", "FAILED_OVER", "FLAPPING", "DEGRADED", "HEALTHY"];
 
+/** @param {Verdict | undefined} judged */
+export const isTrouble = (judged) => judged !== undefined && judged.verdict !== "HEALTHY";
+
 /**
  * @typedef {object} Marks What the nodes know of instances beside their status, by the key of the instance.
  * @property {Set<string>} held listed without renewals
@@ -88,7 +91,7 @@ export function healthOf(name, verdict, instances, marks, lost) {
   const level = VERDICTS.indexOf(verdict?.verdict ?? "HEALTHY");
   return {
     name, instances, notes,
-    trouble: verdict?.verdict === "HEALTHY" ? undefined : verdict,
+    trouble: isTrouble(verdict) ? verdict : undefined,
     // After a failover, the node counts only the own instances.
     groups: verdict?.fallback ? {} : counted.groups,
     up: verdict?.up ?? counted.groups.UP,

@@ -1,11 +1,11 @@
 // Groups instances by their host. The watch gives the listed ones, so a large registry costs the node no search.
 
-import { census, notesOf } from "./health.js";
+import { census, isTrouble, notesOf } from "./health.js";
 import { grouped, keyOf, sortKey } from "./registry.js";
 import { inNamespace, usePolled, withQuery } from "./requests.js";
 
 /** @typedef {import("./registry.js").Instance} Instance */
-/** @typedef {import("./health.js").Marks} Marks */
+/** @typedef {import("../views/shell.js").World} World */
 /** @typedef {ReturnType<typeof hostOf>} Host */
 
 /**
@@ -19,9 +19,9 @@ export const useUnlisted = (host) => usePolled(withQuery(inNamespace("page/unlis
  * @param {string} name
  * @param {Instance[]} instances
  * @param {Unlisted[]} unlisted
- * @param {Marks} marks
+ * @param {World} world
  */
-export function hostOf(name, instances, unlisted, marks) {
+export function hostOf(name, instances, unlisted, { marks, verdicts }) {
   const listed = census(instances, marks);
   const groups = { ...listed.groups };
   const lost = unlisted.filter(({ status }) => status === null);
@@ -30,7 +30,9 @@ export function hostOf(name, instances, unlisted, marks) {
   for (const { status } of replaced) groups[status === "UP" ? "HELD" : String(status)]++;
   const registered = [...instances, ...replaced];
   // A process may come back with another id.
-  const missing = lost.filter(({ app }) => !registered.some((other) => other.app === app)).length;
+  const away = lost.filter(({ app }) => !registered.some((other) => other.app === app));
+  // Pods and drained machines also go without a cancellation, so the verdicts decide whether a loss matters.
+  const missing = away.some(({ app }) => isTrouble(verdicts.get(app))) ? away.length : 0;
   const flapping = marks.flapping.size && instances.filter((each) => marks.flapping.has(keyOf(each))).length;
   const up = groups.UP + groups.REMEMBERED + groups.UNCHECKED;
   const silent = missing + groups.HELD;
@@ -43,6 +45,7 @@ export function hostOf(name, instances, unlisted, marks) {
     [up === 0 && silent + down > 0, "bad", "Down"],
     [failures > 0, "warn", "Degraded"],
     [groups.OUT_OF_SERVICE > 0, "warn", up === 0 ? "Drained" : "Partly drained"],
+    [total === 0 && lost.length > 0, "plain", "Gone"],
     [up === 0 && total > 0, "info", "Starting"],
     [up > 0, "good", "Up"],
     [true, "plain", "No instances"],
@@ -53,6 +56,7 @@ export function hostOf(name, instances, unlisted, marks) {
   groups.DOWN += missing;
   return {
     name, instances, unlisted, registered, groups, up, total, failures, rank, tone, word,
+    lostAt: registered.length === 0 ? lost[0]?.at : null,
     order: sortKey(name),
     notes: () => [...listed.notes(),
       ...notesOf([[replaced.length, "failed over"], [flapping, "flapping"], [lost.length, "lost"]])],
@@ -72,11 +76,11 @@ export const ownInstances = (registry, document) => ({
   unlisted: (document?.instances ?? []).filter((each) => registry.get(each)?.origin !== ""),
 });
 
-/** Returns all hosts, sorted by name. @param {ReturnType<typeof ownInstances>} own @param {Marks} marks */
-export function hostsOf(own, marks) {
+/** Returns all hosts, sorted by name. @param {ReturnType<typeof ownInstances>} own @param {World} world */
+export function hostsOf(own, world) {
   const listed = grouped(own.listed, ({ host }) => host);
   const unlisted = grouped(own.unlisted, ({ host }) => host);
   return [...new Set([...listed.keys(), ...unlisted.keys()])]
-    .map((name) => hostOf(name, listed.get(name) ?? [], unlisted.get(name) ?? [], marks))
+    .map((name) => hostOf(name, listed.get(name) ?? [], unlisted.get(name) ?? [], world))
     .sort(byName);
 }

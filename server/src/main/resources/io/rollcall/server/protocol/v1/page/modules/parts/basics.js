@@ -146,12 +146,12 @@ const ROWS_ON_A_PAGE = 50;
  * @param {string} selection when it changes, the first page is shown
  * @returns {[T[], Child]}
  */
-export function usePages(rows, selection) {
+export function usePages(rows, selection, size = ROWS_ON_A_PAGE) {
   const [chosen, choose] = useState({ selection, page: 0 });
-  const last = Math.max(0, Math.ceil(rows.length / ROWS_ON_A_PAGE) - 1);
+  const last = Math.max(0, Math.ceil(rows.length / size) - 1);
   const page = chosen.selection === selection ? Math.min(chosen.page, last) : 0;
-  const first = page * ROWS_ON_A_PAGE;
-  const shown = rows.slice(first, first + ROWS_ON_A_PAGE);
+  const first = page * size;
+  const shown = rows.slice(first, first + size);
   /** @param {string} label @param {number} to */
   const turn = (label, to) => h("button",
     { type: "button", disabled: to < 0 || to > last, onClick: () => choose({ selection, page: to }) }, label);

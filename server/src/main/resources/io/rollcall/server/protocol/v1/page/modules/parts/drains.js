@@ -11,6 +11,7 @@ import { button, foreign, pending, quiet, state } from "./basics.js";
 import { Question } from "./dialogs.js";
 
 /** @typedef {import("../data/actions.js").HostRequest["verb"]} Verb */
+/** @typedef {import("../views/shell.js").World} World */
 
 /** The preview must not change while the user reads it. A refused change still reloads it. */
 const PAUSE_MILLIS = 86_400_000;
@@ -65,17 +66,21 @@ function HostQuestion({ host, verb, close }) {
 }
 
 /**
- * Returns the buttons that would change something, and that the user's role permits.
- * @param {string} host
- * @param {{app: string, override: string | null}[]} instances the namespace's own ones on the host
- * @param {import("../views/shell.js").World} world
+ * Returns the actions that would change an instance, and that the user's role permits.
+ * @param {{app: string, override: string | null}[]} instances
+ * @param {World} world
  */
-export function hostButtons(host, instances, world, suffix = " host") {
+export function usefulVerbs(instances, world) {
   const overrides = instances.filter(({ app }) => mayChange(world.identity, app)).map(({ override }) => override);
   /** @type {Verb[]} */
   const verbs = [];
   if (overrides.includes(null) || overrides.includes("UP")) verbs.push("drain");
   if (overrides.includes("OUT_OF_SERVICE")) verbs.push("undrain");
+  return verbs;
+}
+
+/** @param {string} host @param {Verb[]} verbs @param {World} world */
+export function hostButtons(host, verbs, world, suffix = " host") {
   return verbs.map((verb) => button(capital(verb) + suffix,
     () => world.open((close) => h(HostQuestion, { host, verb, close })),
     { "aria-label": `${capital(verb)} host ${printable(host)}` }));

@@ -5,10 +5,13 @@ import { hostLink, link } from "../data/address.js";
 import { toneOf } from "../data/health.js";
 import { inNamespace, usePolled } from "../data/requests.js";
 import { age, capital, count, number, plain, printable, time, withLocalTimes } from "../data/words.js";
-import { card, foreign, NONE, table, timeAndAge } from "./basics.js";
+import { card, foreign, NONE, table, timeAndAge, usePages } from "./basics.js";
 import { nameOf } from "./callers.js";
 
 const MOST_NAMED = 10;
+
+/** The living instances come below the lost ones, and must stay in sight. */
+const LOST_ON_A_PAGE = 6;
 
 /** @param {Verdict | undefined} trouble @returns {Outage | null} */
 export const useOutage = (trouble) =>
@@ -52,8 +55,9 @@ export function OutageStory({ trouble, outage, callers, isListed, now }) {
       zone && h("a", { href: link({ view: "hosts", zone }) }, "Show zone ", foreign(zone))));
 }
 
-/** @param {Outage} outage @param {number} now */
-export function lostInstances({ app, lost, lostCount }, now) {
+/** @param {{outage: Outage, now: number}} props */
+export function LostInstances({ outage: { app, lost, lostCount }, now }) {
+  const [shown, pages] = usePages(lost, app, LOST_ON_A_PAGE);
   /** @type {import("./basics.js").Column<Outage["lost"][number]>[]} */
   const columns = [
     { title: "Instance", name: "name", cell: ({ id }) => h("a", { href: link({ app, id }) }, foreign(id)) },
@@ -64,5 +68,5 @@ export function lostInstances({ app, lost, lostCount }, now) {
     { title: "What happened", name: "says", cell: ({ says }) => foreign(capital(says)) },
   ];
   const aside = lost.length < lostCount ? `the first ${lost.length} of ${number(lostCount)}` : "oldest first";
-  return lost.length > 0 && card("lost", "Lost instances", aside, table(columns, lost, ({ id }) => id));
+  return lost.length > 0 && card("lost", "Lost instances", aside, table(columns, shown, ({ id }) => id), pages);
 }

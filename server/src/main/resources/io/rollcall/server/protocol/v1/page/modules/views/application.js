@@ -17,7 +17,7 @@ import { Elsewhere } from "../parts/elsewhere.js";
 import { OwnInstances } from "../parts/failover.js";
 import { applyFilters, filters, nothingMatches } from "../parts/filters.js";
 import { Instances, originMark } from "../parts/instances.js";
-import { lostInstances, OutageStory, useOutage } from "../parts/outage.js";
+import { LostInstances, OutageStory, useOutage } from "../parts/outage.js";
 
 const MOST_CHANGES = 8;
 
@@ -44,6 +44,9 @@ export function Application({ world }) {
   const summary = [up, ...health.notes, ...(group ? [`Nacos group ${printable(group)}`] : [])].join(" · ");
   const failover = world.cluster.value?.failovers.find((each) => each.namespace === namespace() && each.app === app);
   const nothing = instances.length > 0 ? nothingMatches() : empty("This application has no instance.");
+  const losses = outage && h(LostInstances, { outage, now: world.now });
+  // A table that comes and goes would move the buttons below it.
+  const isFlapping = trouble !== undefined && trouble.flapping.length > 0;
   return h(Fragment, null,
     h("nav", { class: "path", "aria-label": "Path" }, h("a", { href: link({}) }, "Applications")),
     h("div", { class: "title" },
@@ -56,13 +59,14 @@ export function Application({ world }) {
         instances[0]?.origin === "" && setValuesButton(world, app, null),
         newEntryButton(world))),
     trouble && h(OutageStory, { trouble, outage, callers: callers.value, isListed, now: world.now }),
-    outage && lostInstances(outage, world.now),
+    !isFlapping && losses,
     failover && h(OwnInstances, { failover, world }),
     instances.length > 0 && filters(address, filtered),
     filtered.found.length === 0
       ? (instances.length > 0 || !trouble) && h("section", { class: "card" }, nothing)
       : h(Instances, { instances: filtered.found, world, isOneApplication: true }),
     filtered.found.length === 0 && h(Elsewhere, { world }),
+    isFlapping && losses,
     card("changes", "Recent changes", h("a", { href: link({ view: "changes", app }) }, "Show all"),
       value === null ? pending(failure)
         : value.changes.length === 0 ? empty("No node remembers a change.")

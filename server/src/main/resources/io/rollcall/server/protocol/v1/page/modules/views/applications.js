@@ -3,7 +3,7 @@
 import { Fragment, h } from "../lib/preact.js";
 import { useMemo } from "../lib/hooks.js";
 import { link, refine, ROOT } from "../data/address.js";
-import { healthOf } from "../data/health.js";
+import { healthOf, isTrouble } from "../data/health.js";
 import { grouped, naturally, statusesOf, wordsOf } from "../data/registry.js";
 import { inNamespace } from "../data/requests.js";
 import { mayRegister } from "../data/rights.js";
@@ -42,7 +42,7 @@ function columnsOf({ address: { status, zone, mode }, now }) {
 /** Returns the listed applications, and those in trouble that have no instance left. @param {World} world */
 function applicationsOf({ registry, verdicts, marks, lost }) {
   const lostOf = grouped(lost, ({ app }) => app);
-  const troubled = [...verdicts.values()].filter(({ verdict }) => verdict !== "HEALTHY").map(({ name }) => name);
+  const troubled = [...verdicts.values()].filter(isTrouble).map(({ name }) => name);
   return [...new Set([...registry.applications.keys(), ...troubled])]
     .sort(naturally)
     .map((name) => healthOf(name, verdicts.get(name), registry.instancesOf(name), marks, lostOf.get(name) ?? []));

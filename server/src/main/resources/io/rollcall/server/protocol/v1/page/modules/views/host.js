@@ -5,6 +5,7 @@ import { useMemo } from "../lib/hooks.js";
 import { link } from "../data/address.js";
 import { hostOf, ownInstances, useUnlisted } from "../data/hosts.js";
 import { keyOf, normalized } from "../data/registry.js";
+import { mayChange } from "../data/rights.js";
 import { capital, number } from "../data/words.js";
 import { card, empty, foreign, heading, pending, quiet, status, table, timeAndAge, usePages } from "../parts/basics.js";
 import { hostButtons } from "../parts/drains.js";
@@ -38,17 +39,19 @@ export function HostView({ world }) {
   const { value, failure } = useUnlisted(name);
   const host = useMemo(() => {
     const { listed, unlisted } = ownInstances(world.registry, value);
-    return hostOf(name, listed.filter(({ hostNames }) => hostNames.includes(name)), unlisted, world.marks);
-  }, [world.version, world.marks, value]);
+    return hostOf(name, listed.filter(({ hostNames }) => hostNames.includes(name)), unlisted, world);
+  }, [world.version, world.marks, world.verdicts, value]);
   const summary = [`${number(host.up)} of ${number(host.total)} up`, ...host.notes()].join(" · ");
   return h(Fragment, null,
     h("nav", { class: "path", "aria-label": "Path" }, h("a", { href: link({ view: "hosts" }) }, "Hosts")),
     h("div", { class: "title" },
       heading(foreign(name)),
-      value && [hostState(host), h("span", { id: "summary", class: "quiet" }, summary)],
-      h("span", { class: "buttons" }, hostButtons(name, host.registered, world))),
+      value && [hostState(host, world.now), h("span", { id: "summary", class: "quiet" }, summary)],
+      // Both buttons stay, because other namespaces or nodes may still need the change.
+      host.registered.some(({ app }) => mayChange(world.identity, app)) &&
+        h("span", { class: "buttons" }, hostButtons(name, ["drain", "undrain"], world))),
     host.unlisted.length > 0 && h(NotListed, { rows: host.unlisted, world }),
     host.instances.length > 0 && h(Instances, { instances: host.instances, world, isOneApplication: false }),
-    host.total === 0 && h("section", { class: "card" },
+    host.instances.length + host.unlisted.length === 0 && h("section", { class: "card" },
       value === null ? pending(failure) : empty("No instance of this namespace has this host name or IP address.")));
 }

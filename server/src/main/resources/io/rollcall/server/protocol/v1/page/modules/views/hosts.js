@@ -7,22 +7,23 @@ import { hostLink, refine } from "../data/address.js";
 import { byName, hostsOf, ownInstances, useUnlisted } from "../data/hosts.js";
 import { matcher } from "../data/registry.js";
 import { mayRegister } from "../data/rights.js";
-import { count, number } from "../data/words.js";
+import { age, count, number } from "../data/words.js";
 import {
-  distinct, empty, foreign, heading, mark, pending, share, sorted, state, table, usePages,
+  distinct, empty, foreign, heading, mark, pending, quiet, share, sorted, state, table, usePages,
 } from "../parts/basics.js";
-import { hostButtons } from "../parts/drains.js";
+import { hostButtons, usefulVerbs } from "../parts/drains.js";
 import { nothingMatches, searchField, zoneChoice, zonesOf } from "../parts/filters.js";
 
 /** @typedef {import("../data/hosts.js").Host} Host */
 /** @typedef {import("./shell.js").World} World */
 
-/** Has a mark while clients may not know of a drain that this page began. @param {Host} host */
-export function hostState({ tone, word, registered }) {
+/** Has a mark while clients may not know of a drain that this page began. @param {Host} host @param {number} now */
+export function hostState({ tone, word, registered, lostAt }, now) {
   const waiting = registered
     .map((each) => (each.override === "OUT_OF_SERVICE" ? drainProgress(each) : null))
     .find((progress) => progress && !progress.isDone);
-  return h("span", { class: "marks" }, state(tone, word), waiting && mark("info", waiting.mark, waiting.text));
+  return h("span", { class: "marks" }, state(tone, word),
+    lostAt && quiet(`for ${age(lostAt, now)}`), waiting && mark("info", waiting.mark, waiting.text));
 }
 
 /** @param {World} world */
@@ -32,7 +33,8 @@ function columnsOf(world) {
   /** @type {import("../parts/basics.js").Column<Host>[]} */
   const columns = [
     { title: "Host", name: "name", order: byName, cell: ({ name }) => h("a", { href: hostLink(name) }, foreign(name)) },
-    { title: "State", name: "health", order: (a, b) => a.rank - b.rank || b.failures - a.failures, cell: hostState },
+    { title: "State", name: "health", order: (a, b) => a.rank - b.rank || b.failures - a.failures,
+      cell: (host) => hostState(host, world.now) },
     { title: "Instances up", name: "up", order: (a, b) => b.total - a.total, cell: share },
     { title: "Notes", name: "notes", cell: ({ notes }) => notes().join(" · ") || null },
     { title: "Applications", name: "apps", cell: (host) => distinct(all(host, "app"), "application") },
@@ -40,7 +42,7 @@ function columnsOf(world) {
   ];
   if (mayRegister(world.identity)) {
     columns.push({ title: "Action", name: "action",
-      cell: (host) => hostButtons(host.name, host.registered, world, "") });
+      cell: (host) => hostButtons(host.name, usefulVerbs(host.registered, world), world, "") });
   }
   return columns;
 }
@@ -56,10 +58,10 @@ function matching(hosts, { address: { filter, zone } }) {
 
 /** @param {{world: World}} props */
 export function Hosts({ world }) {
-  const { address, registry, version, marks } = world;
+  const { address, registry, version, marks, verdicts } = world;
   const { value, failure } = useUnlisted("");
   const own = useMemo(() => ownInstances(registry, value), [version, value]);
-  const all = useMemo(() => hostsOf(own, marks), [own, marks]);
+  const all = useMemo(() => hostsOf(own, world), [own, marks, verdicts]);
   const zones = useMemo(() => zonesOf([...own.listed, ...own.unlisted]), [own]);
   const columns = columnsOf(world);
   const by = address.sort || "health";

@@ -11,7 +11,7 @@ import { capital, duration, printable, sentence, time, withLocalTimes } from "..
 import { button, card, empty, foreign, heading, pending, quiet, state } from "../parts/basics.js";
 import { changeTable } from "../parts/changes.js";
 import { setValuesButton, StatusQuestion } from "../parts/dialogs.js";
-import { hostButtons } from "../parts/drains.js";
+import { hostButtons, usefulVerbs } from "../parts/drains.js";
 import {
   flappingMark, renewed, serviceButton, statusWithMarks, useLeases, useTraffic, weightAndShare, whoFollowsWeights,
 } from "../parts/instances.js";
@@ -39,7 +39,7 @@ function actions(instance, world) {
     serviceButton(instance, world),
     button("Override status", () => world.open((close) => h(StatusQuestion, { instance, close }))),
     setValuesButton(world, instance.app, instance.id),
-    hostButtons(instance.host, neighbours, world),
+    hostButtons(instance.host, usefulVerbs(neighbours, world), world),
     button("Remove", () => world.ask(remove(instance, registry)), { class: "risky" }));
 }
 

@@ -175,6 +175,7 @@ function Shell({ address, leave }) {
   const failure = page.failure ?? watched.failure ?? judged.failure;
   const hasRegistry = watched.registry !== null && judged.value !== null;
   const connection = connectionOf(failure, hasRegistry && page.value !== null && identity.value !== null);
+  const unavailable = applications.filter(({ verdict }) => verdict === "UNAVAILABLE").length;
   const View = NODE_VIEWS.get(tab) ?? registryView(address);
   return h(Fragment, null,
     h("header", { class: "top" },
@@ -182,6 +183,7 @@ function Shell({ address, leave }) {
       page.value && h("span", { id: "node", title: "The node that serves this page" }, foreign(page.value.node)),
       h("nav", { "aria-label": "Views" }, TABS.map(([name, label]) =>
         h("a", { href: link({ view: name }), "aria-current": name === tab ? "page" : undefined }, label,
+          name === "" && unavailable > 0 && h("span", { class: "badge bad", title: "Unavailable" }, unavailable),
           name === "cluster" && problems.length > 0 &&
             h("span", { class: `badge ${problems[0].tone}`, title: "Problems" }, problems.length)))),
       h(NamespaceChoice, { tab, identity: identity.value }),
