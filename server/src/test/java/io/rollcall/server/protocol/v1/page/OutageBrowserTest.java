@@ -34,7 +34,7 @@ class OutageBrowserTest extends HeadlessBrowserTest {
     }
 
     @Test
-    void an_outage_is_told_with_its_start_addresses_host_and_callers_until_it_ends() {
+    void an_outage_is_shown_with_its_start_addresses_host_and_callers_until_it_ends() {
         node.register(on(1, "SHOP", "s-1"));
         expire(node, on(2, "ORDERS", "o-1"), on(2, "ORDERS", "o-2"));
         callFromShop("ORDERS");

@@ -115,6 +115,14 @@ export const read = async (path) => (await send(path)).json();
  */
 
 /**
+ * Keeps a document that has not changed, so that no view computes its rows again.
+ * @template T
+ * @param {T} last
+ * @param {T} next
+ */
+const reused = (last, next) => (JSON.stringify(last) === JSON.stringify(next) ? last : next);
+
+/**
  * Reads a document again and again while the tab is visible.
  * @template T
  * @param {string | null} path null to read nothing
@@ -135,7 +143,7 @@ export function usePolled(path, pauseMillis = 2000, load = read) {
       const round = ++newest;
       try {
         const value = await load(path);
-        if (round === newest) setState({ path, value, failure: null });
+        if (round === newest) setState((last) => ({ path, value: reused(last.value, value), failure: null }));
       } catch (failure) {
         if (round === newest) {
           setState((last) => ({ path, value: last.path === path ? last.value : null, failure: asError(failure) }));

@@ -58,7 +58,9 @@ function matching(hosts, { address: { filter, zone } }) {
 
 /** @param {{world: World}} props */
 export function Hosts({ world }) {
-  const { address, registry, version, marks, verdicts } = world;
+  const { address, registry, marks, verdicts } = world;
+  // Grouping 20,000 hosts is too slow for each change, so the list follows the watch once a second.
+  const version = useMemo(() => world.version, [Math.floor(world.now / 1000)]);
   const { value, failure } = useUnlisted("");
   const own = useMemo(() => ownInstances(registry, value), [version, value]);
   const all = useMemo(() => hostsOf(own, world), [own, marks, verdicts]);

@@ -150,7 +150,7 @@ function Shell({ address, leave }) {
     remembered: new Set((page.value?.remembered ?? []).map(keyOf)),
     flapping: new Set(applications.flatMap(({ name, flapping }) => flapping.map((id) => keyOf({ app: name, id })))),
     checkProblems: new Map((page.value?.checkProblems ?? []).map((entry) => [keyOf(entry), entry.why])),
-  }), [summaries.value, page.value, judged.value]);
+  }), [summaries.value, judged.value, JSON.stringify([page.value?.remembered, page.value?.checkProblems])]);
   const registry = watched.registry ?? EMPTY;
   const lost = useMemo(
     () => (page.value?.lost ?? []).filter((change) => !registry.get(change)), [page.value, watched.version]);
