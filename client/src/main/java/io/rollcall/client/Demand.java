@@ -9,6 +9,7 @@ import io.rollcall.client.wire.Excerpt;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -32,6 +34,9 @@ final class Demand {
     private static final SafeLog log = SafeLog.of(Demand.class);
     private static final CompletableFuture<Void> NO_WAIT = CompletableFuture.completedFuture(null);
 
+    /** Stands for all applications. */
+    static final String ALL = "*";
+
     /** Further names share one wait, for the whole registry. */
     private static final int MOST_WAITS = 1_000;
 
@@ -44,7 +49,8 @@ final class Demand {
         void waitExpired(String subject, Duration wait);
     }
 
-    private record Wait(Extent part, String subject, CompletableFuture<Void> end) {}
+    /** @param name {@link #ALL} for a part that is not one name */
+    private record Wait(String name, Extent part, CompletableFuture<Void> end) {}
 
     private final boolean isOnDemand;
     private final Duration longestWait;
@@ -64,6 +70,9 @@ final class Demand {
 
     /** The recent waits without an answer, oldest first. */
     private final Queue<Wait> urgent = new ConcurrentLinkedQueue<>();
+
+    /** The waits that have ended without an answer, by name. */
+    private final Map<String, Wait> overdue = new ConcurrentSkipListMap<>(String.CASE_INSENSITIVE_ORDER);
 
     private final Set<String> explained = ConcurrentHashMap.newKeySet();
 
@@ -138,6 +147,9 @@ final class Demand {
             return NO_WAIT;
         }
         if (wait.isDone()) {
+            if (!overdue.isEmpty() && !known.directory().serves(name)) {
+                retry(name);
+            }
             return NO_WAIT;
         }
         // A server's answer for other names may have only some instances of this one, through a virtual address.
@@ -146,13 +158,21 @@ final class Demand {
         return isInFile ? NO_WAIT : wait;
     }
 
+    /** Asks the servers again, without a wait. After an outage, the next watch may be half a minute away. */
+    private synchronized void retry(String name) {
+        Wait wait = overdue.get(name);
+        if (wait != null && !urgent.contains(wait)) {
+            ask(wait);
+        }
+    }
+
     private synchronized CompletableFuture<Void> add(String name) {
         CompletableFuture<Void> wait = waits.getOrDefault(name, waitForRest);
         if (wait == null && waits.size() == MOST_WAITS) {
-            wait = waitFor(Extent.EVERYTHING, "the whole registry");
+            wait = waitFor(ALL, Extent.EVERYTHING);
             waitForRest = wait;
         } else if (wait == null) {
-            wait = waitFor(Extent.of(List.of(name)), "'" + shown(name) + "'");
+            wait = waitFor(name, Extent.of(List.of(name)));
             SortedMap<String, CompletableFuture<Void>> next = new TreeMap<>(waits);
             next.put(name, wait);
             waits = next;
@@ -164,33 +184,45 @@ final class Demand {
     synchronized CompletableFuture<Void> allNames() {
         if (waitForNames == null) {
             CompletableFuture<Void> rest = waitForRest;
-            waitForNames = rest != null ? rest : waitFor(Extent.ALL_NAMES, "the names of all applications");
+            waitForNames = rest != null ? rest : waitFor(ALL, Extent.ALL_NAMES);
         }
         return waitForNames;
     }
 
-    private CompletableFuture<Void> waitFor(Extent part, String subject) {
+    private CompletableFuture<Void> waitFor(String name, Extent part) {
         if (loaded.covers(part)) {
             return NO_WAIT;
         }
-        Wait wait = new Wait(part, subject, longestWait.isZero() ? NO_WAIT : new CompletableFuture<>());
+        Wait wait = new Wait(name, part, longestWait.isZero() ? NO_WAIT : new CompletableFuture<>());
         want(part);
+        ask(wait);
+        return wait.end;
+    }
+
+    private void ask(Wait wait) {
         urgent.add(wait);
         loop.execute(() -> {
             loop.after(loadTime(), () -> expire(wait));
             supply.get().demandChanged();
         });
-        return wait.end;
     }
 
     private void expire(Wait wait) {
         try {
-            if (urgent.remove(wait)) {
-                supply.get().waitExpired(wait.subject, loadTime());
+            if (becomesOverdue(wait)) {
+                supply.get()
+                        .waitExpired(
+                                wait.name.equals(ALL) ? "the list of all applications" : "'" + shown(wait.name) + "'",
+                                loadTime());
             }
         } finally {
             wait.end.complete(null);
         }
+    }
+
+    /** False after an answer, and after a retry. */
+    private synchronized boolean becomesOverdue(Wait wait) {
+        return urgent.remove(wait) && !loaded.covers(wait.part) && overdue.put(wait.name, wait) == null;
     }
 
     /** Adds a part without a wait. */
@@ -240,6 +272,7 @@ final class Demand {
         // Under the lock, so that each new wait either sees this value or is in the queue.
         synchronized (this) {
             loaded = answered;
+            overdue.values().removeIf(wait -> answered.covers(wait.part));
         }
         urgent.stream().filter(wait -> answered.covers(wait.part)).forEach(this::end);
     }
@@ -257,6 +290,7 @@ final class Demand {
     void stop() {
         synchronized (this) {
             waitForRest = NO_WAIT;
+            overdue.clear();
         }
         urgent.forEach(this::end);
     }

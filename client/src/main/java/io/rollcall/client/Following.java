@@ -243,7 +243,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
             log.info("watching server {}", watch.server());
         }
         servers.found();
-        loader.answered(watch.server());
+        loader.watched(watch.server(), watch.stream.age());
         polling.cancel();
         poller.pause();
         schedulePreferenceCheck();

@@ -110,7 +110,7 @@ final class LocalRegistry {
     }
 
     NavigableSet<String> names() {
-        demand.await(demand.allNames(), "*");
+        demand.await(demand.allNames(), Demand.ALL);
         return known().directory().registryNames();
     }
 

@@ -5,6 +5,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.Backoff;
 import io.rollcall.client.ClientFixtures;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryClient;
@@ -99,6 +100,29 @@ class FirstLookUpTest {
         expectFound(client, 80, ofMillis(40));
 
         assertThat(link.streams).isLessThanOrEqualTo(80 * 40 / 150 + 3);
+    }
+
+    @Test
+    void names_in_quick_succession_are_found_over_a_link_that_takes_most_of_the_wait() {
+        SimulatedNodes.HOSTS.forEach(host -> nodes.delays.put(host, ofMillis(1_600)));
+        RegistryClient client = start();
+        nodes.loop.advance(ofSeconds(1));
+
+        expectFound(client, 8, ofMillis(1));
+    }
+
+    @Test
+    void a_name_that_was_missed_in_an_outage_does_not_wait_for_the_next_watch() {
+        RegistryClient client = start(ClientSettings.builder().retry(new Backoff(ofSeconds(30), ofSeconds(30))));
+        SimulatedNodes.HOSTS.forEach(host -> nodes.set(host, Condition.DEAD));
+        client.followAsync("s1");
+        nodes.loop.advance(ofSeconds(5));
+        nodes.set("c", Condition.HEALTHY);
+
+        assertThat(client.application("s1")).isEmpty();
+        nodes.loop.advance(ofMillis(100));
+
+        assertThat(client.application("s1")).hasSize(1);
     }
 
     @Test

@@ -51,6 +51,9 @@ public final class NameLoader {
     /** When each server was last asked, unless it has answered since. */
     private final Map<ServerAddress, Long> askedAt = new HashMap<>();
 
+    /** How long the last watch took to open. */
+    private Duration latency = Duration.ZERO;
+
     /** Ends the current turn. */
     private final Alarm turn;
 
@@ -80,8 +83,14 @@ public final class NameLoader {
         askedAt.put(server, loop.nanos() - turnNanos());
     }
 
+    /** Records a watch that has become live after the given time. */
+    public void watched(ServerAddress server, Duration took) {
+        latency = took;
+        answered(server);
+    }
+
     /** Makes the server the first to ask, and ends the current turn. */
-    public void answered(ServerAddress server) {
+    private void answered(ServerAddress server) {
         askedAt.remove(server);
         causes.remove(server);
         turn.cancel();
@@ -100,9 +109,11 @@ public final class NameLoader {
         }
     }
 
-    /** One more share lets the last server answer, or an earlier watch finish. */
+    /** The turns leave time for the last answer. One more share lets an earlier watch finish. */
     private long turnNanos() {
-        return Math.max(SHORTEST_TURN.toNanos(), wait.toNanos() / (servers.all().size() + 1));
+        return Math.max(
+                SHORTEST_TURN.toNanos(),
+                wait.minus(latency).toNanos() / (servers.all().size() + 1));
     }
 
     private long restOfTurn(ServerAddress server) {
