@@ -21,11 +21,17 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Calls Rollcall's own API at the first node of {@code --at} that answers. */
-public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddress> addresses) {
+/**
+ * Calls Rollcall's own API at the first node of {@code --at} that answers.
+ *
+ * @param answering the index of the node that answered last. It is asked first, so a silent node delays a command only once
+ */
+public record NodeClient(
+        NodeAccess access, RegistryHttp http, List<RegistryAddress> addresses, AtomicInteger answering) {
     /** The node that commands address by default. */
     public static final String LOCAL_NODE = "http://127.0.0.1:8761";
 
@@ -45,7 +51,8 @@ public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddr
                 access.http(within),
                 access.nodes(at.source(), at.value()).stream()
                         .map(access::inNamespace)
-                        .toList());
+                        .toList(),
+                new AtomicInteger());
     }
 
     /** Joins names to a path, each of them encoded. */
@@ -58,7 +65,7 @@ public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddr
     /** Returns a client for each node, to compare their answers. */
     public List<NodeClient> each() {
         return addresses.stream()
-                .map(address -> new NodeClient(access, http, List.of(address)))
+                .map(address -> new NodeClient(access, http, List.of(address), new AtomicInteger()))
                 .toList();
     }
 
@@ -67,7 +74,8 @@ public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddr
         return new NodeClient(
                 access,
                 http,
-                addresses.stream().map(address -> address.switchedTo(namespace)).toList());
+                addresses.stream().map(address -> address.switchedTo(namespace)).toList(),
+                answering);
     }
 
     public Namespace namespace() {
@@ -176,9 +184,13 @@ public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddr
     private <T> T first(Function<RegistryAddress, T> exchange) {
         List<String> failures = new ArrayList<>();
         boolean allLackRoute = true;
-        for (RegistryAddress address : addresses) {
+        int start = answering.get();
+        for (int tried = 0; tried < addresses.size(); tried++) {
+            int index = (start + tried) % addresses.size();
             try {
-                return exchange.apply(address);
+                T answer = exchange.apply(addresses.get(index));
+                answering.set(index);
+                return answer;
             } catch (CommandFailedException failed) {
                 if (failed.exitCode() == CommandFailedException.REFUSED) {
                     throw failed;

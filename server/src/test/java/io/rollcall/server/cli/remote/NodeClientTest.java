@@ -78,6 +78,13 @@ class NodeClientTest {
     }
 
     @Test
+    void a_node_that_has_failed_delays_a_command_only_once() {
+        ask(jsonResponse("{\"detail\":\"it starts\"}", 503), "," + empty.url()).expect(0);
+
+        assertThat(mock.getAllServeEvents()).hasSize(1);
+    }
+
+    @Test
     void an_answer_that_is_not_of_a_rollcall_node_says_nothing_about_a_name() {
         ask(ok("<html>"), "").expectFailure(2, "no JSON: is it a Rollcall node, and its URL right?");
         ask(jsonResponse("{\"error\":\"Not Found\"}", 404), "").expectFailure(2, "404: is it a Rollcall node");
