@@ -1,4 +1,4 @@
-# Prometheus scrapes each node. The Secret has the name and the secret of a caller with the role read.
+# Prometheus scrapes each node. The Secret has the name and the secret of a caller with the role read@*.
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:

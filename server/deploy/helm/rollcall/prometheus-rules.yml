@@ -8,13 +8,15 @@ groups:
     rules:
       - alert: RollcallApplicationUnavailable
         # One node's verdict is enough, because the only caller may ask there. A node that sees a living instance overrules it.
-        # While instances of a silent node are held, the alert waits longer, because Spring leaves such a node after 3 minutes.
+        # While a node is silent, an application with held instances waits longer, because Spring leaves such a node after 3 minutes.
         expr: |-
           max by (job, namespace, registry_namespace, application) (label_replace(
             registry_application_verdict{job=~".*rollcall.*", verdict="unavailable"}
-            unless on (job, namespace) (
-              registry_instances_held{job=~".*rollcall.*"} > 0
-              and on (job, instance) registry_protection_active{job=~".*rollcall.*"} == 0)
+            unless ignoring (verdict) (
+              registry_application_held_instances{job=~".*rollcall.*"}
+              and on (job, namespace) (
+                registry_instances_held{job=~".*rollcall.*"} > 0
+                and on (job, instance) registry_protection_active{job=~".*rollcall.*"} == 0))
             or (
               registry_application_verdict{job=~".*rollcall.*", verdict="unavailable"}
               and registry_application_verdict{job=~".*rollcall.*", verdict="unavailable"} offset 3m),

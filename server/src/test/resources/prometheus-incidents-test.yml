@@ -27,11 +27,16 @@ tests:
       - { series: 'registry_protection_active{job="rollcall", instance="b"}', values: '0x20' }
       - { series: 'registry_application_verdict{job="rollcall", instance="b", registry_namespace="prod", application="SHOP", verdict="unavailable"}', values: '_ 1x2 stale' }
       - { series: 'registry_application_verdict{job="rollcall", instance="b", registry_namespace="prod", application="PAY", verdict="unavailable"}', values: '_ 1x19' }
+      - { series: 'registry_application_held_instances{job="rollcall", instance="b", registry_namespace="prod", application="SHOP"}', values: '_ 1x2 stale' }
+      - { series: 'registry_application_held_instances{job="rollcall", instance="b", registry_namespace="prod", application="PAY"}', values: '_ 1x19' }
+      # This outage has another cause, so its alert does not wait.
+      - { series: 'registry_application_verdict{job="rollcall", instance="b", registry_namespace="prod", application="MAIL", verdict="unavailable"}', values: '_ 1x2 stale' }
     promql_expr_test:
       - expr: *fired
         eval_time: 15m
         exp_samples:
           - { labels: '{alertname="RollcallApplicationUnavailable", job="rollcall", registry_namespace="prod", application="PAY"}', value: 1 }
+          - { labels: '{alertname="RollcallApplicationUnavailable", job="rollcall", registry_namespace="prod", application="MAIL"}', value: 1 }
 
   - name: self-preservation does not delay the alert of an application
     interval: 1m
@@ -39,6 +44,7 @@ tests:
       - { series: 'registry_instances_held{job="rollcall", instance="b", home="b"}', values: '0 9x19' }
       - { series: 'registry_protection_active{job="rollcall", instance="b"}', values: '0 1x19' }
       - { series: 'registry_application_verdict{job="rollcall", instance="b", registry_namespace="prod", application="PAY", verdict="unavailable"}', values: '_ 1 1 stale' }
+      - { series: 'registry_application_held_instances{job="rollcall", instance="b", registry_namespace="prod", application="PAY"}', values: '_ 1 1 stale' }
     promql_expr_test:
       - expr: *fired
         eval_time: 15m

@@ -1,7 +1,7 @@
 {{- $name := include "rollcall.name" . -}}
 {{- $scheme := include "rollcall.scheme" . -}}
 {{- if .Values.serviceMonitor.enabled }}
-# Prometheus scrapes each node. The Secret has the name and the secret of a caller with the role read.
+# Prometheus scrapes each node. The Secret has the name and the secret of a caller with the role read@*.
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 {{ include "rollcall.metadata" (dict "root" . "labels" .Values.serviceMonitor.labels) }}

@@ -60,8 +60,11 @@ record ApplicationReport(
             Optional<List<ListedInstance>> listed = node.find("GET", path)
                     .map(found -> node.as(ApplicationDocument.class, found).instances());
             HistoryDocument history = WhyCommand.history(node, path);
+            VerdictDocument verdict =
+                    node.findIfServed(path + "/verdict", VerdictDocument.class).orElse(null);
             List<String> story = new ArrayList<>();
-            story.add(listed.map(Findings::count).orElseGet(() -> missing(new KnownNames(node), app, history)));
+            story.add(listed.map(Findings::count)
+                    .orElseGet(() -> missing(new KnownNames(node), app, history, verdict != null)));
             ClusterDocument cluster = node.get("cluster", ClusterDocument.class);
             Optional<String> origin =
                     listed.flatMap(all -> all.stream().findFirst()).flatMap(Borrowed::origin);
@@ -73,16 +76,21 @@ record ApplicationReport(
                     listed.map(List::size).orElse(0),
                     history,
                     story,
-                    node.findIfServed(path + "/verdict", VerdictDocument.class).orElse(null),
+                    verdict,
                     node.findIfServed(path + "/outage", OutageDocument.class).orElse(null));
         }
 
-        private static String missing(KnownNames names, String app, @Nullable HistoryDocument history) {
+        private static String missing(
+                KnownNames names, String app, @Nullable HistoryDocument history, boolean isMissed) {
+            boolean hasNoEvents = history == null || history.events().isEmpty();
+            if (isMissed && hasNoEvents) {
+                return "No instance is listed, and this node does not remember the last one. Search the nodes' logs for 'lost instance'.";
+            }
             return names.whereElse(app)
                     .map(places -> "No instance is listed here. The application is " + places)
                     .or(() -> names.whereRemembered(app)
                             .map(places -> "No instance is listed here. The application has recent changes " + places))
-                    .orElseGet(() -> history == null || history.events().isEmpty()
+                    .orElseGet(() -> hasNoEvents
                             ? "Check the name: "
                                     + names.unknownApplication(app).getMessage().replaceFirst("[^?]$", "$0.")
                             : "No instance is listed.");

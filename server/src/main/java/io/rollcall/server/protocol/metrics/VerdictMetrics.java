@@ -30,6 +30,11 @@ record VerdictMetrics(Verdicts verdicts, RegistryReader reader) implements Metri
                         + " applications, those in trouble first",
                 NAMESPACE,
                 APPLICATION);
+        Metric held = page.gauge(
+                "registry_application_held_instances",
+                "Instances that are UP and held, for the applications that have some",
+                NAMESPACE,
+                APPLICATION);
         Metric trouble = page.gauge(
                 "registry_application_verdict",
                 "1 for each application that is not healthy",
@@ -60,6 +65,9 @@ record VerdictMetrics(Verdicts verdicts, RegistryReader reader) implements Metri
             String namespace = each.application().namespace().name();
             String name = each.application().shown();
             up.add(each.up(), namespace, name);
+            if (each.held() > 0) {
+                held.add(each.held(), namespace, name);
+            }
             if (each.verdict().isTrouble()) {
                 trouble.add(1, namespace, name, each.verdict().name().toLowerCase(Locale.ROOT));
             }

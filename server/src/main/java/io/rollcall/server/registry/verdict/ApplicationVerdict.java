@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param since when the trouble began; null if the application is healthy, or the node does not know
  * @param up the instances that are UP and not held
- * @param instances the listed instances in any status. After a failover, both numbers count only the own ones
+ * @param held the instances that are UP, but whose lease has expired
+ * @param instances the listed instances in any status. After a failover, all numbers count only the own ones
  * @param reason a clause for people, without a full stop
  * @param flapping the sorted ids of the flapping instances, also under a worse verdict
  * @param fallback the namespace or remote that serves the application after a failover
@@ -22,6 +23,7 @@ public record ApplicationVerdict(
         VerdictKind verdict,
         @Nullable Instant since,
         int up,
+        int held,
         int instances,
         String reason,
         List<String> flapping,

@@ -92,6 +92,7 @@ public final class Verdicts {
                         verdict,
                         verdict.isTrouble() ? since(application, verdict) : null,
                         facts.census().living(),
+                        facts.census().held(),
                         facts.census().total(),
                         facts.reason(),
                         facts.past().flapping(),

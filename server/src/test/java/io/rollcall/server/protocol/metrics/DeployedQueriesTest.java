@@ -104,8 +104,11 @@ class DeployedQueriesTest {
             cluster.node("a").getJson("/api/v1/watch?since=" + since).expect(200);
             cluster.time.passUntilAsserted(() -> {
                 Map<String, Set<String>> scraped = ScrapedCluster.labels(cluster);
-                // These metrics have samples only beside a Eureka server.
-                MetricPage.of(List.of(new EurekaMetrics(EurekaReport.NONE)))
+                // These metrics have samples only beside a Eureka server, or in an outage.
+                var node = cluster.node("a").node;
+                MetricPage.of(List.of(
+                                new EurekaMetrics(EurekaReport.NONE),
+                                new VerdictMetrics(node.verdicts(), node.reader())))
                         .metrics()
                         .forEach(metric -> scraped.put(metric.name(), Set.copyOf(metric.labels())));
                 assertThat(queries)

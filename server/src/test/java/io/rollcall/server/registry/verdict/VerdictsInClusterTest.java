@@ -7,6 +7,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
@@ -63,6 +64,9 @@ class VerdictsInClusterTest {
         assertEverywhere("UNAVAILABLE");
         assertThat(Instant.parse(at("c").document().path("since").asText()))
                 .isBetween(since.minusSeconds(2), since.plusSeconds(2));
+        assertThat(CommandRun.at(cluster.node("c"), "why", "orders").out())
+                .contains("Search the nodes' logs")
+                .doesNotContain("Check the name");
     }
 
     @Test

@@ -87,6 +87,8 @@ class VerdictsTest {
         node.holdTen();
         assertThat(node.json("/api/v1/applications/HELD/verdict").toString())
                 .contains("UNAVAILABLE", "\"up\":0", " held");
+        assertThat(node.get("/metrics").text())
+                .containsPattern("registry_application_held_instances.application=.HELD.* [1-9]");
     }
 
     @Test

@@ -63,7 +63,7 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
         see("#demo");
 
         node.node.part(PagePart.class).markAsDemo(Optional::empty);
-        see("#demo", "This is a demo. Its services are samples.");
+        see("#demo", "This is a demo. Its services are samples. Their failures are staged.");
 
         node.node.part(PagePart.class).markAsDemo(() -> Optional.of("Staged outage: zone-a is cut off."));
         see("#demo", "This is a demo. Staged outage: zone-a is cut off.");

@@ -53,7 +53,8 @@ export function Notices({ world, failure, isDemo }) {
   return h("div", { class: "notices" },
     failure && h(Disconnected, { world, failure }),
     isDemo && h("p", { id: "demo", class: "notice info" }, h("span", null,
-      h("b", null, "This is a demo. "), outages.length > 0 ? outages.join(" ") : "Its services are samples.")),
+      h("b", null, "This is a demo. "),
+      outages.length > 0 ? outages.join(" ") : "Its services are samples. Their failures are staged.")),
     problems.length > 0 && h("p", { id: "problem", class: `notice ${problems[0].tone}` },
       h("span", null, problems.slice(0, MOST_PROBLEMS).map(({ what }) => printable(what)).join(" ")),
       h("a", { href: link({ view: "cluster" }) }, more > 0 ? `${more} more` : "Details")));
