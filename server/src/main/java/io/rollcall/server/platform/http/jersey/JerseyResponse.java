@@ -125,7 +125,6 @@ final class JerseyResponse implements ContainerResponseWriter {
             return OutputStream.nullOutputStream();
         }
         if (!connection.isOpen()) {
-            // Jersey would log the failed write with a stack trace.
             return OutputStream.nullOutputStream();
         }
         // The answer is small, or as large as its request. With a limit on the queue, Grizzly would block this thread
@@ -139,7 +138,7 @@ final class JerseyResponse implements ContainerResponseWriter {
                 response.addHeader(header.getKey(), value);
             }
         }
-        return response.getOutputStream();
+        return new ClientStream(response.getOutputStream(), connection);
     }
 
     /** Claims the answer for this thread. Returns false if the request has ended or the client is gone. */
