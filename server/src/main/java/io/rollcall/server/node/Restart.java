@@ -27,10 +27,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class Restart {
     private static final Duration POLL = Duration.ofMillis(50);
+
+    /** How long a node asks the source of its copy again. Nodes that start together often answer late. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private static final Duration RETRY = Duration.ofMillis(500);
     private static final PeerQuestion<PeerQuestion.None, Knowledge> QUESTION =
             PeerQuestion.withoutParameters("knows-registry", TextCodec.ofNames(Knowledge.class));
 
-    /** What a node tells a starting peer. A missing answer counts as {@link #KNOWS}. */
+    /** What a node tells a starting peer. */
     private enum Knowledge {
         KNOWS,
         /** The node has lately had its first start, and no peer knew the registry. */
@@ -92,7 +97,7 @@ final class Restart {
                     file, new ListFile.Address(node.port(), node.config().needsTls()), node.core(), grace, loop);
         }
         if (!settled) {
-            when(node.core().replica()::isSynced, this::askPeers);
+            when(node.core().replica()::isSynced, () -> askPeers(loop.nanos() + PATIENCE.toNanos()));
         } else if (grace.isInNetwork()) {
             // Without files, any start may be a restart. The time begins again once the node answers reads.
             assumeEarlierClients();
@@ -115,21 +120,42 @@ final class Restart {
         }
     }
 
-    private void askPeers() {
+    private void askPeers(long deadlineNanos) {
         if (node.config().get(Keys.PEERS).isEmpty()) {
             when(hasAllElse, this::settle);
             return;
         }
         node.peers().questions().ask(QUESTION, PeerQuestion.None.NONE, loop::execute, answers -> {
-            knowledge = judge(answers.byNode());
+            Map<String, Knowledge> said = answers.byNode();
+            if (isCopyInDoubt(said)) {
+                if (loop.nanos() - deadlineNanos < 0) {
+                    loop.after(RETRY, () -> askPeers(deadlineNanos));
+                    return;
+                }
+                // Even a node with a new disk cannot tell then that the cluster is new.
+                when(hasAllElse, this::assumeEarlierClients);
+            }
+            knowledge = judge(said);
             when(hasAllElse, this::settle);
         });
     }
 
+    /** A copy alone proves nothing: a peer that has restarted too sends none of its remembered instances. */
+    private boolean isCopyInDoubt(Map<String, Knowledge> said) {
+        return !said.containsValue(Knowledge.KNOWS)
+                && node.peers()
+                        .copiedFrom()
+                        .filter(source -> !said.containsKey(source))
+                        .isPresent();
+    }
+
+    /** If the source is silent, any peer that knows the registry stands in for it. */
     private Knowledge judge(Map<String, Knowledge> said) {
         boolean sourceKnows = node.peers()
                 .copiedFrom()
-                .filter(source -> said.getOrDefault(source, Knowledge.KNOWS) == Knowledge.KNOWS)
+                .filter(source -> said.containsKey(source)
+                        ? said.get(source) == Knowledge.KNOWS
+                        : said.containsValue(Knowledge.KNOWS))
                 .isPresent();
         if (sourceKnows) {
             return Knowledge.KNOWS;

@@ -27,6 +27,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.PortUnreachableException;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +121,48 @@ class ClusterRestartTest {
 
         assertThat(listed(a)).isEqualTo(listed(b)).containsExactly("one OUT_OF_SERVICE");
         assertThat(a.replica.lastList().rememberedCount()).isZero();
+    }
+
+    /** Starts b, whose calls time out from the moment that it has copied the registry of a. */
+    private LocalNode beginAndLoseTheSource() {
+        cluster.observeRequests((kind, request) -> {
+            if (new String(request, StandardCharsets.ISO_8859_1).contains("knows-registry")) {
+                cluster.blockCalls(cluster.member("b"), cluster.member("a"));
+            }
+        });
+        LocalNode b = begin("b");
+        time.passUntil(() -> !cluster.callEachOther(cluster.member("a"), cluster.member("b")));
+        cluster.observeRequests((kind, request) -> {});
+        return b;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 20})
+    void a_restarted_peer_that_falls_silent_after_the_copy_does_not_count(int silentSeconds) {
+        startAndStopBoth();
+        start("a");
+        LocalNode b = beginAndLoseTheSource();
+        time.pass(ofSeconds(silentSeconds));
+        cluster.heal();
+        time.passUntil(b.node::mayBeRead);
+
+        assertThat(listed(b)).containsExactly("one OUT_OF_SERVICE", "two UP");
+    }
+
+    @Test
+    void a_node_asks_a_silent_peer_again_before_it_uses_an_outdated_list() {
+        List<LocalNode> both = startBoth();
+        stop(both.get(1));
+        both.get(0).cancel(ONE);
+        both.get(0).cancel(new InstanceKey("SHOP", "two"));
+        // No tombstone is left then.
+        time.pass(ofMinutes(16));
+        LocalNode b = beginAndLoseTheSource();
+        time.pass(ofSeconds(3));
+        cluster.heal();
+        time.passUntil(b.node::mayBeRead);
+
+        assertThat(listed(b)).isEmpty();
     }
 
     @Test
