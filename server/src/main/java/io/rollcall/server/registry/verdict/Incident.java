@@ -19,6 +19,9 @@ final class Incident {
     /** A found caller counts for some searches, so that one lost message between nodes ends no outage. */
     static final Duration CALLER_KEPT = Verdicts.REVIEW_INTERVAL.multipliedBy(3);
 
+    /** How long a node repeats an absence that its peers may not know, because they can miss messages. */
+    private static final Duration ANNOUNCED = Duration.ofMinutes(10);
+
     private static final int MOST_ALIASES = 16;
 
     /** This object with its empty collections and its entries in {@link Incidents}, without the characters. */
@@ -37,6 +40,7 @@ final class Incident {
     private long absentAt;
     private long keptUntil;
     private long askedUntil;
+    private long announcedUntil;
     private long crashedUntil;
     private String crashedId = "";
 
@@ -49,6 +53,7 @@ final class Incident {
         this.application = application;
         ownBytes = BYTES + 2L * application.text().length();
         askedUntil = now;
+        announcedUntil = now;
         crashedUntil = now;
     }
 
@@ -84,6 +89,15 @@ final class Incident {
                 crashedUntil,
                 Duration.ofNanos(Math.min(CRASH_KEPT.toNanos(), absentAt + Outages.KEPT.toNanos() - now)),
                 now);
+    }
+
+    /** A remembered instance has left. It was never replicated, so a peer may not know the application. */
+    void announce(long now) {
+        announcedUntil = now + ANNOUNCED.toNanos();
+    }
+
+    Optional<Absence> announcement(long now) {
+        return announcedUntil - now > 0 ? absence(now) : Optional.empty();
     }
 
     void asked(long now) {

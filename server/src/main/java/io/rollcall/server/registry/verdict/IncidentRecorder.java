@@ -63,6 +63,8 @@ final class IncidentRecorder implements InstanceEventListener {
                         application.shown(), instance.encoded().secureVips()));
                 if (isPersistent) {
                     incident.failures.forget(id);
+                } else if (instance.kind() == InstanceKind.REMEMBERED) {
+                    incident.announce(now);
                 }
             } else {
                 listed(incident, id, instance.status(), now);

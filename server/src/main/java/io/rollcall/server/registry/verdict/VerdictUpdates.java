@@ -87,15 +87,19 @@ public final class VerdictUpdates {
         due.forEach(application -> examine(application, now));
         log.flush(incidents::has);
 
-        Set<StoredName> asked = findCallers(
-                absences(due, now).stream()
-                        .filter(absence -> isReview || absence.length().isZero())
-                        .toList(),
-                now);
+        List<Absence> searched = absences(due, now).stream()
+                .filter(absence -> isReview || absence.length().isZero())
+                .toList();
+        Set<Absence> told = new LinkedHashSet<>(absences(findCallers(searched, now), now));
+        for (Absence absence : searched) {
+            incidents
+                    .read(absence.application(), incident -> incident.announcement(now))
+                    .ifPresent(told::add);
+        }
         List<InstanceKey> fresh = cleanEnds.within(FRESH, now);
         hasSeenAll = true;
         isWaiting = !log.waiting().isEmpty() || !fresh.isEmpty();
-        return new OutageNews(absences(asked, now), isReview ? cleanEnds.all(now) : fresh);
+        return new OutageNews(List.copyOf(told), isReview ? cleanEnds.all(now) : fresh);
     }
 
     /** Returns the applications whose outage goes on because of a client of this node. */

@@ -168,6 +168,31 @@ class VerdictsInClusterTest {
     }
 
     @Test
+    void a_caller_counts_at_a_node_that_never_listed_the_remembered_instance_and_missed_its_end() {
+        InstanceKey key = cluster.node("a").register("ORDERS", "1");
+        at("a").pass(20);
+        cluster.members().forEach(VirtualNode::kill);
+        cluster.member("c").replaceDisk();
+        cluster.start();
+        at("a").pass(60);
+        assertThat(cluster.node("c").registry.registered(key)).isNull();
+        cluster.isolate(cluster.member("c"));
+        at("a").pass(60);
+        cluster.heal();
+        at("a").pass(30);
+        assertEverywhere(Scene.NONE);
+
+        at("c").ask();
+        assertEverywhere("UNAVAILABLE");
+
+        at("a").pass(600);
+        LongAdder questions = new LongAdder();
+        cluster.observeRequests((kind, request) -> questions.add(kind == PeerRequest.Kind.INQUIRY ? 1 : 0));
+        at("a").pass(30);
+        assertThat(questions.sum()).isZero();
+    }
+
+    @Test
     void a_failover_to_a_remote_has_its_own_kind_and_copies_have_no_series() {
         try (LocalNode west = new LocalNode()) {
             west.register("ORDERS", "w");
