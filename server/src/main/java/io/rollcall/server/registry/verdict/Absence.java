@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * An application without a living instance, as one node tells it to another.
+ * An application without a living instance, as one node sends it to another.
  *
  * @param aliases in upper case
  * @param length the time since it lost the last one

@@ -9,7 +9,7 @@ import java.util.function.LongPredicate;
 
 /**
  * The instances that this node has lately removed for a closed Nacos connection, or for a Eureka server's cancel. Their
- * tombstones equal those of an expiry, so the peers must be told. Thread-safe.
+ * tombstones equal those of an expiry, so the peers must be notified. Thread-safe.
  */
 final class CleanEnds {
     /** Long enough for some repetitions, because a message may get lost or overtake its tombstone. */

@@ -24,7 +24,7 @@ record Facts(Census census, Past past, @Nullable Namespace fallback, boolean isC
         static final Past NONE = new Past(0, List.of(), false, false);
     }
 
-    /** Empty for an application that is gone and that nobody misses. */
+    /** Empty for an application that is gone and that no caller asks for. */
     Optional<VerdictKind> verdict() {
         boolean hasFailures = census.held() + census.down() > 0;
         if (census.living() == 0) {

@@ -80,7 +80,7 @@ public final class Verdicts {
                 publisher::nanos);
     }
 
-    /** Empty if callers get no instance of the application, and nobody misses it. */
+    /** Empty if callers get no instance of the application, and none asks for it. */
     public Optional<ApplicationVerdict> of(StoredName application) {
         if (!isReady()) {
             return Optional.empty();

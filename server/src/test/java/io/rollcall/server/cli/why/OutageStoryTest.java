@@ -51,7 +51,7 @@ class OutageStoryTest {
     }
 
     @Test
-    void a_lost_host_is_told_with_verdict_addresses_neighbors_and_callers() {
+    void why_shows_verdict_addresses_neighbors_and_callers_of_a_lost_host() {
         node.register(on(1, "east", "PAY", "p-1"));
         node.register(on(1, "east", "PAY", "p-2"));
         node.register(on(1, "east", "MAIL", "m-1"));

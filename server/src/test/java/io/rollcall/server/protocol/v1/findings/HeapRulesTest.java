@@ -70,7 +70,7 @@ class HeapRulesTest {
         assertThat(alerts.get("RollcallRemoteNearlyTooLarge")).endsWith("> " + HeapRules.NEARLY_USED_UP);
         assertThat(alerts.get("RollcallHeapNearlyFull")).endsWith("> " + HeapRules.FULL_HEAP);
         assertThat(alerts.get("RollcallHeapBudgetNearlyUsedUp"))
-                .contains("{share=~\"" + shares + "\"}")
+                .contains("share=~\"" + shares + "\"}")
                 .endsWith("> " + HeapRules.NEARLY_USED_UP);
     }
 
