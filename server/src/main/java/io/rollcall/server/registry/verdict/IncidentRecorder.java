@@ -99,10 +99,10 @@ final class IncidentRecorder implements InstanceEventListener {
 
     @Override
     public void replaced(@Nullable RegistryRecord before, @Nullable RegistryRecord now) {
-        if (before instanceof InstanceRecord old && old.isLive() && isRecording.getAsBoolean()) {
+        if (before instanceof InstanceRecord old && old.isLive()) {
             if (now instanceof InstanceRecord next && next.isLive()) {
                 registeredAgain(old, next);
-            } else {
+            } else if (isRecording.getAsBoolean()) {
                 ended(old.key(), (InstanceRecord) now);
             }
         }
@@ -112,7 +112,8 @@ final class IncidentRecorder implements InstanceEventListener {
     /** A process that restarts within its lease goes from UP to STARTING. */
     private void registeredAgain(InstanceRecord old, InstanceRecord next) {
         if (next.requireEncoded().status() == InstanceStatus.STARTING
-                && old.requireEncoded().status() == InstanceStatus.UP) {
+                && old.requireEncoded().status() == InstanceStatus.UP
+                && isRecording.getAsBoolean()) {
             long now = nanos.getAsLong();
             incidents.open(
                     StoredName.of(old.key()),
