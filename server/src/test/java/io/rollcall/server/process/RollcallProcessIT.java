@@ -42,6 +42,8 @@ class RollcallProcessIT {
         assertThat(Files.readAllLines(folder.resolve("classes.log")))
                 .filteredOn(line ->
                         line.matches(".*] (org.xbill|io.rollcall.server.(protocol.(dns|consul)|registry.routing)).*"))
+                // The verdicts need Services for aliases.
+                .filteredOn(line -> !line.contains("routing.Services"))
                 .isNotEmpty()
                 .allMatch(line -> line.matches(".*] \\S+\\.(Dns|Consul)Feature\\b.*"));
     }
