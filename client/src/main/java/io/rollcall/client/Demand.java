@@ -130,7 +130,7 @@ final class Demand {
         return !urgent.isEmpty();
     }
 
-    /** Notes a look-up, and returns its wait. Takes a lock only for a new name. */
+    /** Notes a look-up, and returns its wait. Takes a lock only for a new or overdue name. */
     CompletableFuture<Void> lookUp(String name, RegistryCache.Known known) {
         CompletableFuture<Void> wait = waits.getOrDefault(name, waitForRest);
         if (wait == null && isOnDemand && LookUpScope.isName(name)) {
@@ -147,7 +147,7 @@ final class Demand {
             return NO_WAIT;
         }
         if (wait.isDone()) {
-            if (!overdue.isEmpty() && !known.directory().serves(name)) {
+            if (overdue.containsKey(name) && !known.directory().serves(name)) {
                 retry(name);
             }
             return NO_WAIT;

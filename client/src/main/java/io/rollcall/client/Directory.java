@@ -89,10 +89,14 @@ public final class Directory {
     /** Applies a delta. Returns this directory if the delta contains nothing new, as most do. */
     Directory with(Applications delta) {
         return with(delta.instances()
-                .map(change -> change.registration().action() == ActionType.DELETED
-                        ? new InstanceUpdate.Gone(change.key())
-                        : new InstanceUpdate.Shown(change))
+                .map(change -> update(change.registration().action(), change))
                 .toList());
+    }
+
+    private static InstanceUpdate update(ActionType action, RegisteredInstance instance) {
+        return action == ActionType.DELETED
+                ? new InstanceUpdate.Gone(instance.key())
+                : new InstanceUpdate.Shown(instance);
     }
 
     Directory with(List<? extends InstanceUpdate> updates) {
@@ -129,9 +133,7 @@ public final class Directory {
     Directory withPart(Predicate<Instance> part, Directory source) {
         return with(source.changesSince(this).stream()
                 .filter(change -> part.test(change.instance().instance()))
-                .map(change -> change.action() == ActionType.DELETED
-                        ? new InstanceUpdate.Gone(change.instance().key())
-                        : new InstanceUpdate.Shown(change.instance()))
+                .map(change -> update(change.action(), change.instance()))
                 .toList());
     }
 
