@@ -57,6 +57,7 @@
     <woodstox.version>7.2.2</woodstox.version>
     <caffeine.version>3.3.1</caffeine.version>
     <dnsjava.version>3.7.1</dnsjava.version>
+    <nimbus.version>10.10</nimbus.version>
     <!-- Preact 10.28.0 loses rows of a table. -->
     <preact.version>10.26.4</preact.version>
     <uplot.version>1.6.30</uplot.version>
@@ -279,6 +280,11 @@
         <groupId>com.fasterxml.woodstox</groupId>
         <artifactId>woodstox-core</artifactId>
         <version>${woodstox.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${nimbus.version}</version>
       </dependency>
       <dependency>
         <groupId>dnsjava</groupId>

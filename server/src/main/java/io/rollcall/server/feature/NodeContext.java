@@ -10,6 +10,7 @@ import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.http.HttpPorts;
 import io.rollcall.server.platform.http.NodeState;
+import io.rollcall.server.platform.issuers.Issuers;
 import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.tls.CertificateWarnings;
@@ -71,6 +72,9 @@ public interface NodeContext extends NodeState {
     default @Nullable AccessControl access() {
         return http().access();
     }
+
+    /** Empty on a node without the setting {@code issuers}. */
+    Optional<Issuers> issuers();
 
     TlsFiles tls();
 

@@ -27,6 +27,7 @@ import io.rollcall.server.platform.http.connections.Connections;
 import io.rollcall.server.platform.http.route.RequestTimes;
 import io.rollcall.server.platform.http.route.Route;
 import io.rollcall.server.platform.http.workers.Workers;
+import io.rollcall.server.platform.issuers.Issuers;
 import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.platform.tls.CertificateNames;
 import io.rollcall.server.platform.tls.CertificateWarnings;
@@ -69,6 +70,7 @@ public final class Node implements NodeContext, AutoCloseable {
     private final ReceiptRelay receipts;
     private final OwnStanding standing;
     private final TlsFiles tls;
+    private final Optional<Issuers> issuers;
     private final CertificateWarnings certificates;
     private final HttpPorts http;
     private final Persistence persistence;
@@ -135,6 +137,7 @@ public final class Node implements NodeContext, AutoCloseable {
                 Keys.RAFT_CERTIFICATES_FILE, () -> persistence.certificates().chain());
         certificates.follow(
                 Keys.RAFT_TRUSTED_FILE, () -> persistence.certificates().authorities());
+        issuers = Issuers.open(config, environment);
         http = new HttpPorts(
                 config,
                 environment.httpTuning(),
@@ -213,6 +216,7 @@ public final class Node implements NodeContext, AutoCloseable {
     }
 
     private void listen() throws IOException {
+        issuers.ifPresent(Issuers::start);
         Optional.ofNullable(access()).ifPresent(AccessControl::start);
         try {
             server.start();
@@ -385,6 +389,11 @@ public final class Node implements NodeContext, AutoCloseable {
     @Override
     public OwnStanding standing() {
         return standing;
+    }
+
+    @Override
+    public Optional<Issuers> issuers() {
+        return issuers;
     }
 
     @Override

@@ -37,6 +37,7 @@ class RollcallProcessIT {
                         "nacos.http.",
                         "nacos.naming.",
                         "NettyServerBuilder",
+                        " com.nimbusds.",
                         " io.grpc.",
                         " com.google.common.");
         assertThat(Files.readAllLines(folder.resolve("classes.log")))

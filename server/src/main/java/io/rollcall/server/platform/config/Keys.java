@@ -7,6 +7,8 @@ import io.rollcall.replication.ReplicatorSettings;
 import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.server.platform.config.checks.CheckRules;
 import io.rollcall.server.platform.config.rules.AddressRules;
+import io.rollcall.server.platform.config.rules.Issuer;
+import io.rollcall.server.platform.config.rules.IssuerSyntax;
 import io.rollcall.server.platform.discovery.AddressForm;
 import io.rollcall.server.platform.discovery.PeerSource;
 import io.rollcall.server.platform.network.AllowList;
@@ -66,6 +68,13 @@ public final class Keys {
             "access.strict-vips",
             false,
             "Whether a login with the role `register` may use only virtual addresses that match its patterns."));
+    public static final Key<List<Issuer>> ISSUERS = add(Key.parts(
+            "issuers",
+            "",
+            IssuerSyntax.FORM,
+            "Providers whose tokens the conditions of the access file can match. See docs/identity.md.",
+            Key.Kind.ENTRIES,
+            IssuerSyntax::parse));
     public static final Key<Optional<Path>> TLS_KEY_FILE =
             file("tls.key-file", "This node's private key (PEM, unencrypted). Turns TLS on.");
     public static final Key<Optional<Path>> TLS_CERTIFICATES_FILE = file(

@@ -9,11 +9,12 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The paths in the value of a key: the whole value, the {@code file:} entries of peers, or the files of remotes. */
+/** The paths in the value of a key: the whole value, the {@code file:} entries of peers, or the files in options. */
 final class NamedPaths {
     private static final Pattern PEER_FILE = Pattern.compile("(?i)((?:^|,)\\s*file:(?://)?)([^,]*[^,\\s])");
 
-    private static final Pattern OPTION_FILE = Pattern.compile("(?i)([\\s,](?:credentials|trusted)-file=)([^\\s,;]+)");
+    private static final Pattern OPTION_FILE =
+            Pattern.compile("(?i)([\\s,](?:(?:credentials|trusted|token|secret)-file=|keys=(?!\\w+://)))([^\\s,;]+)");
 
     private NamedPaths() {}
 

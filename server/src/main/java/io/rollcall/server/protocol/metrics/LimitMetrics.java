@@ -7,6 +7,7 @@ import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.KeyTable;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.HttpPorts;
+import io.rollcall.server.platform.issuers.Issuers;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;
@@ -55,6 +56,7 @@ record LimitMetrics(NodeContext node) implements MetricGroup {
                 .add(node.registry().addresses().refusals());
         page.counter("registry_tls_handshakes_failed_total", "TLS handshakes with clients that failed")
                 .add(node.http().connections().counters().getOrDefault("tlsHandshakesFailed", 0L));
+        Issuers.metrics(node.issuers(), page);
         AccessControl access = node.access();
         page.gauge("registry_access_file_error", "1 while the access file has an error and an older version is in use")
                 .add(access != null && access.warning().isPresent() ? 1 : 0);

@@ -21,6 +21,7 @@ import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.platform.issuers.Issuers;
 import io.rollcall.server.platform.logging.StandardStreams;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
@@ -135,6 +136,7 @@ public record ClusterResource(NodeContext node) {
         if (access != null) {
             access.warning().ifPresent(warnings::add);
         }
+        node.issuers().map(Issuers::warnings).ifPresent(warnings::addAll);
         node.lastListWarning().ifPresent(warnings::add);
         return warnings;
     }

@@ -3,6 +3,7 @@ package io.rollcall.server.registry.restart;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.replica.state.SavedInstance;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.NodeFiles;
 import io.rollcall.server.platform.files.PrivateFile;
 import io.rollcall.server.registry.restart.ListFormat.Entry;
 import io.rollcall.server.registry.restart.ListFormat.Header;

@@ -2,6 +2,7 @@ package io.rollcall.server.registry.restart;
 
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.config.NodeFiles;
 import io.rollcall.server.platform.files.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,0 +1,66 @@
+package io.rollcall.server.platform.config.rules;
+
+import io.rollcall.server.platform.network.IpLiteral;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One entry of the setting {@code issuers}.
+ *
+ * @param name the source in conditions and in the history
+ * @param url the exact value of the claim {@code iss}
+ * @param audience also the client id of a sign-in
+ * @param nameClaim the claim that names the caller
+ * @param keysUrl replaces discovery, as {@code keysFile} does; at most one of them is present
+ * @param tokenFile has the Bearer token for discovery and keys
+ * @param grace zero for none
+ */
+public record Issuer(
+        String name,
+        String url,
+        String audience,
+        String nameClaim,
+        Optional<URI> keysUrl,
+        Optional<Path> keysFile,
+        Optional<Path> trustedFile,
+        Optional<Path> tokenFile,
+        Duration grace,
+        Optional<SignIn> signIn) {
+
+    /**
+     * How people sign in at an issuer.
+     *
+     * @param life how long a login lasts
+     * @param scopes always with {@code openid}
+     */
+    public record SignIn(Duration life, Optional<Path> secretFile, List<String> scopes) {}
+
+    /**
+     * Parses a URL of a provider. Whoever can change its answers can log in as anybody, so it needs https or loopback.
+     *
+     * @param what names the URL in the message of the {@link IllegalArgumentException}
+     */
+    public static URI secureUrl(String what, String text) {
+        URI url;
+        try {
+            url = new URI(text);
+        } catch (URISyntaxException wrong) {
+            throw new IllegalArgumentException(what + " is malformed: " + wrong.getReason());
+        }
+        if (url.getHost() == null || url.getRawUserInfo() != null || url.getRawFragment() != null) {
+            throw new IllegalArgumentException(what + " needs a host, and must have no user or fragment");
+        }
+        boolean isLoopback = IpLiteral.ofHost(url.getHost())
+                .filter(InetAddress::isLoopbackAddress)
+                .isPresent();
+        if (!"https".equals(url.getScheme()) && !(isLoopback && "http".equals(url.getScheme()))) {
+            throw new IllegalArgumentException(what + " must begin with https://, or with http:// on loopback");
+        }
+        return url;
+    }
+}

@@ -1,0 +1,86 @@
+package io.rollcall.server.platform.issuers;
+
+import io.rollcall.client.loop.Loop;
+import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.measurement.Metric;
+import io.rollcall.server.platform.measurement.MetricPage;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAdder;
+
+/** The issuers that a node trusts. A node without the setting has no instance, and loads no JWT library. Thread-safe. */
+public final class Issuers {
+    private final List<IssuerKeys> all;
+    private final TokenChecks checks;
+    private final LongAdder valid = new LongAdder();
+    private final LongAdder invalid = new LongAdder();
+    private final LongAdder undecided = new LongAdder();
+
+    private Issuers(Config config, Environment environment) {
+        Loop loop = environment.loop("tokens");
+        all = config.get(Keys.ISSUERS).stream()
+                .map(issuer -> new IssuerKeys(
+                        issuer, new Provider(issuer, environment, loop), new SavedKeys(config, issuer), loop))
+                .toList();
+        checks = new TokenChecks(new TokenRules(all, environment.wall()), loop);
+    }
+
+    /** Returns empty without the setting. Throws {@link InvalidConfigException} if a file is unusable. */
+    public static Optional<Issuers> open(Config config, Environment environment) {
+        return config.get(Keys.ISSUERS).isEmpty() ? Optional.empty() : Optional.of(new Issuers(config, environment));
+    }
+
+    /** Begins to fetch keys, and does not wait for them. Call it before the first check. */
+    public void start() {
+        all.forEach(IssuerKeys::start);
+    }
+
+    /** The issuer at which people sign in. */
+    public Optional<IssuerKeys> signIn() {
+        return all.stream().filter(each -> each.issuer().signIn().isPresent()).findFirst();
+    }
+
+    /** Checks a JWT of any issuer. What follows the result must not block, because it runs on the thread of all checks. */
+    public CompletableFuture<TokenResult> check(String token, InetAddress sender) {
+        return checks.check(token, sender).thenApply(this::counted);
+    }
+
+    private TokenResult counted(TokenResult result) {
+        if (result instanceof TokenResult.Valid) {
+            valid.increment();
+        } else if (result instanceof TokenResult.Invalid) {
+            invalid.increment();
+        } else {
+            undecided.increment();
+        }
+        return result;
+    }
+
+    /** One sentence for each issuer whose keys the node cannot fetch or save. */
+    public List<String> warnings() {
+        return all.stream().flatMap(IssuerKeys::warnings).toList();
+    }
+
+    /** Adds the metrics, which have no samples on a node without issuers. */
+    public static void metrics(Optional<Issuers> issuers, MetricPage page) {
+        Metric up = page.gauge("registry_issuer_up", "0 if the last fetch of an issuer's keys failed", "issuer");
+        Metric keys = page.gauge("registry_issuer_keys", "Signing keys of an issuer that the node has", "issuer");
+        Metric checks = page.counter(
+                "registry_token_checks_total",
+                "Checks of JWTs that the node did not remember: valid, invalid or undecided",
+                "result");
+        issuers.ifPresent(own -> {
+            for (IssuerKeys each : own.all) {
+                up.add(each.failure().isEmpty() ? 1 : 0, each.issuer().name());
+                keys.add(each.keys().size(), each.issuer().name());
+            }
+            checks.add(own.valid.sum(), "valid")
+                    .add(own.invalid.sum(), "invalid")
+                    .add(own.undecided.sum(), "undecided");
+        });
+    }
+}

@@ -1,0 +1,40 @@
+package io.rollcall.server.platform.issuers;
+
+import java.net.InetAddress;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Limits the bytes of tokens that wait. An address may hold no more than remains free, so a flood from a few addresses
+ * leaves room for the others. Thread-safe.
+ */
+final class WaitingTokens {
+    static final int MAX_BYTES = 4 << 20;
+
+    /** The task, the futures and the parsed request of a token. */
+    private static final int OVERHEAD_BYTES = 2_048;
+
+    private final Map<InetAddress, Integer> heldBytes = new HashMap<>();
+    private int freeBytes = MAX_BYTES;
+
+    /** Returns false if there is no room. Otherwise the caller must call {@link #remove}. */
+    synchronized boolean add(String token, InetAddress sender) {
+        int held = heldBytes.getOrDefault(sender, 0) + bytes(token);
+        if (held > freeBytes) {
+            return false;
+        }
+        heldBytes.put(sender, held);
+        freeBytes -= bytes(token);
+        return true;
+    }
+
+    synchronized void remove(String token, InetAddress sender) {
+        freeBytes += bytes(token);
+        heldBytes.computeIfPresent(sender, (address, held) -> held == bytes(token) ? null : held - bytes(token));
+    }
+
+    /** The request has a second copy of the token. */
+    private static int bytes(String token) {
+        return OVERHEAD_BYTES + 2 * token.length();
+    }
+}
