@@ -24,13 +24,30 @@ public record ClientSettings(
         @Nullable Instance instance,
         LookUp lookUp,
         Calls calls,
-        String namespace) {
+        String namespace,
+        Login login) {
 
     public ClientSettings {
         servers = checked(servers, namespace);
+        if (login.keyFile() != null
+                && servers.stream()
+                        .noneMatch(server -> server.base().getScheme().equals("https"))) {
+            throw new IllegalArgumentException("a client certificate needs https, but the servers are " + servers);
+        }
         if (instance != null) {
             instance.key().requireAddressable();
         }
+    }
+
+    /** Creates settings without a token or certificate. */
+    public ClientSettings(
+            List<ServerAddress> servers,
+            String zone,
+            @Nullable Instance instance,
+            LookUp lookUp,
+            Calls calls,
+            String namespace) {
+        this(servers, zone, instance, lookUp, calls, namespace, Login.NONE);
     }
 
     /** Creates settings without a namespace. */
@@ -148,6 +165,19 @@ public record ClientSettings(
         }
     }
 
+    /** The files with which the client proves who it is; null for those that it does not have. */
+    public record Login(@Nullable Path tokenFile, @Nullable Path keyFile, @Nullable Path certificatesFile) {
+        /** Neither a token nor a certificate. */
+        public static final Login NONE = new Login(null, null, null);
+
+        public Login {
+            if ((keyFile == null) != (certificatesFile == null)) {
+                throw new IllegalArgumentException(
+                        "a client certificate needs both a key file and a certificates file");
+            }
+        }
+    }
+
     static void requirePositive(String what, Duration duration) {
         if (duration.isNegative() || duration.isZero()) {
             throw new IllegalArgumentException(what + " " + duration + " is not more than zero");
@@ -185,6 +215,7 @@ public record ClientSettings(
         private Backoff quarantine = new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(5));
         private Backoff retry = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
         private @Nullable Path trusted;
+        private Login login = Login.NONE;
 
         private Builder() {}
 
@@ -353,6 +384,27 @@ public record ClientSettings(
             return this;
         }
 
+        /**
+         * Sets the file with a Bearer token for all servers whose URL has no password. The client reads the file before
+         * each request, so another program can renew it. Default: none.
+         */
+        public Builder token(Path file) {
+            this.login = new Login(file, login.keyFile(), login.certificatesFile());
+            return this;
+        }
+
+        /**
+         * Sets the client certificate for https servers. The client reads both PEM files before each request, and uses
+         * a renewed pair once key and certificate match. Default: none.
+         *
+         * @param keyFile a private key without a password
+         * @param certificatesFile its certificate, and those that lead up to the authority; may be the same file
+         */
+        public Builder certificate(Path keyFile, Path certificatesFile) {
+            this.login = new Login(login.tokenFile(), keyFile, certificatesFile);
+            return this;
+        }
+
         /** Sets how long a failed server is avoided. Default: 5 s to 5 min. */
         public Builder quarantine(Backoff backoff) {
             this.quarantine = backoff;
@@ -393,7 +445,8 @@ public record ClientSettings(
                             maxBodyBytes,
                             new LookUpScope(applications, firstLookUp, caller)),
                     new Calls(connectTimeout, requestTimeout, fetchTimeout, closeTimeout, quarantine, retry, trusted),
-                    namespace);
+                    namespace,
+                    login);
         }
     }
 }

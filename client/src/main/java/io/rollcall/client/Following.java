@@ -242,7 +242,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
         if (before == null || !before.server().equals(watch.server())) {
             log.info("watching server {}", watch.server());
         }
-        servers.found();
+        servers.found(watch.server());
         loader.watched(watch.server(), watch.stream.age());
         polling.cancel();
         poller.pause();
@@ -255,10 +255,12 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
     @Override
     public void refused(RegistryWatch watch, WatchSignal.Refused refusal) {
         int status = refusal.status();
+        // A token or certificate may be renewed late. A secured Eureka server refuses every watch in the same way.
+        boolean loginEnded = (status == 401 || status == 403) && servers.hasServed(watch.server());
         if (status == 400 && watch.state.isKnown()) {
             log.info("server {} rejected the token, restarting the watch with a snapshot", watch.server());
             watch.state.discard();
-        } else if (status == 429 || (status >= 500 && status != 501)) {
+        } else if (loginEnded || status == 429 || (status >= 500 && status != 501)) {
             noteFailure(watch, "status " + status, Objects.requireNonNullElse(refusal.retryAfter(), Duration.ZERO));
         } else {
             log.debug("server {} does not support watches: it answered {}", watch.server(), status);

@@ -123,6 +123,21 @@ class WatchTest {
     }
 
     @Test
+    void a_watch_resumes_soon_after_a_token_that_was_renewed_late() {
+        ClientRig rig = rig("a");
+        ScriptedServers.Watch watch = only(rig, snapshot("t1", ONE));
+        rig.servers.answerWatches("a", new WatchSignal.Refused(401, null));
+        watch.sends(new WatchSignal.Bye("the token has expired"));
+        rig.advance(Duration.ofSeconds(2));
+        assertThat(rig.servers.takeWatches()).isNotEmpty();
+
+        rig.servers.answerWatches("a", OPENED);
+        rig.advance(Duration.ofSeconds(10));
+        only(rig, snapshot("t2", ONE));
+        assertThat(rig.client.isWatching()).isTrue();
+    }
+
+    @Test
     void a_server_without_watches_is_polled_and_rarely_asked_again() {
         ClientRig rig = ClientRig.listing(ONE);
         for (WatchSignal none : List.of(

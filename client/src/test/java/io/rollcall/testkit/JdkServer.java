@@ -2,6 +2,8 @@ package io.rollcall.testkit;
 
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -18,7 +20,27 @@ public final class JdkServer implements AutoCloseable {
     private final HttpServer http;
 
     public JdkServer(HttpHandler handler) throws IOException {
-        http = HttpServer.create(Ports.loopback(0), 0);
+        this(HttpServer::create, handler);
+    }
+
+    /** Starts a server for https. */
+    public JdkServer(HttpsConfigurator tls, HttpHandler handler) throws IOException {
+        this(
+                () -> {
+                    HttpsServer https = HttpsServer.create();
+                    https.setHttpsConfigurator(tls);
+                    return https;
+                },
+                handler);
+    }
+
+    private interface Factory {
+        HttpServer create() throws IOException;
+    }
+
+    private JdkServer(Factory factory, HttpHandler handler) throws IOException {
+        http = factory.create();
+        http.bind(Ports.loopback(0), 0);
         http.createContext("/", exchange -> {
             try (exchange) {
                 handler.handle(exchange);

@@ -30,6 +30,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param namespace namespace in which the application registers and looks up; public by default
  * @param onDemand whether the application follows a service from its first look-up, instead of the whole registry
  * @param applications services that it loads at its start; without on-demand, it finds only these and itself
+ * @param tokenFile file with a token for servers whose URL has no password; read before each request
+ * @param keyFile private key (PEM) of the client certificate; read before each request
+ * @param certificatesFile client certificate (PEM), and those that lead up to its authority
  */
 @ConfigurationProperties(RollcallProperties.PREFIX)
 public record RollcallProperties(
@@ -50,11 +53,58 @@ public record RollcallProperties(
         @DefaultValue("8s") Duration requestTimeout,
         @Nullable String namespace,
         @DefaultValue("false") boolean onDemand,
-        @DefaultValue List<String> applications) {
+        @DefaultValue List<String> applications,
+        @Nullable Path tokenFile,
+        @Nullable Path keyFile,
+        @Nullable Path certificatesFile) {
     static final String PREFIX = "spring.cloud.rollcall";
 
     @ConstructorBinding
     public RollcallProperties {}
+
+    /** Creates the properties of an application without a token or certificate. */
+    public RollcallProperties(
+            boolean enabled,
+            List<String> servers,
+            @Nullable Path trustedFile,
+            @Nullable String zone,
+            int order,
+            Duration refreshInterval,
+            Duration startTimeout,
+            Duration distrust,
+            Own instance,
+            Stop stop,
+            Map<String, List<String>> serversByZone,
+            boolean lookUp,
+            boolean onlyUp,
+            Duration connectTimeout,
+            Duration requestTimeout,
+            @Nullable String namespace,
+            boolean onDemand,
+            List<String> applications) {
+        this(
+                enabled,
+                servers,
+                trustedFile,
+                zone,
+                order,
+                refreshInterval,
+                startTimeout,
+                distrust,
+                instance,
+                stop,
+                serversByZone,
+                lookUp,
+                onlyUp,
+                connectTimeout,
+                requestTimeout,
+                namespace,
+                onDemand,
+                applications,
+                null,
+                null,
+                null);
+    }
 
     /** Creates the properties of an application that follows the whole registry. */
     public RollcallProperties(
@@ -262,7 +312,10 @@ public record RollcallProperties(
                 requestTimeout,
                 namespace,
                 onDemand,
-                applications);
+                applications,
+                tokenFile,
+                keyFile,
+                certificatesFile);
     }
 
     private static List<String> withoutSecrets(List<String> urls) {

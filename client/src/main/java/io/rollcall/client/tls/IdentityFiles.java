@@ -71,7 +71,10 @@ public final class IdentityFiles {
         return new CertificatesInUse(chain(), files.refusal());
     }
 
-    /** A key manager that always uses the newest files. */
+    /**
+     * A key manager that always uses the newest files. A client sends its certificate even if the server names other
+     * authorities, so that the server can say why it refuses.
+     */
     public KeyManager keyManager() {
         return new Newest();
     }
@@ -104,7 +107,7 @@ public final class IdentityFiles {
 
         @Override
         public @Nullable String chooseEngineClientAlias(String[] types, Principal[] issuers, SSLEngine engine) {
-            return keys().chooseEngineClientAlias(types, issuers, engine);
+            return keys().chooseEngineClientAlias(types, null, engine);
         }
 
         @Override
@@ -114,7 +117,7 @@ public final class IdentityFiles {
 
         @Override
         public @Nullable String chooseClientAlias(String[] types, Principal[] issuers, Socket socket) {
-            return keys().chooseClientAlias(types, issuers, socket);
+            return keys().chooseClientAlias(types, null, socket);
         }
 
         @Override

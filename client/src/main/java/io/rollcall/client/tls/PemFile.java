@@ -73,7 +73,7 @@ public final class PemFile {
         return Arrays.equals(bytes, other.bytes);
     }
 
-    private String text() {
+    String text() {
         boolean wide = bytes.length > 1 && (bytes[0] & 0xFF) + (bytes[1] & 0xFF) == 0xFF + 0xFE;
         return new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.ISO_8859_1);
     }

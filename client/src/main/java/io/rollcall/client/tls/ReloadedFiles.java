@@ -2,24 +2,33 @@ package io.rollcall.client.tls;
 
 import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.loop.Loop;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value that is computed from PEM files, and computed again when the files change. While the files are missing, half
- * written or do not fit together, the last good value stays in use. Thread-safe.
+ * A value that is computed from files, and computed again when the files change. While the files are missing, half
+ * written or do not fit together, the last good value stays in use. Pipes are read only once. Thread-safe.
  */
 final class ReloadedFiles<T> {
     private static final SafeLog log = SafeLog.of(ReloadedFiles.class);
 
     static final Duration INTERVAL = Duration.ofSeconds(10);
 
+    /** Longest wait for another thread that reads the files. So a disk that hangs blocks only that thread. */
+    private static final Duration OTHER_READER = Duration.ofSeconds(1);
+
+    private final Lock reading = new ReentrantLock();
+    private final boolean canBeReadAgain;
     private final List<Path> paths;
     private final Parser<T> parser;
     private volatile T value;
@@ -39,6 +48,7 @@ final class ReloadedFiles<T> {
     ReloadedFiles(List<Path> paths, Parser<T> parser) throws UnusableFileException {
         this.paths = List.copyOf(paths);
         this.parser = parser;
+        this.canBeReadAgain = paths.stream().allMatch(Files::isRegularFile);
         this.parsed = read();
         this.value = parser.parse(null, parsed);
     }
@@ -67,13 +77,27 @@ final class ReloadedFiles<T> {
     }
 
     /** Reads the files again, and logs a cause only once for which they cannot be used. */
-    synchronized void refresh() {
+    void refresh() {
+        try {
+            if (canBeReadAgain && reading.tryLock(OTHER_READER.toNanos(), TimeUnit.NANOSECONDS)) {
+                try {
+                    readAgain();
+                } finally {
+                    reading.unlock();
+                }
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void readAgain() {
         try {
             List<PemFile> now = read();
             if (IntStream.range(0, now.size()).anyMatch(i -> !now.get(i).hasSameContent(parsed.get(i)))) {
                 value = parser.parse(value, now);
                 parsed = now;
-                log.info("new connections use the new content of {}", paths);
+                log.info("the new content of {} is in use", paths);
             }
             reported = "";
         } catch (UnusableFileException unusable) {

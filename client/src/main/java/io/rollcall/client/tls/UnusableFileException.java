@@ -3,7 +3,7 @@ package io.rollcall.client.tls;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A file cannot be used for TLS. The message names the file, the cause and what to do. */
+/** A file cannot be used for TLS or a login. The message names the file, the cause and what to do. */
 public final class UnusableFileException extends IOException {
     private static final long serialVersionUID = 1L;
 

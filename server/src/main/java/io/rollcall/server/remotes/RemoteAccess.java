@@ -112,7 +112,16 @@ record RemoteAccess(
             Executor reading = environment.threads("remote-" + remote.name() + "-nacos", 1);
             return new NacosTransport(this, http, requests, reading, environment, maxBytes, notes, failures);
         }
-        return new HttpTransport(http, requests, loop, CALLS, maxBytes, OWN_INSTANCES, headers.get(), failures);
+        return new HttpTransport(
+                http,
+                requests,
+                loop,
+                CALLS,
+                maxBytes,
+                OWN_INSTANCES,
+                headers.get(),
+                ServerAddress::authorization,
+                failures);
     }
 
     /** Tells the operator how to correct a failure. */

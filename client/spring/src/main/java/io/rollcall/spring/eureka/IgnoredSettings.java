@@ -18,8 +18,8 @@ final class IgnoredSettings {
 
     private static final List<Reason> REASONS = List.of(
             new Reason(
-                    "the starter sends no client certificate, and reads CA certificates in PEM format; set"
-                            + " spring.cloud.rollcall.trusted-file, and put a name and a password into the server's URL",
+                    "the starter reads keys and certificates in PEM format; set"
+                            + " spring.cloud.rollcall.trusted-file, and for a client certificate key-file and certificates-file",
                     "client.tls.enabled=false",
                     "client.tls.key-password",
                     "client.tls.key-store",

@@ -91,7 +91,20 @@ public final class Connection {
         if (properties.trustedFile() != null) {
             settings.trust(properties.trustedFile());
         }
+        addLogin(properties, settings);
         return properties.onlyUp() ? settings : settings.everyStatus();
+    }
+
+    private static void addLogin(RollcallProperties properties, ClientSettings.Builder settings) {
+        if (properties.tokenFile() != null) {
+            settings.token(properties.tokenFile());
+        }
+        if (properties.keyFile() != null && properties.certificatesFile() != null) {
+            settings.certificate(properties.keyFile(), properties.certificatesFile());
+        } else if (properties.keyFile() != null || properties.certificatesFile() != null) {
+            throw new IllegalArgumentException("a client certificate needs both " + SettingsReader.PREFIX
+                    + ".key-file and " + SettingsReader.PREFIX + ".certificates-file");
+        }
     }
 
     static String namespace(RollcallProperties properties) {

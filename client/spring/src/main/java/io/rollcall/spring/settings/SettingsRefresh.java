@@ -20,6 +20,9 @@ public final class SettingsRefresh {
     private static final Map<String, Function<RollcallProperties, @Nullable Object>> FIXED_AT_START = Map.ofEntries(
             Map.entry("enabled", RollcallProperties::enabled),
             Map.entry("trusted-file", RollcallProperties::trustedFile),
+            Map.entry("token-file", RollcallProperties::tokenFile),
+            Map.entry("key-file", RollcallProperties::keyFile),
+            Map.entry("certificates-file", RollcallProperties::certificatesFile),
             Map.entry("zone", Zone::ofCalls),
             Map.entry("order", RollcallProperties::order),
             Map.entry("look-up", RollcallProperties::lookUp),

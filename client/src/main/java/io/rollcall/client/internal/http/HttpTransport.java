@@ -61,6 +61,7 @@ public final class HttpTransport implements RegistryTransport {
     private final long maxBodyBytes;
     private final String listQuery;
     private final Map<String, String> headers;
+    private final ClientAccess.Authorization authorization;
     private final FailureListener failures;
     private final ReceiptSender receipts;
     private final EurekaPaths paths = new EurekaPaths();
@@ -82,6 +83,7 @@ public final class HttpTransport implements RegistryTransport {
             long maxBodyBytes,
             String listQuery,
             Map<String, String> headers,
+            ClientAccess.Authorization authorization,
             FailureListener failures) {
         this.http = http;
         this.executor = executor;
@@ -90,6 +92,7 @@ public final class HttpTransport implements RegistryTransport {
         this.maxBodyBytes = maxBodyBytes;
         this.listQuery = listQuery;
         this.headers = Map.copyOf(headers);
+        this.authorization = authorization;
         this.failures = failures;
         this.receipts = new ReceiptSender(this::confirm, executor, loop, calls.requestTimeout());
     }
@@ -230,8 +233,8 @@ public final class HttpTransport implements RegistryTransport {
         return OutgoingRequest.of("GET", url).with(headers);
     }
 
-    private static OutgoingRequest authorized(ServerAddress server, OutgoingRequest request, String accept) {
-        String login = server.authorization();
+    private OutgoingRequest authorized(ServerAddress server, OutgoingRequest request, String accept) {
+        String login = authorization.at(server);
         return request.with(
                 login == null ? Map.of("Accept", accept) : Map.of("Accept", accept, "Authorization", login));
     }

@@ -7,18 +7,15 @@ import io.rollcall.client.ClientSettings;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.internal.EventLoops;
 import io.rollcall.client.internal.net.BlockingHttp;
+import io.rollcall.client.internal.net.ClientTls;
 import io.rollcall.client.internal.net.KnownHosts;
 import io.rollcall.client.loop.ThreadLoop;
-import io.rollcall.client.tls.TrustedFile;
-import io.rollcall.client.tls.UnusableFileException;
 import java.net.ProxySelector;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.WeakHashMap;
@@ -75,12 +72,17 @@ public final class RealEnvironment {
     /**
      * Creates the environment of one client.
      *
-     * @throws IllegalArgumentException if the file of {@link ClientSettings.Builder#trust} cannot be used
+     * @throws IllegalArgumentException if a file with a token, a key or certificates cannot be used
      * @throws IllegalStateException if jackson-core is too old
      */
     public static ClientEnvironment open(ClientSettings settings) {
+        return open(settings, ClientAccess.open(settings));
+    }
+
+    /** The same for a caller that has read those files already. */
+    public static ClientEnvironment open(ClientSettings settings, ClientAccess access) {
         requireJackson();
-        return new RealEnvironment().start(settings);
+        return new RealEnvironment().start(settings, access);
     }
 
     private static void requireJackson() {
@@ -91,15 +93,14 @@ public final class RealEnvironment {
         }
     }
 
-    private ClientEnvironment start(ClientSettings settings) {
+    private ClientEnvironment start(ClientSettings settings, ClientAccess access) {
         ClientSettings.Calls calls = settings.calls();
-        Optional<TrustedFile> trusted = Optional.ofNullable(calls.trusted()).map(RealEnvironment::trusted);
-        trusted.ifPresent(file -> file.watch(loop, io));
+        access.trusted().ifPresent(file -> file.watch(loop, io));
         BlockingHttp http = new BlockingHttp(
                 new BlockingHttp.Options(
                         calls.connectTimeout(),
                         calls.requestTimeout(),
-                        trusted.map(TrustedFile::context),
+                        ClientTls.of(access.trusted(), access.identity()),
                         ProxySelector.getDefault()),
                 new KnownHosts(KnownHosts.Resolver.SYSTEM, requests, loop::nanos),
                 loop);
@@ -120,6 +121,7 @@ public final class RealEnvironment {
                         caller.isEmpty()
                                 ? Map.of()
                                 : Map.of(HttpTransport.APPLICATION_HEADER, HttpTransport.encode(caller)),
+                        access.authorization(),
                         FailureListener.NONE),
                 background,
                 callbacks::execute,
@@ -152,14 +154,6 @@ public final class RealEnvironment {
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private static TrustedFile trusted(Path file) {
-        try {
-            return TrustedFile.open(file);
-        } catch (UnusableFileException unusable) {
-            throw new IllegalArgumentException("trust: " + unusable.getMessage(), unusable);
         }
     }
 }

@@ -7,6 +7,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -24,17 +25,17 @@ public final class BlockingHttp implements AutoCloseable {
      *
      * @param connectTimeout for a connection, and for each step of its TLS handshake
      * @param requestTimeout the caller's usual time limit
-     * @param tls empty to trust the CAs of the JVM
+     * @param tls asked before each https request, which uses only a connection of that context; empty for the JVM's
      * @param proxies null to use no proxy
      */
     public record Options(
             Duration connectTimeout,
             Duration requestTimeout,
-            Optional<SSLContext> tls,
+            Supplier<Optional<SSLContext>> tls,
             @Nullable ProxySelector proxies) {
         /** For nodes and commands. The proxy of the JVM is meant for traffic that leaves the network. */
         public static Options direct(Duration connectTimeout, Duration requestTimeout, Optional<SSLContext> tls) {
-            return new Options(connectTimeout, requestTimeout, tls, null);
+            return new Options(connectTimeout, requestTimeout, () -> tls, null);
         }
 
         /** Ends before the caller's limit, so that the failure names DNS. */
@@ -78,7 +79,8 @@ public final class BlockingHttp implements AutoCloseable {
     /** Sends a request, and reads the head of the answer. */
     public OpenAnswer open(OutgoingRequest request) throws IOException {
         ServerRoute route = ServerRoute.of(request.uri(), options.proxies);
-        ServerConnection used = idle.take(route, hosts.addresses(route.firstHost(), firstLookUp));
+        Optional<SSLContext> tls = route.isSecure() ? options.tls.get() : Optional.empty();
+        ServerConnection used = idle.take(route, tls, hosts.addresses(route.firstHost(), firstLookUp));
         if (used != null) {
             try {
                 return exchange(used, request);
@@ -89,7 +91,7 @@ public final class BlockingHttp implements AutoCloseable {
                 }
             }
         }
-        return exchange(ServerConnection.open(route, hosts, options), request);
+        return exchange(ServerConnection.open(route, tls, hosts, options.connectTimeout), request);
     }
 
     private OpenAnswer exchange(ServerConnection connection, OutgoingRequest request) throws IOException {

@@ -7,7 +7,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** Connections between two requests. Thread-safe. */
@@ -40,13 +42,17 @@ final class IdleConnections {
         }
     }
 
-    /** Removes and returns a usable connection to one of the addresses; null if there is none. */
-    synchronized @Nullable ServerConnection take(ServerRoute route, List<InetAddress> addresses) {
+    /** Removes and returns a usable connection of this context to one of the addresses; null if there is none. */
+    synchronized @Nullable ServerConnection take(
+            ServerRoute route, Optional<SSLContext> tls, List<InetAddress> addresses) {
         for (Iterator<Idle> all = idle.iterator(); all.hasNext(); ) {
             Idle next = all.next();
             if (next.connection.route().equals(route)) {
                 all.remove();
-                if (!isExpired(next) && addresses.contains(next.connection.address()) && next.connection.isUsable()) {
+                if (!isExpired(next)
+                        && next.connection.tls().equals(tls)
+                        && addresses.contains(next.connection.address())
+                        && next.connection.isUsable()) {
                     return next.connection;
                 }
                 next.connection.close();

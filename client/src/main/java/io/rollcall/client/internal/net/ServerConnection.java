@@ -15,7 +15,9 @@ import java.net.http.HttpTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -28,6 +30,7 @@ final class ServerConnection {
     private static final int MAX_WRITE_BYTES = 16 << 10;
 
     private final ServerRoute route;
+    private final Optional<SSLContext> tls;
     private final SocketChannel channel;
     private final InputStream in;
     private final OutputStream out;
@@ -41,18 +44,24 @@ final class ServerConnection {
         }
     }
 
-    private ServerConnection(ServerRoute route, SocketChannel channel, Socket socket) throws IOException {
+    private ServerConnection(ServerRoute route, Optional<SSLContext> tls, SocketChannel channel, Socket socket)
+            throws IOException {
         this.route = route;
+        this.tls = tls;
         this.channel = channel;
         this.in = new BufferedInputStream(socket.getInputStream());
         this.out = new BufferedOutputStream(socket.getOutputStream(), 2_048);
     }
 
-    static ServerConnection open(ServerRoute route, KnownHosts hosts, BlockingHttp.Options options) throws IOException {
-        SocketChannel channel = hosts.connect(route.firstHost(), route.firstPort(), options.connectTimeout());
+    static ServerConnection open(ServerRoute route, Optional<SSLContext> tls, KnownHosts hosts, Duration timeout)
+            throws IOException {
+        SocketChannel channel = hosts.connect(route.firstHost(), route.firstPort(), timeout);
         try {
             return new ServerConnection(
-                    route, channel, route.isSecure() ? secure(route, channel.socket(), options) : channel.socket());
+                    route,
+                    tls,
+                    channel,
+                    route.isSecure() ? secure(route, tls, channel.socket(), timeout) : channel.socket());
         } catch (SocketTimeoutException late) {
             channel.close();
             throw new HttpTimeoutException(
@@ -63,14 +72,14 @@ final class ServerConnection {
         }
     }
 
-    private static Socket secure(ServerRoute route, Socket plain, BlockingHttp.Options options) throws IOException {
-        plain.setSoTimeout((int) Math.min(options.connectTimeout().toMillis(), Integer.MAX_VALUE));
+    private static Socket secure(ServerRoute route, Optional<SSLContext> tls, Socket plain, Duration timeout)
+            throws IOException {
+        plain.setSoTimeout((int) Math.min(timeout.toMillis(), Integer.MAX_VALUE));
         if (route.proxy() != null) {
             openTunnel(route, plain);
         }
-        SSLSocketFactory factory = options.tls()
-                .map(SSLContext::getSocketFactory)
-                .orElseGet(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
+        SSLSocketFactory factory =
+                tls.map(SSLContext::getSocketFactory).orElseGet(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
         String name = route.certifiedName();
         SSLSocket socket = (SSLSocket) factory.createSocket(plain, name, route.port(), true);
         SSLParameters parameters = socket.getSSLParameters();
@@ -105,6 +114,10 @@ final class ServerConnection {
 
     ServerRoute route() {
         return route;
+    }
+
+    Optional<SSLContext> tls() {
+        return tls;
     }
 
     InetAddress address() {

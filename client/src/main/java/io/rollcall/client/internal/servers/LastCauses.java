@@ -58,7 +58,7 @@ final class LastCauses {
     private static String advice(ServerAddress server, RegistryRequest request, int status) {
         if (status == 401) {
             return server.authorization() == null
-                    ? "; put a name and password into its URL"
+                    ? "; put a name and password into its URL, or give the client a valid token or certificate"
                     : "; check the name and password in its URL";
         }
         if (status == 404 && Replies.isAlwaysFound(request)) {

@@ -6,8 +6,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,7 @@ public final class WatchServers {
     private final Backoff retry;
     private final RandomGenerator random;
     private final Map<ServerAddress, Block> blocks = new HashMap<>();
+    private final Set<ServerAddress> served = new HashSet<>();
 
     /** The servers that have failed since a watch last became live, in that order. */
     private final List<ServerAddress> tried = new ArrayList<>();
@@ -65,8 +68,14 @@ public final class WatchServers {
     }
 
     /** Records that a watch has become live. */
-    public void found() {
+    public void found(ServerAddress server) {
         tried.clear();
+        served.add(server);
+    }
+
+    /** Whether a watch at this server has been live. */
+    public boolean hasServed(ServerAddress server) {
+        return served.contains(server);
     }
 
     /** Time until the next server may be tried, if none may be tried now. */
@@ -116,6 +125,7 @@ public final class WatchServers {
 
     public void clear() {
         blocks.clear();
+        served.clear();
         tried.clear();
     }
 

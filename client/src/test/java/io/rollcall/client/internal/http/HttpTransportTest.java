@@ -361,6 +361,7 @@ class HttpTransportTest {
                             length,
                             "",
                             Map.of(),
+                            ServerAddress::authorization,
                             FailureListener.NONE)
                     .send(at(listening.getLocalPort()), FETCH, answer::complete);
             try (Socket socket = listening.accept()) {

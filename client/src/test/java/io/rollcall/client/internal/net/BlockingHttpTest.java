@@ -113,7 +113,8 @@ class BlockingHttpTest {
     }
 
     private void use(Optional<SSLContext> tls, Optional<ProxySelector> proxies) {
-        http = new BlockingHttp(new BlockingHttp.Options(PATIENCE, PATIENCE, tls, proxies.orElse(null)), hosts, loop);
+        http = new BlockingHttp(
+                new BlockingHttp.Options(PATIENCE, PATIENCE, () -> tls, proxies.orElse(null)), hosts, loop);
     }
 
     private static SSLSocket secured(Socket socket, TestIdentity identity) throws Exception {

@@ -134,7 +134,7 @@ public final class RegisterCommand implements Subcommand {
         NodeProcess.setLogLevel(Logger.ROOT_LOGGER_NAME, Level.WARN);
         ClientSettings settings =
                 node.clientSettings().withoutLookUp().instance(instance).build();
-        Sidecar sidecar = new Sidecar(settings, instance, console);
+        Sidecar sidecar = new Sidecar(() -> node.startClient(settings), instance, console);
         return command.isEmpty() ? sidecar.run() : sidecar.run(command, !now, new PortProbe(address, port));
     }
 

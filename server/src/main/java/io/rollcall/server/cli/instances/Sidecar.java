@@ -1,6 +1,5 @@
 package io.rollcall.server.cli.instances;
 
-import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
@@ -12,6 +11,7 @@ import io.rollcall.server.platform.logging.Words;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
 final class Sidecar {
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(100);
 
-    private final ClientSettings settings;
+    private final Supplier<RegistryClient> startClient;
     private final Instance instance;
     private final Console console;
     private @Nullable RegistryClient client;
     private boolean cancelled;
 
-    Sidecar(ClientSettings settings, Instance instance, Console console) {
-        this.settings = settings;
+    Sidecar(Supplier<RegistryClient> startClient, Instance instance, Console console) {
+        this.startClient = startClient;
         this.instance = instance;
         this.console = console;
     }
@@ -82,7 +82,7 @@ final class Sidecar {
         if (!cancelled) {
             // A full pipe would otherwise stop the thread that renews.
             StandardStreams.queue();
-            RegistryClient started = RegistryClient.start(settings);
+            RegistryClient started = startClient.get();
             client = started;
             var unused = started.readyAsync().thenRun(() -> console.err()
                     .println(Words.printable("rollcall: registered " + instance.app() + " " + instance.id() + " at "

@@ -32,7 +32,7 @@ public final class WatchCommand extends NodeCommand {
         node.ask("GET", "version");
         NodeProcess.setLogLevel(Logger.ROOT_LOGGER_NAME, Level.WARN);
         ChangePrinter printer = new ChangePrinter(apps, json.isWanted(), console);
-        try (RegistryClient client = RegistryClient.start(
+        try (RegistryClient client = node.startClient(
                 node.clientSettings().everyStatus().distrust(Duration.ZERO).build())) {
             client.changes().subscribe(printer);
             printer.awaitEnd();

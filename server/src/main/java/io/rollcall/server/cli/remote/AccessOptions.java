@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.remote;
 
+import io.rollcall.client.tls.IdentityFiles;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.client.tls.UnusableFileException;
 import io.rollcall.client.wire.Namespace;
@@ -29,8 +30,20 @@ public final class AccessOptions {
             names = "--credentials-file",
             paramLabel = "FILE",
             description =
-                    "File with one line name:password, for each URL that has none. Default: ROLLCALL_CREDENTIALS_FILE.")
+                    "File with one line name:password or a token, for each URL that has none. Default: ROLLCALL_CREDENTIALS_FILE.")
     private @Nullable String credentialsFile;
+
+    @Option(
+            names = "--key-file",
+            paramLabel = "FILE",
+            description = "Private key (PEM) of the client certificate. Default: ROLLCALL_KEY_FILE.")
+    private @Nullable String keyFile;
+
+    @Option(
+            names = "--certificates-file",
+            paramLabel = "FILE",
+            description = "Client certificate (PEM). Default: ROLLCALL_CERTIFICATES_FILE.")
+    private @Nullable String certificatesFile;
 
     @Option(
             names = "--namespace",
@@ -42,10 +55,10 @@ public final class AccessOptions {
     public NodeAccess open(Console console) {
         Optional<OptionValue> trusted = OptionValue.of(trustedFile, CommandVariable.TRUSTED_FILE, console);
         return new NodeAccess(
-                trusted.map(file -> Path.of(file.value())),
                 trusted.map(AccessOptions::open),
+                identity(console),
                 OptionValue.of(credentialsFile, CommandVariable.CREDENTIALS_FILE, console)
-                        .map(file -> CredentialsFile.read(file.source(), Path.of(file.value()))),
+                        .map(file -> CredentialsFile.authorization(file.source(), Path.of(file.value()))),
                 credentialsFile != null,
                 OptionValue.of(namespace, CommandVariable.NAMESPACE, console).map(AccessOptions::checked),
                 console.timeouts());
@@ -60,7 +73,32 @@ public final class AccessOptions {
         if (credentialsFile != null) {
             words.addAll(List.of(CommandVariable.CREDENTIALS_FILE.option(), credentialsFile));
         }
+        if (keyFile != null) {
+            words.addAll(List.of(CommandVariable.KEY_FILE.option(), keyFile));
+        }
+        if (certificatesFile != null) {
+            words.addAll(List.of(CommandVariable.CERTIFICATES_FILE.option(), certificatesFile));
+        }
         return words;
+    }
+
+    private Optional<IdentityFiles> identity(Console console) {
+        Optional<OptionValue> key = OptionValue.of(keyFile, CommandVariable.KEY_FILE, console);
+        Optional<OptionValue> chain = OptionValue.of(certificatesFile, CommandVariable.CERTIFICATES_FILE, console);
+        if (key.isEmpty() && chain.isEmpty()) {
+            return Optional.empty();
+        }
+        if (key.isEmpty() || chain.isEmpty()) {
+            throw new CommandFailedException(key.or(() -> chain).orElseThrow().source()
+                    + ": a client certificate needs both --key-file and --certificates-file");
+        }
+        Path keyPath = Path.of(key.get().value());
+        try {
+            return Optional.of(IdentityFiles.open(keyPath, Path.of(chain.get().value())));
+        } catch (UnusableFileException unusable) {
+            OptionValue wrong = unusable.file().equals(keyPath) ? key.get() : chain.get();
+            throw new InvalidConfigException(wrong.source() + ": " + unusable.getMessage());
+        }
     }
 
     private static OptionValue checked(OptionValue namespace) {

@@ -1,33 +1,36 @@
 package io.rollcall.server.cli.remote;
 
+import io.rollcall.client.internal.net.ClientTls;
+import io.rollcall.client.tls.IdentityFiles;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.platform.config.CommandVariable;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
  * How a command reaches nodes that ask who calls, and whose certificates Java does not know.
  *
+ * @param credentials gives the header {@code Authorization}
  * @param areCredentialsTyped whether the option names the credentials, and not the environment variable
  */
 public record NodeAccess(
-        Optional<Path> trustedPath,
         Optional<TrustedFile> trusted,
-        Optional<String> credentials,
+        Optional<IdentityFiles> identity,
+        Optional<Supplier<String>> credentials,
         boolean areCredentialsTyped,
         Optional<OptionValue> namespace,
         UnaryOperator<Duration> timeouts) {
     private static final Duration CONNECT = Duration.ofSeconds(5);
 
     public RegistryHttp http(Duration within) {
-        return new RegistryHttp(timeouts.apply(CONNECT), timeouts.apply(within), trusted.map(TrustedFile::context));
+        return new RegistryHttp(timeouts.apply(CONNECT), timeouts.apply(within), ClientTls.of(trusted, identity));
     }
 
     /** Parses the URL of the option or argument {@code what}. */
@@ -56,7 +59,7 @@ public record NodeAccess(
     NodeAccess withoutDefaultNamespace() {
         Optional<OptionValue> typed =
                 namespace.filter(given -> given.source().equals(CommandVariable.NAMESPACE.option()));
-        return new NodeAccess(trustedPath, trusted, credentials, areCredentialsTyped, typed, timeouts);
+        return new NodeAccess(trusted, identity, credentials, areCredentialsTyped, typed, timeouts);
     }
 
     /** Returns the nodes of {@code ROLLCALL_AT}, for commands that lack the option. */
@@ -73,10 +76,10 @@ public record NodeAccess(
             return address(what, url);
         }
         RegistryAddress typed = RegistryAddress.parse(what, url);
-        return new RegistryAddress(typed.typed(), typed.authorization().or(() -> ownNodes(environment).stream()
+        return new RegistryAddress(typed.typed(), typed.login().or(() -> ownNodes(environment).stream()
                 .filter(own -> own.isSameNode(typed))
                 .findFirst()
-                .flatMap(RegistryAddress::authorization)));
+                .flatMap(RegistryAddress::login)));
     }
 
     /** Adds the scheme that people leave out. Credentials are sent in plain text only if the URL itself says http. */
@@ -84,6 +87,6 @@ public record NodeAccess(
         if (url.contains("://") || url.contains("@")) {
             return url;
         }
-        return (credentials.isPresent() || trustedPath.isPresent() ? "https://" : "http://") + url;
+        return (credentials.isPresent() || trusted.isPresent() || identity.isPresent() ? "https://" : "http://") + url;
     }
 }

@@ -2,6 +2,9 @@ package io.rollcall.server.cli.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.ClientSettings;
+import io.rollcall.client.RegistryClient;
+import io.rollcall.client.internal.http.ClientAccess;
+import io.rollcall.client.internal.http.RealEnvironment;
 import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
@@ -92,12 +95,21 @@ public record NodeClient(
         return namespace().isPublic() ? "" : " --namespace " + namespace();
     }
 
-    /** Returns settings for a client of these nodes. */
+    /** Returns settings for {@link #startClient}. */
     public ClientSettings.Builder clientSettings() {
-        ClientSettings.Builder settings = ClientSettings.builder()
+        return ClientSettings.builder()
                 .servers(addresses.stream().map(RegistryAddress::serviceUrl).toList());
-        access.trustedPath().ifPresent(settings::trust);
-        return settings;
+    }
+
+    /** Starts a client of these nodes, with the login of this command. */
+    public RegistryClient startClient(ClientSettings settings) {
+        ClientAccess.Authorization logins = server -> addresses
+                .get(settings.servers().indexOf(server))
+                .authorization()
+                .orElse(null);
+        return RegistryClient.start(
+                settings,
+                RealEnvironment.open(settings, new ClientAccess(access.trusted(), access.identity(), logins)));
     }
 
     /** Returns the address of this machine from which it reaches the first node. Sends nothing. */
@@ -216,7 +228,8 @@ public record NodeClient(
             return answer;
         }
         if (answer.status / 100 == 4) {
-            String credentials = answer.status == 401 ? ", or name a --credentials-file" : "";
+            String credentials =
+                    answer.status == 401 && address.login().isEmpty() ? ", or name a --credentials-file" : "";
             throw CommandFailedException.refused(
                     address + " refuses: " + answer.detail() + credentials, answer.problem);
         }

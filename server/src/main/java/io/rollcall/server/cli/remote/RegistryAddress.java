@@ -4,7 +4,6 @@ import io.rollcall.client.ServerAddress;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.OptionValue;
-import io.rollcall.server.platform.config.CredentialsFile;
 import io.rollcall.server.platform.discovery.UnderscoredUrl;
 import io.rollcall.server.platform.logging.Words;
 import java.net.URI;
@@ -14,9 +13,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/** A registry's URL as the user typed it, with or without {@code /eureka/}. Credentials are never printed. */
-public record RegistryAddress(URI typed, Optional<String> authorization) {
+/**
+ * A registry's URL as the user typed it, with or without {@code /eureka/}. Credentials are never printed.
+ *
+ * @param login gives the header {@code Authorization} for each request, because a token may be renewed
+ */
+public record RegistryAddress(URI typed, Optional<Supplier<String>> login) {
     /** Parses the URL of the option {@code what}. No message contains a part that could be a password. */
     public static RegistryAddress parse(String what, String text) {
         try {
@@ -26,7 +30,7 @@ public record RegistryAddress(URI typed, Optional<String> authorization) {
             // URLs copied from a browser often end with apps/.
             return new RegistryAddress(
                     base.getPath().endsWith("/apps/") ? base.resolve("..") : base,
-                    Optional.ofNullable(server.authorization()));
+                    Optional.ofNullable(server.authorization()).map(header -> () -> header));
         } catch (UnknownHostException unknown) {
             throw new CommandFailedException(
                     "the host of " + what + ", " + unknown.getMessage() + ", is not known: is its name right?");
@@ -39,16 +43,21 @@ public record RegistryAddress(URI typed, Optional<String> authorization) {
         }
     }
 
-    /** Adds credentials of the form {@code user:password}, unless the URL has its own. */
-    public RegistryAddress orWith(Optional<String> credentials) {
-        return new RegistryAddress(typed, authorization.or(() -> credentials.map(CredentialsFile::basic)));
+    /** Adds a login, unless the URL has its own. */
+    public RegistryAddress orWith(Optional<Supplier<String>> other) {
+        return new RegistryAddress(typed, login.or(() -> other));
+    }
+
+    /** Returns the header for the next request. Never print it. */
+    public Optional<String> authorization() {
+        return login.map(Supplier::get);
     }
 
     /** Returns the address of a namespace of this registry. */
     public RegistryAddress in(OptionValue namespace) {
         try {
             return new RegistryAddress(
-                    ServerAddress.of(typed, "").inNamespace(namespace.value()).base(), authorization);
+                    ServerAddress.of(typed, "").inNamespace(namespace.value()).base(), login);
         } catch (IllegalArgumentException wrong) {
             throw new CommandFailedException(
                     namespace.source() + ": " + Words.printable(String.valueOf(wrong.getMessage())));
@@ -58,7 +67,7 @@ public record RegistryAddress(URI typed, Optional<String> authorization) {
     /** Returns the address of a namespace of the same node, whichever one this URL names. */
     RegistryAddress switchedTo(Namespace namespace) {
         return new RegistryAddress(
-                URI.create(withoutNamespace() + (namespace.isPublic() ? "" : "ns/" + namespace + "/")), authorization);
+                URI.create(withoutNamespace() + (namespace.isPublic() ? "" : "ns/" + namespace + "/")), login);
     }
 
     /** The namespace that the URL names. */
@@ -93,10 +102,12 @@ public record RegistryAddress(URI typed, Optional<String> authorization) {
         return typed.resolve(typed.getRawPath().replaceFirst("/(eureka/v2|eureka|v2)/$", "/"));
     }
 
-    /** Returns {@code name:password}. Never print it. */
+    /** Returns {@code name:password}, and nothing for a token. Never print it. */
     public Optional<String> credentials() {
-        return authorization.map(basic ->
-                new String(Base64.getDecoder().decode(basic.replaceFirst("^Basic ", "")), StandardCharsets.UTF_8));
+        return authorization()
+                .filter(header -> header.startsWith("Basic "))
+                .map(basic -> new String(
+                        Base64.getDecoder().decode(basic.replaceFirst("^Basic ", "")), StandardCharsets.UTF_8));
     }
 
     /** Returns the URL with which Eureka clients call this registry. It contains the credentials, so never print it. */
@@ -112,6 +123,6 @@ public record RegistryAddress(URI typed, Optional<String> authorization) {
 
     @Override
     public String toString() {
-        return authorization.isPresent() ? typed.toString().replaceFirst("//", "//***@") : typed.toString();
+        return login.isPresent() ? typed.toString().replaceFirst("//", "//***@") : typed.toString();
     }
 }

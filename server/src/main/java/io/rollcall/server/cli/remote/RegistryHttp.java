@@ -14,6 +14,7 @@ import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ReceivedProblem;
+import io.rollcall.server.platform.logging.Words;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,6 +28,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /** HTTP client of the commands. Limits time and size, and explains errors to the user. */
@@ -55,9 +57,13 @@ public final class RegistryHttp {
      * @param tls trusts the authorities that may sign the certificates of https servers; empty for those of Java
      */
     public RegistryHttp(Duration connect, Duration within, Optional<SSLContext> tls) {
+        this(connect, within, () -> tls);
+    }
+
+    RegistryHttp(Duration connect, Duration within, Supplier<Optional<SSLContext>> tls) {
         this.connect = connect;
         this.within = within;
-        this.http = new BlockingHttp(BlockingHttp.Options.direct(connect, within, tls), PROCESS.hosts(), TIMERS);
+        this.http = new BlockingHttp(new BlockingHttp.Options(connect, within, tls, null), PROCESS.hosts(), TIMERS);
     }
 
     @SuppressWarnings("ArrayRecordComponent") // never changed, never compared
@@ -70,6 +76,16 @@ public final class RegistryHttp {
         public String bodyExcerpt() {
             String text = new String(body, StandardCharsets.UTF_8).strip();
             return text.isEmpty() || header("Content-Type").contains("html") ? "" : ": " + Excerpt.of(text, 300);
+        }
+
+        private Optional<String> detail() {
+            try {
+                return Optional.ofNullable(
+                                DocumentReader.parse(body).path("detail").textValue())
+                        .map(text -> Excerpt.of(Words.printable(text), 300));
+            } catch (IOException noJson) {
+                return Optional.empty();
+            }
         }
 
         public ProblemCode problem() {
@@ -153,12 +169,7 @@ public final class RegistryHttp {
         }
         String why =
                 switch (status) {
-                    case 401, 403 ->
-                        address.authorization().isPresent()
-                                ? "does not accept this name and password (" + status + ")"
-                                : "needs a login (" + status + "): put name and password into the URL, as in "
-                                        + address.typed().getScheme()
-                                        + "://name:password@host:8761/eureka/, or into a --credentials-file";
+                    case 401, 403 -> loginRefusal(address, answer);
                     case 503, 429 -> "cannot answer now (" + status + "): is it starting? Try again in a while";
                     case 406 -> "has no JSON (406), and this program reads nothing else";
                     default ->
@@ -169,5 +180,19 @@ public final class RegistryHttp {
                                         : "answers " + status + ": is it the URL that Eureka clients are given?";
                 };
         return new CommandFailedException(address + " " + why + (status == 503 ? answer.bodyExcerpt() : ""));
+    }
+
+    private static String loginRefusal(RegistryAddress address, Answer answer) {
+        String status = " (" + answer.status() + ")";
+        if (address.credentials().isPresent()) {
+            return "does not accept this name and password" + status;
+        }
+        // Only the node knows what is wrong with a token or certificate.
+        String cause = answer.detail().map(said -> ". It says: " + said).orElse("");
+        return address.login().isPresent()
+                ? "does not accept this token" + status + cause
+                : "needs a login" + status + ": put name and password into the URL, as in "
+                        + address.typed().getScheme()
+                        + "://name:password@host:8761/eureka/, or into a --credentials-file" + cause;
     }
 }

@@ -10,7 +10,9 @@ public enum CommandVariable {
     AT,
     NAMESPACE,
     TRUSTED_FILE,
-    CREDENTIALS_FILE;
+    CREDENTIALS_FILE,
+    KEY_FILE,
+    CERTIFICATES_FILE;
 
     public String variable() {
         return "ROLLCALL_" + name();

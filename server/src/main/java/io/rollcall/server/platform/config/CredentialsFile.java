@@ -1,39 +1,66 @@
 package io.rollcall.server.platform.config;
 
+import io.rollcall.client.tls.TokenFile;
+import io.rollcall.client.tls.UnusableFileException;
 import io.rollcall.server.platform.files.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.List;
+import java.util.function.Supplier;
 
-/** A file with one line {@code user:password}, which keeps a secret out of URLs and the list of processes. */
+/** A file with one line {@code user:password} or a token, which keeps a secret out of URLs and the list of processes. */
 public final class CredentialsFile {
-    private static final int MAX_BYTES = 4_096;
+    private static final int MAX_BYTES = 32 << 10;
 
     private CredentialsFile() {}
 
     /**
-     * Returns the line.
+     * Returns the line {@code user:password}.
      *
      * @param setting the key or option that names the file, for messages
      * @throws InvalidConfigException unless the file has exactly one such line
      */
     public static String read(String setting, Path file) {
+        return password(setting, file, text(setting, file), "user:password");
+    }
+
+    /**
+     * Returns the source of the header {@code Authorization} for a file with a password or a token. Each call reads a
+     * token again, unless it came from a pipe. Otherwise like {@link #read}.
+     */
+    public static Supplier<String> authorization(String setting, Path file) {
+        String text = text(setting, file);
+        if (text.isEmpty() || (text.contains(":") && !text.startsWith("{"))) {
+            String header = basic(password(setting, file, text, "user:password or a token"));
+            return () -> header;
+        }
         try {
-            List<String> lines = TextFile.read(file, MAX_BYTES).lines().stream()
-                    .map(String::strip)
-                    .filter(line -> !line.isEmpty())
-                    .toList();
-            if (lines.size() != 1 || lines.get(0).indexOf(':') < 1) {
-                throw new InvalidConfigException(setting + ": " + file + " has "
-                        + (lines.size() == 1 ? "no user before a colon" : lines.size() + " lines")
-                        + "; it is to have one line, user:password");
-            }
-            return lines.get(0);
+            String first = TokenFile.parse(file, text);
+            Supplier<String> token = Files.isRegularFile(file) ? TokenFile.open(file)::newest : () -> first;
+            return () -> "Bearer " + token.get();
+        } catch (UnusableFileException unusable) {
+            throw new InvalidConfigException(setting + ": " + unusable.getMessage() + ", or use user:password");
+        }
+    }
+
+    private static String text(String setting, Path file) {
+        try {
+            return TextFile.read(file, MAX_BYTES).text().strip();
         } catch (IOException unreadable) {
             throw new InvalidConfigException(setting + ": " + file + " cannot be read: " + TextFile.reason(unreadable));
         }
+    }
+
+    private static String password(String setting, Path file, String text, String form) {
+        long lines = text.lines().filter(line -> !line.isBlank()).count();
+        if (lines != 1 || text.indexOf(':') < 1) {
+            throw new InvalidConfigException(setting + ": " + file + " has "
+                    + (lines == 1 ? "no user before a colon" : lines + " lines")
+                    + "; it is to have one line, " + form);
+        }
+        return text;
     }
 
     /** Returns the value of the Authorization header for {@code user:password}. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,24 @@ class CredentialsFileTest {
         assertThatThrownBy(() -> CredentialsFile.read(SETTING, file))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessage("a-setting: " + file + " has " + why + "; it is to have one line, user:password");
+    }
+
+    @Test
+    void a_line_without_a_colon_is_a_token_which_is_read_again() throws IOException {
+        Path file = file("\uFEFF" + "a".repeat(6_000) + "\r\n", "UTF-16LE");
+        Supplier<String> header = CredentialsFile.authorization(SETTING, file);
+        assertThat(header.get()).isEqualTo("Bearer " + "a".repeat(6_000));
+
+        Files.writeString(file, "renewed");
+        assertThat(header.get()).isEqualTo("Bearer renewed");
+    }
+
+    @Test
+    void the_whole_answer_of_a_provider_is_not_taken_for_a_password() throws IOException {
+        Path file = file("{\"access_token\":\"a.b.c\"}", "UTF-8");
+
+        assertThatThrownBy(() -> CredentialsFile.authorization(SETTING, file))
+                .hasMessageContaining("has a JSON document");
     }
 
     @Test
