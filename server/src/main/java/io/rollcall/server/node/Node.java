@@ -147,7 +147,8 @@ public final class Node implements NodeContext, AutoCloseable {
                 new Workers(config),
                 this,
                 config.get(Keys.ACCESS_FILE)
-                        .map(file -> AccessControl.open(file, config, environment, app -> reader().isOwnOrLent(app)))
+                        .map(file -> AccessControl.open(
+                                file, config, environment, app -> reader().isOwnOrLent(app), core.budget(), null))
                         .orElse(null));
 
         AccessControl access = http.access();

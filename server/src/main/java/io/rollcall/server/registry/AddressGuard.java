@@ -66,7 +66,8 @@ public final class AddressGuard {
     /** Any client can send the mark, so it counts only with an operator's rights. An anonymous caller has them all. */
     private static boolean isImport(Change.Register change, Caller caller) {
         Identity identity = caller.identity();
-        return ImportMark.isOn(change.incoming()) && (identity == null || identity.has(Role.OPERATE));
+        return ImportMark.isOn(change.incoming())
+                && (identity == null || identity.has(Role.OPERATE, Namespace.of(change.key())));
     }
 
     private boolean hasRivalAtAnotherNode(Instance instance) {

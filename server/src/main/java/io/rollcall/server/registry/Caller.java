@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The sender of a request, as its protocol has verified it.
  *
- * @param identity its line in the access file; null for an anonymous client, and on a node without an access file
+ * @param identity its name and rights; null for an anonymous client, and on a node without an access file
  * @param address the remote address of its connection; null for {@link #NODE}
  * @param protocol a name for the history, such as {@code Nacos}
  * @param request describes the request for the audit log; called only before {@link Registry#apply} returns

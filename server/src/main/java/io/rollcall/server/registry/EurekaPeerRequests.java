@@ -1,5 +1,6 @@
 package io.rollcall.server.registry;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import java.net.InetAddress;
@@ -39,7 +40,7 @@ public final class EurekaPeerRequests {
     /** Whether a sender may replicate; counts a refusal. The access file decides about the senders that it lists. */
     public boolean accepts(Sender sender) {
         Identity identity = sender.identity();
-        boolean isTrusted = identity == null ? trust.test(sender) : identity.has(Role.EUREKA);
+        boolean isTrusted = identity == null ? trust.test(sender) : identity.has(Role.EUREKA, Namespace.PUBLIC);
         if (!isTrusted) {
             refused.increment();
         }

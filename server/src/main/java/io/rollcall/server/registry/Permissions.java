@@ -48,7 +48,7 @@ public final class Permissions {
     /** Explains why a caller may not read a namespace; empty if it may. A protocol must ask before each read. */
     public Optional<Outcome.Refused> refusalToRead(Caller caller, Namespace namespace) {
         Identity identity = caller.identity();
-        String why = identity == null ? anonymous() : identity.refusalToRead(namespace);
+        String why = identity == null ? anonymous() : identity.refusal(Role.READ, namespace);
         return Optional.ofNullable(why == null ? null : refuse(caller, "namespace " + namespace, why));
     }
 
@@ -92,9 +92,8 @@ public final class Permissions {
                     ? null
                     : refusal(caller, identity, present.encoded().instance());
         }
-        return change instanceof Change.Restore && !identity.has(Role.ADMIN)
-                ? refuse(caller, Namespace.shown(change.key()).toString(), identity.lacks(Role.ADMIN))
-                : null;
+        String why = change instanceof Change.Restore ? identity.refusal(Role.ADMIN, Namespace.of(change.key())) : null;
+        return why == null ? null : refuse(caller, Namespace.shown(change.key()).toString(), why);
     }
 
     private @Nullable String whyNot(Caller caller, InstanceKey key) {
@@ -110,7 +109,7 @@ public final class Permissions {
             return anonymous();
         }
         if (caller.isEurekaServer()) {
-            return identity.has(Role.EUREKA) ? null : identity.lacks(Role.EUREKA);
+            return identity.refusal(Role.EUREKA, Namespace.PUBLIC);
         }
         return identity.refusalToChange(StoredName.of(key));
     }
@@ -123,10 +122,10 @@ public final class Permissions {
     /** Checks the virtual addresses of an instance. */
     private Outcome.@Nullable Refused refusal(Caller caller, Identity identity, Instance instance) {
         AccessControl control = access;
-        if (control == null || identity.role() != Role.REGISTER) {
+        if (control == null || caller.isEurekaServer()) {
             return null;
         }
-        VipRules.Foreign foreign = control.vips().check(identity, Namespace.of(instance.key()), instance.vips());
+        VipRules.Foreign foreign = control.vips().check(identity, StoredName.of(instance.key()), instance.vips());
         if (!foreign.refused().isEmpty()) {
             return refuse(caller, Namespace.shown(instance.key()).toString(), foreign.refusal(identity));
         }

@@ -285,7 +285,7 @@ public final class Registry {
     public void releaseProtection(Namespace namespace, Caller caller) {
         replica.expiry().releaseProtection(namespace);
         Identity identity = caller.identity();
-        if (identity == null || identity.namespaces().isEmpty()) {
+        if (identity == null || identity.operatesWholeNode()) {
             replica.expiry().releaseSilentHomes();
         }
     }

@@ -109,7 +109,7 @@ public final class AccessCommand {
 
         private Identity identity() {
             Identity identity = Identity.parse(name, role);
-            if (namespaces != null && !identity.namespaces().isEmpty()) {
+            if (namespaces != null && !identity.grants().get(0).namespaces().isEmpty()) {
                 throw new CommandFailedException("name the namespaces either in ROLE or with --namespace");
             }
             return namespaces == null ? identity : identity.in(namespaces);

@@ -1,5 +1,7 @@
 package io.rollcall.server.platform.access;
 
+import io.rollcall.server.platform.access.proof.Condition;
+import io.rollcall.server.platform.access.proof.Proof;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.files.PrivateFile;
 import io.rollcall.server.platform.files.TextFile;
@@ -10,15 +12,18 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file that lists who may do what. Each line has a name, a role and a password, with spaces between; a {@code #}
- * begins a comment. A name may have several lines, for example while its secret is changed. Immutable.
+ * The file that lists who may do what. Each line has a name, a role, and a password or a condition, with
+ * spaces between; a {@code #} begins a comment.
+ * A name may have several lines, for example while its secret is changed. Immutable.
  */
 public final class AccessFile {
     private static final int MAX_BYTES = 16 << 20;
@@ -31,14 +36,63 @@ public final class AccessFile {
 
     private final List<Line> lines;
 
-    /** A line that gives a role to a name. */
-    public record Entry(Identity identity, Secret secret) {
-        String text() {
-            return String.format(FORMAT, identity.name(), identity.roleText(), secret.text());
+    /** A line that gives a role. */
+    public sealed interface Permit {
+        String name();
+
+        /** The role as it is written. */
+        String role();
+
+        /** The line in its usual spelling. */
+        String text();
+    }
+
+    /** A line that gives a role to the owner of a password. */
+    public record Entry(Identity identity, Secret secret) implements Permit, Login {
+        @Override
+        public String name() {
+            return identity.name();
+        }
+
+        @Override
+        public String role() {
+            return identity.roleText();
+        }
+
+        @Override
+        public String text() {
+            return String.format(FORMAT, name(), role(), secret.text());
         }
     }
 
-    private record Line(String text, @Nullable Entry entry) {}
+    /** A line that gives a role to each proof that meets a condition. The role may have the condition's placeholders. */
+    public record Rule(String name, String role, Condition condition) implements Permit {
+        /** @throws IllegalArgumentException if the name or the role is not allowed */
+        public Rule {
+            Identity unused = Identity.parse(name, condition.fillWithStars(role));
+        }
+
+        /** All that this line can give to anybody. */
+        Identity widest() {
+            return Identity.parse(name, condition.fillWithStars(role));
+        }
+
+        /** What this line gives for one value of its claim. */
+        Optional<RoleGrant> grant(String value) {
+            try {
+                return condition.fill(role, value).map(RoleGrant::parse);
+            } catch (IllegalArgumentException nameTooLong) {
+                return Optional.empty();
+            }
+        }
+
+        @Override
+        public String text() {
+            return String.format(FORMAT, name, role, condition);
+        }
+    }
+
+    private record Line(String text, @Nullable Permit permit) {}
 
     private AccessFile(List<Line> lines) {
         this.lines = List.copyOf(lines);
@@ -82,15 +136,15 @@ public final class AccessFile {
         for (String text : texts) {
             int number = lines.size() + 1;
             try {
-                Entry entry = entry(text);
-                if (entry != null) {
+                Permit permit = permit(text);
+                if (permit instanceof Entry entry) {
                     Identity other = owners.putIfAbsent(entry.secret, entry.identity);
                     if (other != null && !other.equals(entry.identity)) {
                         throw new IllegalArgumentException("'" + other.name() + "' has the same password with the role "
                                 + other.roleText() + "; each line needs its own");
                     }
                 }
-                lines.add(new Line(text, entry));
+                lines.add(new Line(text, permit));
             } catch (IllegalArgumentException wrong) {
                 throw new InvalidConfigException(file + ", line " + number + ": " + wrong.getMessage());
             }
@@ -102,7 +156,7 @@ public final class AccessFile {
         return new AccessFile(lines);
     }
 
-    private static @Nullable Entry entry(String line) {
+    private static @Nullable Permit permit(String line) {
         List<String> columns = WORD.matcher(line)
                 .results()
                 .map(MatchResult::group)
@@ -115,27 +169,70 @@ public final class AccessFile {
         if (last < 2) {
             throw new IllegalArgumentException("a line has a name, a role and a password, with spaces between");
         }
-        // The secret comes first, so that no message repeats one that stands in the column of the role.
+        String role = String.join(" ", columns.subList(1, last)).replaceAll(" ?([=,]) ?", "$1");
+        // The last column comes first, so that no message repeats a secret that stands in the column of the role.
+        if (Condition.hasForm(columns.get(last))) {
+            if (columns.subList(2, last).stream().anyMatch(column -> column.contains(":"))) {
+                throw new IllegalArgumentException("a line has one condition or one password");
+            }
+            return new Rule(columns.get(0), role, Condition.parse(columns.get(last)));
+        }
+        if (columns.subList(2, last).stream().anyMatch(Condition::hasForm)) {
+            throw new IllegalArgumentException("a line ends with its condition; write %20 for a space in it");
+        }
         Secret secret = Secret.parse(columns.get(last));
-        String role = String.join(" ", columns.subList(1, last));
-        return new Entry(Identity.parse(columns.get(0), role.replaceAll(" ?([=,]) ?", "$1")), secret);
+        return new Entry(Identity.parse(columns.get(0), role), secret);
+    }
+
+    /**
+     * Returns this file if a node knows the sources of all its conditions.
+     *
+     * @throws InvalidConfigException if it does not; names the line
+     */
+    AccessFile requireSources(Path file, Set<String> known) {
+        for (int i = 0; i < lines.size(); i++) {
+            if (lines.get(i).permit instanceof Rule rule && !known.contains(rule.condition.source())) {
+                String why = rule.condition.source().equals(Proof.CERTIFICATE)
+                        ? "a condition on a certificate needs the setting tls.client-trusted-file"
+                        : "the source of the condition is not in the setting issuers; this node knows "
+                                + (known.isEmpty() ? "no source" : String.join(", ", new TreeSet<>(known)));
+                throw new InvalidConfigException(file + ", line " + (i + 1) + ": " + why);
+            }
+        }
+        return this;
+    }
+
+    public List<Permit> permits() {
+        return all(Permit.class);
     }
 
     public List<Entry> entries() {
-        return lines.stream().map(Line::entry).filter(Objects::nonNull).toList();
+        return all(Entry.class);
+    }
+
+    public List<Rule> rules() {
+        return all(Rule.class);
+    }
+
+    private <T extends Permit> List<T> all(Class<T> kind) {
+        return lines.stream()
+                .map(Line::permit)
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .toList();
     }
 
     /** Returns this file with one more line. */
-    public AccessFile with(Entry entry) {
+    public AccessFile with(Permit permit) {
         List<Line> more = new ArrayList<>(lines);
-        more.add(new Line(entry.text(), entry));
+        more.add(new Line(permit.text(), permit));
         return new AccessFile(more);
     }
 
-    /** Returns this file without some entries. All other lines stay as they are, comments too. */
-    public AccessFile without(Predicate<Entry> removed) {
+    /** Returns this file without some permits. All other lines stay as they are, comments too. */
+    public AccessFile without(Predicate<Permit> removed) {
         return new AccessFile(lines.stream()
-                .filter(line -> line.entry == null || !removed.test(line.entry))
+                .filter(line -> line.permit == null || !removed.test(line.permit))
                 .toList());
     }
 

@@ -24,8 +24,8 @@ final class AccessFileDigests {
 
     /** Returns one digest for each secret, by an id of that secret: during a rotation, nodes share only some. */
     static Map<String, String> of(AccessFile file, List<byte[]> clusterSecrets) {
-        String entries = file.entries().stream()
-                .map(AccessFile.Entry::text)
+        String entries = file.permits().stream()
+                .map(AccessFile.Permit::text)
                 .sorted()
                 .distinct()
                 .collect(Collectors.joining("\n"));

@@ -34,6 +34,7 @@ final class AccessFileReloads {
     /** @param failure why the file could not be read; empty if it was read */
     private record Reading(List<String> lines, String failure) {}
 
+    /** @param changed may refuse a version with an {@link InvalidConfigException} */
     AccessFileReloads(Path file, AccessFile first, Loop loop, Consumer<AccessFile> changed) {
         this.file = file;
         this.loop = loop;
@@ -79,9 +80,10 @@ final class AccessFileReloads {
             changed.accept(next);
             warning = Optional.empty();
             log.info(
-                    "access.file: {} was read again; it has {} passwords",
+                    "access.file: {} was read again; it has {} passwords{}",
                     file,
-                    next.entries().size());
+                    next.entries().size(),
+                    next.rules().isEmpty() ? "" : " and " + next.rules().size() + " conditions");
         } catch (InvalidConfigException wrong) {
             log.error("access.file: {}. The last good version stays in use", wrong.getMessage());
             warning = Optional.of("access.file: " + place(wrong) + ": this version was refused, and the log has the"

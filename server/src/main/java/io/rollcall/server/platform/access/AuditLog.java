@@ -36,7 +36,7 @@ public final class AuditLog {
                     switch (name) {
                         case "" -> "an anonymous client";
                         case Credentials.HIDDEN_NAME -> "a client with an unknown name";
-                        default -> "'" + Excerpt.of(name) + "'";
+                        default -> "'" + Excerpt.of(name, ProofRules.LONGEST_NAME) + "'";
                     };
             return shown + " at " + address.getHostAddress();
         }

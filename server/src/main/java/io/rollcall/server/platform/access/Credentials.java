@@ -21,9 +21,11 @@ public final class Credentials {
     private volatile Map<String, String> fileDigests = Map.of();
     private final PasswordChecks passwords;
     private final LoginTokens tokens;
+    private final ProofLogins proofs;
 
     /** @param passwordThread is busy for a tenth of a second with each chosen password */
-    Credentials(AccessFile file, Loop passwordThread, LoginTokens tokens) {
+    Credentials(AccessFile file, Loop passwordThread, LoginTokens tokens, ProofLogins proofs) {
+        this.proofs = proofs;
         this.tokens = tokens;
         this.file = file;
         known = new KnownCallers(file);
@@ -33,6 +35,7 @@ public final class Credentials {
     /** Replaces the access file. From now on, removed secrets are unknown. */
     void replace(AccessFile next) {
         known = known.replacedBy(next);
+        proofs.replace(next);
         file = next;
         fileDigests = AccessFileDigests.of(next, clusterSecrets);
     }
@@ -42,12 +45,18 @@ public final class Credentials {
         return fileDigests;
     }
 
-    /** Finds the owner of a header that was checked before; null if {@link #check} must decide. */
-    public AccessFile.@Nullable Entry find(byte[] buffer, int start, int end) {
-        return known.checked(HeaderHash.of(buffer, start, end));
+    public ProofLogins proofs() {
+        return proofs;
     }
 
-    /** Checks a header. The result is there at once, unless it contains a chosen password for the first time. */
+    /** The verdict on a header that was checked before; null if {@link #check} must decide. */
+    public @Nullable Verdict find(byte[] buffer, int start, int end) {
+        HeaderHash hash = HeaderHash.of(buffer, start, end);
+        AccessFile.Entry entry = known.checked(hash);
+        return entry == null ? proofs.find(hash) : new Verdict.Known(entry);
+    }
+
+    /** Checks a header. The result is there at once, unless it has a new chosen password or a new JWT. */
     public CompletableFuture<Verdict> check(String header, InetAddress address) {
         SentCredentials sent = SentCredentials.parse(header);
         if (sent == null) {
@@ -62,15 +71,15 @@ public final class Credentials {
                 now.remember(hash, entry);
             }
         }
-        if (entry == null && sent.name() == null) {
-            // A token ends, so it is not remembered.
-            entry = tokens.owner(LoginTokens.Use.PAGE, sent.secret(), now);
-        }
+
         if (entry != null) {
             return CompletableFuture.completedFuture(new Verdict.Known(entry));
         }
         String name = sent.name();
-        return name == null || now.chosen(name).isEmpty()
+        if (name == null) {
+            return checkToken(LoginTokens.Use.PAGE, sent.secret());
+        }
+        return now.chosen(name).isEmpty()
                 ? CompletableFuture.completedFuture(Verdict.Refused.UNKNOWN)
                 : passwords.check(new WrongPasswords.Source(address, name), sent, hash);
     }
@@ -114,10 +123,10 @@ public final class Credentials {
         return tokens.issue(use, entry);
     }
 
-    /** Checks a token that did not come in an {@code Authorization} header. */
-    public Verdict checkToken(LoginTokens.Use use, String token) {
+    /** Checks a token of this cluster or of an issuer. The result is there at once, unless a JWT is new. */
+    public CompletableFuture<Verdict> checkToken(LoginTokens.Use use, String token) {
         AccessFile.Entry entry = tokens.owner(use, token, known);
-        return entry == null ? Verdict.Refused.UNKNOWN : new Verdict.Known(entry);
+        return entry == null ? proofs.checkJwt(token) : CompletableFuture.completedFuture(new Verdict.Known(entry));
     }
 
     /** Sets the keys of tokens and of {@link #fileDigests}. The first one signs tokens. Call it before the node starts. */
@@ -127,9 +136,17 @@ public final class Credentials {
         fileDigests = AccessFileDigests.of(file, secrets);
     }
 
-    /** Whether the name and password of a line may still read a namespace. */
-    public boolean mayStillRead(AccessFile.Entry entry, Namespace namespace) {
-        AccessFile.Entry current = known.current(entry);
-        return current != null && current.identity().mayRead(namespace);
+    /** Decides on an earlier login again, by the current time, keys, CAs and access file. */
+    public Verdict recheck(Login login) {
+        if (login instanceof Login.ByProof proven) {
+            return proofs.check(proven.held());
+        }
+        AccessFile.Entry current = known.current((AccessFile.Entry) login);
+        return current == null ? Verdict.Refused.UNKNOWN : new Verdict.Known(current);
+    }
+
+    public boolean mayStillRead(Login login, Namespace namespace) {
+        return recheck(login) instanceof Verdict.Known now
+                && now.login().identity().mayRead(namespace);
     }
 }

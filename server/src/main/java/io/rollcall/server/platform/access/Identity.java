@@ -1,42 +1,37 @@
 package io.rollcall.server.platform.access;
 
-import io.rollcall.client.settings.ApplicationPattern;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.StoredName;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a caller is, and what it may do.
+ * Who a caller is, and what it may do. Grants add up, but never combine: one grant alone must permit an action.
  *
- * @param patterns the applications that a {@link Role#REGISTER} may change, see {@link ApplicationPattern}; else empty
- * @param namespaces patterns, in lower case, of the namespaces in which the role applies. Without any, {@code operate}
- *     and {@code admin} apply everywhere, and the other roles in {@code public}
+ * @param grants one for a password, and at least one for a proof
+ * @param hasProof whether the caller has shown a token, a certificate or a sign-in
  */
-public record Identity(String name, Role role, List<String> patterns, List<String> namespaces) {
-    private static final String ROLES = "read, register=PATTERNS, operate, eureka and admin";
+public record Identity(String name, List<RoleGrant> grants, boolean hasProof) {
     private static final int LONGEST_NAME = 128;
 
-    /** The end of a refusal names the application, and must not be cut off. */
-    private static final int LONGEST_PATTERNS = 100;
+    private static final List<Role> WEAKEST_FIRST =
+            List.of(Role.READ, Role.EUREKA, Role.REGISTER, Role.OPERATE, Role.ADMIN);
 
     public Identity {
-        patterns = List.copyOf(patterns);
-        namespaces = List.copyOf(namespaces);
-        if (!namespaces.isEmpty() && (role == Role.ADMIN || role == Role.EUREKA)) {
-            throw new IllegalArgumentException(
-                    "only the roles read, register and operate can be limited to namespaces");
-        }
-        if (patterns.isEmpty() == (role == Role.REGISTER)) {
-            throw new IllegalArgumentException("the role register has patterns, and no other");
+        grants = List.copyOf(grants);
+        if (grants.isEmpty()) {
+            throw new IllegalArgumentException("an identity needs a grant");
         }
     }
 
     public Identity(String name, Role role, List<String> patterns) {
-        this(name, role, patterns, List.of());
+        this(name, List.of(new RoleGrant(role, patterns, List.of())), false);
     }
 
     /**
@@ -55,106 +50,99 @@ public record Identity(String name, Role role, List<String> patterns, List<Strin
             throw new IllegalArgumentException("'" + Excerpt.of(name) + "' is no name; use 1 to " + LONGEST_NAME
                     + " characters without spaces and colons, and no # in front");
         }
-        // An application's name may contain an at sign, so the namespaces stand before the equals sign.
-        int equals = role.contains("=") ? role.indexOf('=') : role.length();
-        int at = role.substring(0, equals).indexOf('@');
-        return at < 0
-                ? parseRole(name, role)
-                : parseRole(name, role.substring(0, at) + role.substring(equals))
-                        .in(role.substring(at + 1, equals));
+        return new Identity(name, List.of(RoleGrant.parse(role)), false);
     }
 
-    /**
-     * Returns this identity, limited to namespaces.
-     *
-     * @param list names with commas between, in which a star stands for any characters
-     * @throws IllegalArgumentException if a name is not allowed, or the role cannot be limited
-     */
+    /** Returns this identity, limited to namespaces. See {@link RoleGrant#in}. */
     public Identity in(String list) {
-        List<String> names = Stream.of(list.toLowerCase(Locale.ROOT).split(",", -1))
-                .map(String::strip)
-                .toList();
-        if (!names.stream().allMatch(each -> Namespace.isName(each.replace('*', '-')))) {
-            throw new IllegalArgumentException("'" + Excerpt.of(list) + "' is not a list of namespaces; write their"
-                    + " names with commas between, and * for any part of one: read@dev,team-* or register@dev=ORDERS");
-        }
-        return new Identity(name, role, patterns, names);
+        return new Identity(name, grants.stream().map(grant -> grant.in(list)).toList(), hasProof);
     }
 
-    private static Identity parseRole(String name, String role) {
-        String lower = role.toLowerCase(Locale.ROOT);
-        if (List.of("read", "operate", "eureka", "admin").contains(lower)) {
-            return new Identity(name, Role.valueOf(lower.toUpperCase(Locale.ROOT)), List.of());
-        }
-        if (!lower.startsWith("register")) {
-            throw new IllegalArgumentException("'" + Excerpt.of(role) + "' is no role; the roles are " + ROLES);
-        }
-        return new Identity(name, Role.REGISTER, patterns(role.substring("register".length())));
-    }
-
-    private static List<String> patterns(String text) {
-        try {
-            List<String> patterns = text.startsWith("=") ? ApplicationPattern.list(text.substring(1)) : List.of();
-            if (!patterns.isEmpty()) {
-                return patterns;
-            }
-        } catch (IllegalArgumentException wrong) {
-            // refused below
-        }
-        throw new IllegalArgumentException("the role register needs names of applications, * for any part of one, with"
-                + " commas between: register=ORDERS*,CART or register=*");
-    }
-
-    /** Whether this caller has a right. Of {@link Role#REGISTER}, {@link #mayChange} tells for which applications. */
-    public boolean has(Role needed) {
-        return switch (needed) {
-            case ANYONE, READ -> true;
-            case REGISTER -> role == Role.REGISTER || role == Role.OPERATE || role == Role.ADMIN;
-            case OPERATE -> role == Role.OPERATE || role == Role.ADMIN;
-            case EUREKA -> role == Role.EUREKA;
-            case ADMIN -> role == Role.ADMIN;
-            case PEER -> false;
-        };
-    }
-
-    /** Whether this caller's role applies in a namespace. Every role may read there. */
-    public boolean mayRead(Namespace namespace) {
-        if (namespaces.isEmpty()) {
-            return namespace.isPublic() || has(Role.OPERATE);
-        }
-        return namespaces.stream().anyMatch(pattern -> ApplicationPattern.matches(pattern, namespace.name()));
-    }
-
-    /** Whether this caller may read every namespace, whichever exist. */
-    public boolean mayReadAll() {
-        return namespaces.isEmpty() ? has(Role.OPERATE) : namespaces.contains("*");
-    }
-
-    /** Whether this caller may change the instances of an application. */
-    public boolean mayChange(StoredName application) {
-        if (!mayRead(application.namespace())) {
-            return false;
-        }
-        String app = application.shown();
-        if (role != Role.REGISTER) {
-            return has(Role.REGISTER);
-        }
-        for (int i = 0; i < patterns.size(); i++) {
-            if (ApplicationPattern.matches(patterns.get(i), app)) {
+    /** Whether this caller has a right in a namespace. Of {@link Role#REGISTER}, {@link #mayChange} tells for which applications. */
+    public boolean has(Role needed, Namespace namespace) {
+        for (int i = 0; i < grants.size(); i++) {
+            if (grants.get(i).has(needed) && grants.get(i).mayRead(namespace)) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Explains why this login may not read a namespace; null if it may. */
-    public @Nullable String refusalToRead(Namespace namespace) {
-        return mayRead(namespace)
-                ? null
-                : "'" + name + "' has no rights in the namespace " + namespace + ", only in "
-                        + (namespaces.isEmpty()
-                                ? "public"
-                                : Excerpt.of(String.join(",", namespaces), LONGEST_PATTERNS));
+    /** Whether this caller has a right in some namespace. This permits nothing in a particular one. */
+    public boolean hasSomewhere(Role needed) {
+        for (int i = 0; i < grants.size(); i++) {
+            if (grants.get(i).has(needed)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether this caller is an operator by a line that names no namespaces. */
+    public boolean operatesWholeNode() {
+        return grants.stream()
+                .anyMatch(grant -> grant.has(Role.OPERATE) && grant.namespaces().isEmpty());
+    }
+
+    /** Whether this caller has each grant of another. */
+    public boolean covers(Identity other) {
+        return grants.containsAll(other.grants);
+    }
+
+    public boolean mayRead(Namespace namespace) {
+        return has(Role.READ, namespace);
+    }
+
+    /** Whether this caller may read every namespace, whichever exist. */
+    public boolean mayReadAll() {
+        return grants.stream().anyMatch(RoleGrant::mayReadAll);
+    }
+
+    /** Whether this caller may change the instances of an application. */
+    public boolean mayChange(StoredName application) {
+        for (int i = 0; i < grants.size(); i++) {
+            if (grants.get(i).mayChange(application)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * The strongest role in a namespace, with all patterns that apply there. If no role applies there, the strongest
+     * one elsewhere. For display only.
+     */
+    public RoleGrant strongestIn(Namespace namespace) {
+        Comparator<RoleGrant> strength = Comparator.comparingInt(grant -> WEAKEST_FIRST.indexOf(grant.role()));
+        List<RoleGrant> there =
+                grants.stream().filter(grant -> grant.mayRead(namespace)).toList();
+        RoleGrant strongest = Collections.max(there.isEmpty() ? grants : there, strength);
+        if (there.size() < 2 || strongest.role() != Role.REGISTER) {
+            return strongest;
+        }
+        List<String> patterns = there.stream()
+                .flatMap(grant -> grant.patterns().stream())
+                .distinct()
+                .toList();
+        return new RoleGrant(Role.REGISTER, patterns, List.of(namespace.name()));
+    }
+
+    /** Explains why this caller lacks a right in a namespace; null if it has the right. */
+    public @Nullable String refusal(Role needed, Namespace namespace) {
+        if (has(needed, namespace)) {
+            return null;
+        }
+        if (!hasSomewhere(needed) || mayRead(namespace)) {
+            String where = hasSomewhere(needed) ? " in the namespace " + namespace : "";
+            return "this needs the role " + needed.name().toLowerCase(Locale.ROOT) + where + "; '" + name + "' has "
+                    + roleText();
+        }
+        String others = grants.stream()
+                .flatMap(grant -> grant.namespaces().isEmpty() ? Stream.of("public") : grant.namespaces().stream())
+                .distinct()
+                .collect(Collectors.joining(","));
+        return "'" + name + "' has no rights in the namespace " + namespace + ", only in "
+                + Excerpt.of(others, RoleGrant.LONGEST_PATTERNS);
     }
 
     /** Explains why this caller may not change an application; null if it may. */
@@ -162,31 +150,15 @@ public record Identity(String name, Role role, List<String> patterns, List<Strin
         if (mayChange(application)) {
             return null;
         }
-        if (!has(Role.REGISTER)) {
-            return lacks(Role.REGISTER);
-        }
-        String outside = refusalToRead(application.namespace());
-        return outside != null ? outside : "'" + name + "' may write " + patternText() + ", not " + application.shown();
+        Namespace namespace = application.namespace();
+        String why = refusal(Role.REGISTER, namespace);
+        return why != null
+                ? why
+                : "'" + name + "' may write " + strongestIn(namespace).patternText() + ", not " + application.shown();
     }
 
-    /** Explains that this caller lacks a role. */
-    public String lacks(Role needed) {
-        return "this needs the role " + needed.name().toLowerCase(Locale.ROOT) + "; '" + name + "' has " + roleText();
-    }
-
-    /** The patterns for a message, shortened if necessary. */
-    String patternText() {
-        return Excerpt.of(String.join(",", patterns), LONGEST_PATTERNS);
-    }
-
-    /** The role with its namespaces, as it is written in front of the patterns. */
-    String scopedRole() {
-        return role.name().toLowerCase(Locale.ROOT) + (namespaces.isEmpty() ? "" : "@" + String.join(",", namespaces));
-    }
-
-    /** The role as it is written in the access file. */
+    /** The roles as they are written in the access file. */
     public String roleText() {
-        String text = scopedRole();
-        return patterns.isEmpty() ? text : text + "=" + String.join(",", patterns);
+        return grants.stream().map(RoleGrant::roleText).collect(Collectors.joining(" and "));
     }
 }

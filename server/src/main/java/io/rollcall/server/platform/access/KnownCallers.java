@@ -27,6 +27,7 @@ final class KnownCallers {
     KnownCallers(AccessFile file) {
         byName = file.entries().stream()
                 .collect(Collectors.groupingBy(entry -> entry.identity().name(), Collectors.toUnmodifiableList()));
+        file.rules().forEach(rule -> identities.add(rule.widest()));
         for (AccessFile.Entry entry : file.entries()) {
             identities.add(entry.identity());
             if (entry.secret() instanceof GeneratedSecret) {
@@ -44,8 +45,10 @@ final class KnownCallers {
         Namespace namespace = application.namespace();
         String app = application.shown();
         return identities.stream()
-                .filter(owner -> !owner.name().equals(caller.name()) && owner.mayRead(namespace))
-                .flatMap(owner -> owner.patterns().stream())
+                .filter(owner -> !owner.name().equals(caller.name()))
+                .flatMap(owner -> owner.grants().stream())
+                .filter(grant -> grant.mayRead(namespace))
+                .flatMap(grant -> grant.patterns().stream())
                 .anyMatch(pattern -> ApplicationPattern.matches(pattern, app)
                         && pattern.chars().anyMatch(c -> c != '*'));
     }

@@ -2,8 +2,26 @@ package io.rollcall.server.platform.access;
 
 /** The result of checking the credentials of a request. */
 public sealed interface Verdict {
-    /** The credentials belong to this line of the access file. */
-    record Known(AccessFile.Entry entry) implements Verdict {}
+    record Known(Login login) implements Verdict {}
+
+    /**
+     * A token, a certificate or a sign-in was not accepted.
+     *
+     * @param name the owner of a valid proof; else empty
+     */
+    record RefusedProof(Kind kind, String name, String cause) implements Verdict {
+        public enum Kind {
+            INVALID,
+            /** The proof is valid, but no line of the access file matches it. */
+            NO_LINE,
+            /** The proof cannot be checked now. */
+            UNAVAILABLE
+        }
+
+        static RefusedProof invalid(String cause) {
+            return new RefusedProof(Kind.INVALID, "", cause);
+        }
+    }
 
     /** The credentials were not accepted. */
     enum Refused implements Verdict {
@@ -15,5 +33,9 @@ public sealed interface Verdict {
         TOO_MANY_WRONG,
         /** Too many other passwords are waiting for their check. */
         BUSY
+    }
+
+    default boolean isInvalidProof() {
+        return this instanceof RefusedProof refused && refused.kind == RefusedProof.Kind.INVALID;
     }
 }

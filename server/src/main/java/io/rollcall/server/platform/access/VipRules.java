@@ -23,7 +23,8 @@ public record VipRules(boolean isStrict, Credentials credentials, Predicate<Stor
     /**
      * The VIPs outside a caller's patterns, as the caller wrote them.
      *
-     * @param tolerated VIPs that no other identity or application has; empty with {@code access.strict-vips}
+     * @param tolerated VIPs that no other identity or application has; empty with {@code access.strict-vips},
+     *     and for a proof
      */
     public record Foreign(List<String> refused, List<String> tolerated) {
         static final Foreign NONE = new Foreign(List.of(), List.of());
@@ -40,29 +41,42 @@ public record VipRules(boolean isStrict, Credentials credentials, Predicate<Stor
 
         private static String withRemedy(Identity caller, List<String> vips) {
             String more = vips.size() == 1 ? "" : " and " + (vips.size() - 1) + " more";
+            String subject = "the virtual address " + Excerpt.of(vips.get(0)) + more;
+            if (caller.hasProof()) {
+                return subject
+                        + ". One line of the access file must permit the application and all its virtual addresses";
+            }
+            RoleGrant grant = caller.grants().get(0);
             String added = vips.stream().map(VipRules::upper).distinct().collect(Collectors.joining(","));
-            return "the virtual address " + Excerpt.of(vips.get(0)) + more
-                    + ". This line in the access file would permit it: " + caller.name() + " " + caller.scopedRole()
+            return subject
+                    + ". This line in the access file would permit it: " + caller.name() + " " + grant.scopedRole()
                     + "="
-                    + caller.patternText() + "," + added + " HASH";
+                    + grant.patternText() + "," + added + " HASH";
         }
     }
 
-    /** Only the role {@code register} has patterns. All others that may register may use every VIP. */
-    public Foreign check(Identity caller, Namespace namespace, Vips vips) {
-        if (caller.role() != Role.REGISTER) {
-            return Foreign.NONE;
-        }
-        Set<String> outside = new LinkedHashSet<>();
-        addOutside(caller, namespace, vips.plain(), outside);
-        addOutside(caller, namespace, vips.secure(), outside);
-        if (outside.isEmpty()) {
-            return Foreign.NONE;
+    /** Checks an application that the caller may change. One grant must cover the application and all its VIPs. */
+    public Foreign check(Identity caller, StoredName application, Vips vips) {
+        Namespace namespace = application.namespace();
+        Set<String> outside = Set.of();
+        for (RoleGrant grant : caller.grants()) {
+            if (grant.mayChange(application)) {
+                outside = new LinkedHashSet<>();
+                // Only this role has patterns. All others that may register may use every VIP.
+                if (grant.role() == Role.REGISTER) {
+                    addOutside(grant, namespace, vips.plain(), outside);
+                    addOutside(grant, namespace, vips.secure(), outside);
+                }
+                if (outside.isEmpty()) {
+                    return Foreign.NONE;
+                }
+            }
         }
         List<String> refused = new ArrayList<>();
         List<String> tolerated = new ArrayList<>();
         for (String vip : outside) {
             boolean isRefused = isStrict
+                    || caller.hasProof()
                     || belongsToOthers(StoredName.of(namespace, vip), caller)
                     || belongsToOthers(StoredName.of(namespace, folded(vip)), caller);
             (isRefused ? refused : tolerated).add(vip);
@@ -70,14 +84,14 @@ public record VipRules(boolean isStrict, Credentials credentials, Predicate<Stor
         return new Foreign(refused, tolerated);
     }
 
-    private static void addOutside(Identity caller, Namespace namespace, @Nullable String list, Set<String> outside) {
+    private static void addOutside(RoleGrant grant, Namespace namespace, @Nullable String list, Set<String> outside) {
         if (list == null) {
             return;
         }
         for (String element : list.split(",", -1)) {
             // Some clients strip the elements of the list.
             String vip = element.strip();
-            if (!vip.isEmpty() && !caller.mayChange(StoredName.of(namespace, vip))) {
+            if (!vip.isEmpty() && !grant.mayChange(StoredName.of(namespace, vip))) {
                 outside.add(vip);
             }
         }

@@ -25,6 +25,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -55,8 +56,8 @@ public record AddressesResource(NodeContext node) {
             }
         }
         boolean readsAll = sender == null || sender.mayReadAll();
-        boolean showsSources = HistoryResource.showsAuthors(request);
-        List<AddressesDocument.Listed> notable = notable(sender);
+        List<AddressesDocument.Listed> hidden =
+                newestNotable(namespace -> mayRead(sender, namespace) && !operates(sender, namespace));
         return Documents.response(new AddressesDocument(
                 node.config().get(Keys.NAME),
                 node.environment().wall().instant().toString(),
@@ -64,24 +65,35 @@ public record AddressesResource(NodeContext node) {
                 readsAll ? guard.rules().unmatched(namespaces) : List.of(),
                 outside,
                 count,
-                showsSources ? notable : List.of(),
-                showsSources ? 0 : notable.size()));
+                notable(sender),
+                hidden.size()));
     }
 
-    /** The newest listed instances with a notable source. Unlike the whole document, this visits no other instances. */
+    /**
+     * The newest listed instances with a notable source, in the namespaces that the sender operates. Unlike the whole
+     * document, this visits no other instances.
+     */
     public List<AddressesDocument.Listed> notable(@Nullable Identity sender) {
+        return newestNotable(namespace -> operates(sender, namespace));
+    }
+
+    private List<AddressesDocument.Listed> newestNotable(Predicate<Namespace> isWanted) {
         RegistrationSources sources = node.registry().addresses().sources();
         List<InstanceKey> keys = sources.notable();
         List<AddressesDocument.Listed> newest = new ArrayList<>();
         for (int i = keys.size() - 1; i >= 0 && newest.size() < MAX_NOTABLE; i--) {
             InstanceKey key = keys.get(i);
             LiveInstance instance =
-                    mayRead(sender, Namespace.of(key)) ? node.registry().registered(key) : null;
+                    isWanted.test(Namespace.of(key)) ? node.registry().registered(key) : null;
             if (instance != null) {
                 newest.add(listed(instance, sources.of(key)));
             }
         }
         return newest;
+    }
+
+    private static boolean operates(@Nullable Identity sender, Namespace namespace) {
+        return sender == null || sender.has(Role.OPERATE, namespace);
     }
 
     private static boolean mayRead(@Nullable Identity sender, Namespace namespace) {

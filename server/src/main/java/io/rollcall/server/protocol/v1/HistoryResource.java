@@ -6,6 +6,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
+import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.http.route.InstanceRequest;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
@@ -44,10 +45,10 @@ public record HistoryResource(Registry registry, String node) {
         return Documents.response(document(events, showsAuthors(request)));
     }
 
-    /** Whether the sender of a request may see who caused an event. */
+    /** Whether the sender of a request may see who caused an event in the namespace of its path. */
     public static boolean showsAuthors(Request request) {
         Identity sender = Admission.identity(request.getRequest());
-        return sender == null || sender.has(Role.OPERATE);
+        return sender == null || sender.has(Role.OPERATE, ContextPath.namespace(request.getRequest()));
     }
 
     /** The events and the sources of one instance. */

@@ -2,7 +2,9 @@ package io.rollcall.server.protocol.v1;
 
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.access.RoleGrant;
 import io.rollcall.server.platform.http.guard.Admission;
+import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.route.Scope;
 import io.rollcall.server.platform.http.workers.WorkerPool;
@@ -24,11 +26,13 @@ public record IdentityResource() {
     @RoutePolicy(role = Role.READ, scope = Scope.ANY, pool = WorkerPool.READS)
     public Response identity(@Context Request request) {
         Identity sender = Admission.identity(request.getRequest());
-        Role role = sender == null ? Role.ADMIN : sender.role();
+        RoleGrant grant = sender == null
+                ? new RoleGrant(Role.ADMIN, List.of(), List.of())
+                : sender.strongestIn(ContextPath.namespace(request.getRequest()));
         return Documents.response(new IdentityDocument(
                 sender == null ? null : sender.name(),
-                role.name().toLowerCase(Locale.ROOT),
-                sender == null ? List.of() : sender.patterns(),
-                sender == null ? List.of() : sender.namespaces()));
+                grant.role().name().toLowerCase(Locale.ROOT),
+                grant.patterns(),
+                grant.namespaces()));
     }
 }

@@ -3,6 +3,7 @@ package io.rollcall.server.platform.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import java.io.IOException;
@@ -102,9 +103,7 @@ class AccessFileTest {
         AccessFile.read(file).with(added).write(file);
         assertThat(AccessFile.read(file).entries()).hasSize(2).contains(added);
 
-        AccessFile.read(file)
-                .without(entry -> entry.identity().role() == Role.READ)
-                .write(file);
+        AccessFile.read(file).without(entry -> entry.role().equals("read")).write(file);
         assertThat(Files.readAllLines(file)).hasSize(2).startsWith("# ours");
         assertThat(AccessFile.read(file).entries()).containsExactly(added);
     }
@@ -154,7 +153,7 @@ class AccessFileTest {
         Identity identity = Identity.parse("somebody", role);
 
         for (Role needed : Role.values()) {
-            assertThat(identity.has(needed))
+            assertThat(identity.has(needed, Namespace.PUBLIC))
                     .as(needed.name())
                     .isEqualTo(needed == Role.ANYONE
                             || List.of(rights.split(" ", -1)).contains(needed.name()));

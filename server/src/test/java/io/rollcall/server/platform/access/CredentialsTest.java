@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.testkit.ManualLoop;
 import java.net.InetAddress;
 import java.nio.charset.Charset;
@@ -38,7 +39,10 @@ class CredentialsTest {
 
     private final ManualLoop loop = new ManualLoop();
     private final Credentials credentials = new Credentials(
-            FILE, loop, new LoginTokens(Config.of(Map.of()), () -> Instant.EPOCH, new SplittableRandom(1)));
+            FILE,
+            loop,
+            new LoginTokens(Config.of(Map.of()), () -> Instant.EPOCH, new SplittableRandom(1)),
+            new ProofLogins(FILE, null, () -> Instant.EPOCH, () -> 0, new HeapBudget(64 << 20)));
 
     private static AccessFile.Entry entry(String name, Secret secret) {
         return new AccessFile.Entry(Identity.parse(name, "read"), secret);
@@ -61,7 +65,7 @@ class CredentialsTest {
 
     private static String text(CompletableFuture<Verdict> result) {
         Verdict verdict = result.getNow(Verdict.Refused.NOTHING_SENT);
-        return verdict instanceof Verdict.Known known ? known.entry().identity().name() : verdict.toString();
+        return verdict instanceof Verdict.Known known ? known.login().identity().name() : verdict.toString();
     }
 
     private boolean isFound(String header) {
@@ -119,13 +123,13 @@ class CredentialsTest {
         AccessFile.Entry shop = entry("shop", PASSWORD);
         assertThat(credentials.mayStillRead(shop, Namespace.PUBLIC)).isTrue();
 
-        credentials.replace(FILE.without(entry -> entry.identity().name().equals("orders")));
+        credentials.replace(FILE.without(entry -> entry.name().equals("orders")));
         assertThat(isFound(basic("orders:generated"))).isFalse();
         assertThat(check(basic("orders:generated"))).isEqualTo("UNKNOWN");
         assertThat(isFound(basic("shop:shop-secret"))).isTrue();
         assertThat(credentials.mayStillRead(shop, Namespace.PUBLIC)).isTrue();
 
-        credentials.replace(FILE.without(entry -> entry.secret().equals(PASSWORD)));
+        credentials.replace(FILE.without(shop::equals));
         assertThat(isFound(basic("shop:shop-secret"))).isFalse();
         assertThat(check(basic("shop:shop-secret"))).isEqualTo("UNKNOWN");
         assertThat(credentials.mayStillRead(shop, Namespace.PUBLIC)).isFalse();

@@ -3,9 +3,9 @@ package io.rollcall.server.platform.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.Vips;
-import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Instant;
 import java.util.List;
@@ -30,7 +30,11 @@ class VipRulesTest {
         LoginTokens tokens = new LoginTokens(Config.of(Map.of()), () -> Instant.EPOCH, new SplittableRandom(1));
         return new VipRules(
                 isStrict,
-                new Credentials(file, new ManualLoop(), tokens),
+                new Credentials(
+                        file,
+                        new ManualLoop(),
+                        tokens,
+                        new ProofLogins(file, null, () -> Instant.EPOCH, () -> 0, new HeapBudget(64 << 20))),
                 List.of(new StoredName("STOCK"), new StoredName("ORDERS-EU"))::contains);
     }
 
@@ -49,11 +53,11 @@ class VipRulesTest {
     void an_address_outside_the_patterns_is_refused_if_it_belongs_to_others_or_the_rules_are_strict(
             String list, String taken, String free) {
         for (Vips vips : List.of(new Vips(list, null), new Vips("orders", list), new Vips(list, list))) {
-            VipRules.Foreign lenient = rules(false).check(ORDERS, Namespace.PUBLIC, vips);
+            VipRules.Foreign lenient = rules(false).check(ORDERS, new StoredName("ORDERS"), vips);
             assertThat(String.join(",", lenient.refused())).isEqualTo(taken);
             assertThat(String.join(",", lenient.tolerated())).isEqualTo(free);
 
-            VipRules.Foreign strict = rules(true).check(ORDERS, Namespace.PUBLIC, vips);
+            VipRules.Foreign strict = rules(true).check(ORDERS, new StoredName("ORDERS"), vips);
             assertThat(String.join(" ", strict.refused())).isEqualTo((taken + " " + free).strip());
             assertThat(strict.tolerated()).isEmpty();
         }
@@ -62,7 +66,8 @@ class VipRulesTest {
     @ParameterizedTest
     @CsvSource({"register=*", "operate", "admin", "eureka"})
     void a_role_for_all_applications_may_use_every_address(String role) {
-        assertThat(rules(true).check(Identity.parse("other", role), Namespace.PUBLIC, new Vips("payment", "stock")))
+        assertThat(rules(true)
+                        .check(Identity.parse("other", role), new StoredName("ORDERS"), new Vips("payment", "stock")))
                 .isEqualTo(VipRules.Foreign.NONE);
     }
 }

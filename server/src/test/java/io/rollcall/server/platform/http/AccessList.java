@@ -71,7 +71,7 @@ public final class AccessList {
     }
 
     public void remove(String name) {
-        file = file.without(entry -> entry.identity().name().equals(name));
+        file = file.without(entry -> entry.name().equals(name));
         write();
     }
 

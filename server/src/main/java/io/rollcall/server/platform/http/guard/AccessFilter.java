@@ -1,8 +1,8 @@
 package io.rollcall.server.platform.http.guard;
 
 import io.rollcall.server.platform.access.AccessControl;
-import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.access.AuditedChange;
+import io.rollcall.server.platform.access.Login;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.access.Verdict;
 import io.rollcall.server.platform.http.reply.Problem;
@@ -83,10 +83,10 @@ public final class AccessFilter extends BaseFilter {
                     : check(context, request, "Bearer " + token, began);
         }
         ByteChunk bytes = HeaderBytes.bytes(header);
-        AccessFile.Entry known =
+        Verdict known =
                 bytes == null ? null : access.credentials().find(bytes.getBuffer(), bytes.getStart(), bytes.getEnd());
         if (known != null) {
-            return decide(context, request, new Verdict.Known(known), began);
+            return decide(context, request, known, began);
         }
         return check(context, request, header.toString(), began);
     }
@@ -115,7 +115,7 @@ public final class AccessFilter extends BaseFilter {
         if (check.isDone()) {
             return decide(context, request, check.join(), began);
         }
-        // The connection waits for the check of a password, but no thread does.
+        // The connection waits for the check of a password or a token, but no thread does.
         context.suspend();
         NextAction suspended = context.getSuspendAction();
         CompletableFuture<Void> unused = check.thenAccept(verdict -> resume(context, request, verdict, began));
@@ -133,15 +133,15 @@ public final class AccessFilter extends BaseFilter {
 
     private NextAction decide(FilterChainContext context, HttpRequestPacket request, Verdict verdict, long began) {
         Route route = routes.of(request);
-        AccessFile.Entry sender = verdict instanceof Verdict.Known known ? known.entry() : null;
+        Login sender = verdict instanceof Verdict.Known known ? known.login() : null;
         Problem problem = null;
         if (sender != null) {
             problem = AccessRules.refusal(sender.identity(), route, request);
         } else if (!access.admitsAnonymous()) {
-            problem = AccessRules.refusal((Verdict.Refused) verdict, route, request);
+            problem = AccessRules.refusal(verdict, route, request);
         }
         if (problem != null) {
-            journal.refused(request, sender, problem);
+            journal.refused(request, verdict, problem);
             Reply.Whole reply = problem.reply(problem.status() == 401 ? LoginChallenge.to(request) : Map.of());
             return refusals.refuse(context, request, reply, began);
         }

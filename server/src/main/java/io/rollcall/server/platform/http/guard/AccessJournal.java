@@ -1,12 +1,13 @@
 package io.rollcall.server.platform.http.guard;
 
 import io.rollcall.server.platform.access.AccessControl;
-import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.access.AuditLog;
 import io.rollcall.server.platform.access.AuditedChange;
 import io.rollcall.server.platform.access.Credentials;
+import io.rollcall.server.platform.access.Login;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.access.UnsecuredCallers;
+import io.rollcall.server.platform.access.Verdict;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.route.RawPath;
 import io.rollcall.server.platform.http.route.Route;
@@ -24,10 +25,13 @@ import org.jspecify.annotations.Nullable;
  */
 record AccessJournal(AccessControl access, boolean speaksTls) {
     /** Notes a refused request. If its sender is unknown, the log shows the name that it claims to have. */
-    void refused(HttpRequestPacket request, AccessFile.@Nullable Entry sender, Problem problem) {
-        String name = sender == null
-                ? claimedName(request, access)
-                : sender.identity().name();
+    void refused(HttpRequestPacket request, Verdict verdict, Problem problem) {
+        String name;
+        if (verdict instanceof Verdict.Known known) {
+            name = known.login().identity().name();
+        } else {
+            name = verdict instanceof Verdict.RefusedProof proof ? proof.name() : claimedName(request, access);
+        }
         refused(access.audit(), request, name, problem);
     }
 
@@ -49,7 +53,7 @@ record AccessJournal(AccessControl access, boolean speaksTls) {
      * @return the audit line if an operator makes a change, else null
      */
     @Nullable
-    AuditedChange admitted(HttpRequestPacket request, AccessFile.@Nullable Entry sender, Route route) {
+    AuditedChange admitted(HttpRequestPacket request, @Nullable Login sender, Route route) {
         String name = sender == null ? "" : sender.identity().name();
         boolean isPlain = speaksTls && !request.isSecure();
         boolean isKnown = sender != null || route.role() == Role.PEER;
@@ -63,10 +67,13 @@ record AccessJournal(AccessControl access, boolean speaksTls) {
                             Objects.requireNonNullElse(request.getHeader(Header.UserAgent), ""),
                             isPlain));
         }
-        Role role = sender == null ? route.role() : sender.identity().role();
+        // A drain of a host can reach beyond the namespace of its path.
+        boolean isOperator = sender == null
+                ? route.role() == Role.OPERATE || route.role() == Role.ADMIN
+                : sender.identity().hasSomewhere(Role.OPERATE);
         boolean isRead =
                 route.role() == Role.READ || (route.role() == Role.OPERATE && request.getMethod() == Method.GET);
-        return !isRead && (role == Role.OPERATE || role == Role.ADMIN)
+        return !isRead && isOperator
                 ? new AuditedChange(access.audit(), sender(request, name), RawPath.line(request))
                 : null;
     }

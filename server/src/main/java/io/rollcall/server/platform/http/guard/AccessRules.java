@@ -27,12 +27,10 @@ final class AccessRules {
         Namespace namespace = route.scope() == Scope.PUBLIC ? Namespace.PUBLIC : ContextPath.namespace(request);
         String app = needed == Role.REGISTER ? route.application(request) : null;
         String why;
-        if (!caller.has(needed)) {
-            why = caller.lacks(needed);
-        } else if (app != null && !app.isBlank()) {
+        if (app != null && !app.isBlank()) {
             why = caller.refusalToChange(StoredName.of(namespace, app));
         } else {
-            why = route.scope() == Scope.ANY ? null : caller.refusalToRead(namespace);
+            why = route.scope() == Scope.ANY && caller.hasSomewhere(needed) ? null : caller.refusal(needed, namespace);
         }
         return why == null ? null : new Problem(ProblemCode.NOT_ALLOWED, why);
     }
@@ -48,8 +46,15 @@ final class AccessRules {
     }
 
     /** Explains why the credentials of a request were not accepted. */
-    static Problem refusal(Verdict.Refused why, Route route, HttpRequestPacket request) {
-        return switch (why) {
+    static Problem refusal(Verdict why, Route route, HttpRequestPacket request) {
+        if (why instanceof Verdict.RefusedProof proof) {
+            return switch (proof.kind()) {
+                case INVALID -> new Problem(ProblemCode.UNKNOWN_CREDENTIALS, proof.cause());
+                case NO_LINE -> new Problem(ProblemCode.NOT_ALLOWED, proof.cause());
+                case UNAVAILABLE -> Problem.notReady(proof.cause());
+            };
+        }
+        return switch ((Verdict.Refused) why) {
             case NOTHING_SENT ->
                 new Problem(
                         ProblemCode.CREDENTIALS_NEEDED, "this registry needs a login: " + howToLogIn(route, request));

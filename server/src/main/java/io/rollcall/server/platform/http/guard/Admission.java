@@ -5,6 +5,7 @@ import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.access.AuditedChange;
 import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.platform.access.Login;
 import io.rollcall.server.platform.access.LoginTokens;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -17,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@link AccessFilter}'s decision to let a request pass. Without an access file, requests have none.
  *
- * @param entry the sender's line of the access file; null for an anonymous sender
+ * @param login null for an anonymous sender
  * @param change the audit line of the request; null unless an operator makes a change
  */
-public record Admission(AccessControl access, AccessFile.@Nullable Entry entry, @Nullable AuditedChange change) {
+public record Admission(AccessControl access, @Nullable Login login, @Nullable AuditedChange change) {
     private static final Attribute<Admission> ATTRIBUTE =
             Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.admission");
 
@@ -35,7 +36,7 @@ public record Admission(AccessControl access, AccessFile.@Nullable Entry entry, 
     /** The identity of a request's sender; null for an anonymous one, and without an access file. */
     public static @Nullable Identity identity(HttpRequestPacket request) {
         Admission admission = of(request);
-        return admission == null || admission.entry == null ? null : admission.entry.identity();
+        return admission == null || admission.login == null ? null : admission.login.identity();
     }
 
     /** The audit line of a request that ends later; null unless an operator makes a change. */
@@ -52,21 +53,21 @@ public record Admission(AccessControl access, AccessFile.@Nullable Entry entry, 
         }
     }
 
-    /** Checks during a long request whether its sender still has access. Its secret may be removed meanwhile. */
+    /** Checks during a long request whether its sender still has access. Its login may end meanwhile. */
     public static BooleanSupplier whileCurrent(HttpRequestPacket request, Namespace namespace) {
         Admission admission = of(request);
         return () -> admission == null
-                || admission.entry == null
-                || admission.access.credentials().mayStillRead(admission.entry, namespace);
+                || admission.login == null
+                || admission.access.credentials().mayStillRead(admission.login, namespace);
     }
 
     /** Creates a token for the sender; empty unless it sent a name and a password, so that no token prolongs itself. */
     public static Optional<String> loginToken(HttpRequestPacket request) {
         Admission admission = of(request);
         return admission == null
-                        || admission.entry == null
+                        || !(admission.login instanceof AccessFile.Entry entry)
                         || AccessJournal.claimedName(request, admission.access).isEmpty()
                 ? Optional.empty()
-                : Optional.of(admission.access.credentials().loginToken(LoginTokens.Use.PAGE, admission.entry));
+                : Optional.of(admission.access.credentials().loginToken(LoginTokens.Use.PAGE, entry));
     }
 }

@@ -156,9 +156,11 @@ public final class GrpcRequests {
                     "the request has " + payload.body().length + " bytes; " + limit.name() + " allows "
                             + config.get(limit) + " KiB");
         }
-        Logins.Login login = logins.byToken(session.origin(), payload.token());
-        sessions.loggedIn(session, login);
-        return handler.answer(session, Fields.parseRequest(payload.body()), new Sender(login.caller(), payload.app()));
+        return logins.byToken(session.origin(), payload.token()).thenCompose(client -> {
+            sessions.loggedIn(session, client);
+            return handler.answer(
+                    session, Fields.parseRequest(payload.body()), new Sender(client.caller(), payload.app()));
+        });
     }
 
     private static NacosException notReady() {

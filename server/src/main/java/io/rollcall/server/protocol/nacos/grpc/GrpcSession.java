@@ -7,12 +7,13 @@ import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
-import io.rollcall.server.platform.access.AccessFile;
+import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.protocol.nacos.lease.ConnectionInstances;
 import io.rollcall.server.protocol.nacos.naming.Logins;
 import io.rollcall.server.protocol.nacos.naming.ServiceListing;
 import io.rollcall.server.protocol.nacos.naming.ServiceQuery;
+import io.rollcall.server.protocol.nacos.naming.UsedLogins;
 import io.rollcall.server.protocol.nacos.push.PushChannel;
 import io.rollcall.server.protocol.nacos.push.PushHub;
 import io.rollcall.server.protocol.nacos.push.Subscriber;
@@ -20,10 +21,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -46,8 +44,10 @@ final class GrpcSession implements PushChannel {
     final InboundMemory inbound;
     final StalledReader reader;
 
-    /** The lines of the access file that requests of this connection have used. */
-    final Set<AccessFile.Entry> lines = new CopyOnWriteArraySet<>();
+    final UsedLogins used = new UsedLogins();
+
+    /** The ticks that have found a proof of this connection ended, in a row. */
+    final AtomicInteger unprovenTicks = new AtomicInteger();
 
     /** The ticks of {@link GrpcSessions} since the last message, and since the start. */
     final AtomicInteger silentTicks = new AtomicInteger();
@@ -149,8 +149,8 @@ final class GrpcSession implements PushChannel {
     }
 
     @Override
-    public Collection<AccessFile.Entry> lines() {
-        return lines;
+    public @Nullable Identity identity() {
+        return used.identity();
     }
 
     @Override

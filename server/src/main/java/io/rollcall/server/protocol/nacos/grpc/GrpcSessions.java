@@ -9,6 +9,7 @@ import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.protocol.nacos.lease.ConnectionLeases;
 import io.rollcall.server.protocol.nacos.naming.ClientMemory;
 import io.rollcall.server.protocol.nacos.naming.Logins;
+import io.rollcall.server.protocol.nacos.naming.UsedLogins;
 import io.rollcall.server.protocol.nacos.push.PushHub;
 import java.time.Duration;
 import java.util.Comparator;
@@ -39,6 +40,9 @@ public final class GrpcSessions {
 
     private static final int SILENT_TICKS = 5;
     private static final int SETUP_TICKS = 2;
+
+    /** The time in which a client whose proof has ended must move, or show a new proof. */
+    private static final int UNPROVEN_TICKS = 6;
 
     /** Clients wait 3 s for the answer to their first request. */
     private static final Duration REFUSAL_DELAY = Duration.ofMillis(500);
@@ -143,8 +147,8 @@ public final class GrpcSessions {
         }
     }
 
-    void loggedIn(GrpcSession session, Logins.Login login) {
-        if (login.line() != null && session.lines.add(login.line())) {
+    void loggedIn(GrpcSession session, Logins.Admitted client) {
+        if (client.login() != null && session.used.add(client.login())) {
             leaveAnonymous(session);
         }
     }
@@ -186,13 +190,21 @@ public final class GrpcSessions {
         int age = session.ageTicks.incrementAndGet();
         session.movingTicks.updateAndGet(ticks -> Math.max(0, ticks - 1));
         boolean isSlow = session.inbound.tickFindsSlow(bodyTicks);
+        UsedLogins.State state = session.used.state(logins);
+        int unproven =
+                session.unprovenTicks.updateAndGet(ticks -> state == UsedLogins.State.PROOF_ENDED ? ticks + 1 : 0);
+        if (unproven > 0 && !session.isMoving()) {
+            // An idle client sends no new token. On a new connection it does, and its instances stay meanwhile.
+            session.askToMove();
+        }
         if (silent > SILENT_TICKS) {
             // The client may be alive behind a failed link, so self-preservation must see its leases end.
             session.instances.abandon();
             session.disconnect();
         } else if ((age > SETUP_TICKS && !session.isSetUp())
                 || isSlow
-                || !session.lines.stream().allMatch(logins::isUnchanged)) {
+                || state == UsedLogins.State.REVOKED
+                || unproven > UNPROVEN_TICKS) {
             // A client that still has its rights connects again, and repeats its requests.
             session.disconnect();
         } else if ((silent > QUIET_TICKS || !session.instances.renew()) && session.isReady()) {

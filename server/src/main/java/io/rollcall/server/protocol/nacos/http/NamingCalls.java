@@ -25,7 +25,7 @@ public record NamingCalls(Logins logins, Naming naming) {
     private static final String BEARER = "Bearer ";
 
     /** A request of a known caller. */
-    record Call(ApiVersion version, Fields fields, Logins.Login login) {
+    record Call(ApiVersion version, Fields fields, Logins.Admitted login) {
         Caller caller() {
             return login.caller();
         }
@@ -55,13 +55,13 @@ public record NamingCalls(Logins logins, Naming naming) {
      * Node.js clients send name and password with each request, and Armeria a Bearer token. That token counts last,
      * because a proxy may add one of its own.
      */
-    private CompletableFuture<Logins.Login> login(Request request, Fields fields) {
+    private CompletableFuture<Logins.Admitted> login(Request request, Fields fields) {
         Logins.Origin origin = HttpRequests.origin(request);
         String token = Objects.requireNonNullElse(request.getHeader("accessToken"), fields.text("accessToken"));
         if (token.isEmpty() && fields.has("password")) {
             return logins.byPassword(origin, fields.text("username"), fields.text("password"));
         }
-        return completedFuture(logins.byToken(origin, token.isEmpty() ? bearerToken(request) : token));
+        return logins.byToken(origin, token.isEmpty() ? bearerToken(request) : token);
     }
 
     private static String bearerToken(Request request) {

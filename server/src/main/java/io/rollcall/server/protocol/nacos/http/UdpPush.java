@@ -11,13 +11,14 @@ import io.grpc.netty.shaded.io.netty.channel.SimpleChannelInboundHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.DatagramPacket;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioDatagramChannel;
 import io.rollcall.client.wire.Json;
-import io.rollcall.server.platform.access.AccessFile;
+import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.memory.NoRoomException;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
 import io.rollcall.server.protocol.nacos.naming.Logins;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
 import io.rollcall.server.protocol.nacos.naming.ServiceListing;
 import io.rollcall.server.protocol.nacos.naming.ServiceQuery;
+import io.rollcall.server.protocol.nacos.naming.UsedLogins;
 import io.rollcall.server.protocol.nacos.push.PushChannel;
 import io.rollcall.server.protocol.nacos.push.PushHub;
 import io.rollcall.server.protocol.nacos.push.Subscriber;
@@ -29,12 +30,9 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -85,12 +83,12 @@ public final class UdpPush {
      * @param target must have the address that the request came from, or a caller could aim the node's traffic at others
      */
     Optional<ServiceListing> subscribe(
-            InetSocketAddress target, ServiceQuery query, Logins.Login login, @Nullable Claim claim) {
+            InetSocketAddress target, ServiceQuery query, Logins.Admitted client, @Nullable Claim claim) {
         AtomicReference<ServiceListing> listing = new AtomicReference<>();
         try {
             targets.compute(target, (unused, known) -> {
                 Target current = known == null || known.hasEnded() ? new Target(target) : known;
-                Optional.ofNullable(login.line()).ifPresent(current.lines::add);
+                Optional.ofNullable(client.login()).ifPresent(current.used::add);
                 try {
                     listing.set(current.subscriber.poll(query, claim));
                 } catch (NoRoomException refused) {
@@ -118,8 +116,7 @@ public final class UdpPush {
         private final InetSocketAddress target;
         private final Subscriber subscriber;
 
-        /** The lines of the access file that its polls have used. */
-        private final Set<AccessFile.Entry> lines = new CopyOnWriteArraySet<>();
+        private final UsedLogins used = new UsedLogins();
 
         Target(InetSocketAddress target) {
             this.target = target;
@@ -127,7 +124,7 @@ public final class UdpPush {
         }
 
         private boolean hasRights() {
-            return lines.stream().allMatch(logins::isUnchanged);
+            return used.state(logins) == UsedLogins.State.CURRENT;
         }
 
         /** Closes the subscriber if it has lost its rights. A client that has others subscribes again at its next poll. */
@@ -144,8 +141,8 @@ public final class UdpPush {
         }
 
         @Override
-        public Collection<AccessFile.Entry> lines() {
-            return lines;
+        public @Nullable Identity identity() {
+            return used.identity();
         }
 
         @Override

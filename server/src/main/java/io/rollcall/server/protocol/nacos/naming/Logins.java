@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.access.AuditLog;
+import io.rollcall.server.platform.access.Login;
 import io.rollcall.server.platform.access.LoginTokens;
 import io.rollcall.server.platform.access.UnsecuredCallers;
 import io.rollcall.server.platform.access.Verdict;
@@ -16,6 +17,7 @@ import io.rollcall.server.registry.Caller;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +41,8 @@ public final class Logins {
     /** What the connection of a request proves. */
     public record Origin(InetAddress address, boolean isTls) {}
 
-    /** A client that may send requests. An anonymous one has no line of the access file. */
-    public record Login(Caller caller, AccessFile.@Nullable Entry line) {}
+    /** A client that may send requests. An anonymous one has no login. */
+    public record Admitted(Caller caller, @Nullable Login login) {}
 
     /** A node without an access file has no {@code access}, and admits all clients. */
     public Logins(Config config, @Nullable AccessControl access) {
@@ -65,21 +67,23 @@ public final class Logins {
     /** Returns a token. */
     public CompletableFuture<String> issue(Origin origin, String name, String password) {
         return byPassword(origin, name, password)
-                .thenApply(login -> access == null || login.line() == null
+                .thenApply(client -> access == null || !(client.login() instanceof AccessFile.Entry line)
                         ? ANONYMOUS
-                        : access.credentials().loginToken(LoginTokens.Use.NACOS, login.line()));
+                        : access.credentials().loginToken(LoginTokens.Use.NACOS, line));
     }
 
-    /** Checks a token, which is empty if the request has none. */
-    public Login byToken(Origin origin, String token) {
-        Verdict verdict = access == null || token.isEmpty()
-                ? Verdict.Refused.NOTHING_SENT
-                : access.credentials().checkToken(LoginTokens.Use.NACOS, token);
-        return decide(origin, "", verdict);
+    /** Checks a token, which is empty if the request has none. Completes at once, unless a JWT is new. */
+    public CompletableFuture<Admitted> byToken(Origin origin, String token) {
+        if (access == null || token.isEmpty() || (requiresTls && !origin.isTls())) {
+            return completedFuture(decide(origin, "", Verdict.Refused.NOTHING_SENT));
+        }
+        return access.credentials()
+                .checkToken(LoginTokens.Use.NACOS, token)
+                .thenApply(verdict -> decide(origin, "", verdict));
     }
 
     /** Completes at once, unless a chosen password is checked for the first time. */
-    public CompletableFuture<Login> byPassword(Origin origin, String name, String password) {
+    public CompletableFuture<Admitted> byPassword(Origin origin, String name, String password) {
         if (access == null || (requiresTls && !origin.isTls())) {
             return completedFuture(decide(origin, "", Verdict.Refused.NOTHING_SENT));
         }
@@ -90,7 +94,7 @@ public final class Logins {
                 .thenApply(verdict -> decide(origin, claimed, verdict));
     }
 
-    private Login decide(Origin origin, String claimedName, Verdict verdict) {
+    private Admitted decide(Origin origin, String claimedName, Verdict verdict) {
         if (requiresTls && !origin.isTls()) {
             throw refuse(
                     origin,
@@ -102,13 +106,17 @@ public final class Logins {
             throw refuse(
                     origin, claimedName, why == Verdict.Refused.BUSY ? Code.UNAVAILABLE : Code.FORBIDDEN, explain(why));
         }
-        AccessFile.Entry line = verdict instanceof Verdict.Known known ? known.entry() : null;
+        if (verdict instanceof Verdict.RefusedProof proof && !admitsAnonymous()) {
+            boolean mayRetry = proof.kind() == Verdict.RefusedProof.Kind.UNAVAILABLE;
+            throw refuse(origin, proof.name(), mayRetry ? Code.UNAVAILABLE : Code.FORBIDDEN, proof.cause());
+        }
+        Login login = verdict instanceof Verdict.Known known ? known.login() : null;
         boolean isPlain = hasTls && !origin.isTls();
-        if (access != null && (line == null || isPlain)) {
-            String name = line == null ? "" : line.identity().name();
+        if (access != null && (login == null || isPlain)) {
+            String name = login == null ? "" : login.identity().name();
             access.unsecured().saw(new UnsecuredCallers.Client(origin.address(), name, "", PROTOCOL, isPlain));
         }
-        return new Login(Caller.client(PROTOCOL, line == null ? null : line.identity(), origin.address()), line);
+        return new Admitted(Caller.client(PROTOCOL, login == null ? null : login.identity(), origin.address()), login);
     }
 
     private static String explain(Verdict.Refused why) {
@@ -133,11 +141,11 @@ public final class Logins {
         return new NacosException(code, why);
     }
 
-    /** Whether the access file still has a line, with the same role and secret. */
-    public boolean isUnchanged(AccessFile.Entry line) {
-        return access != null
-                && access.credentials().lines(line.identity().name()).stream()
-                        .anyMatch(now -> now.identity().equals(line.identity())
-                                && now.secret().equals(line.secret()));
+    UsedLogins.State state(Login login) {
+        Verdict verdict = Objects.requireNonNull(access).credentials().recheck(login);
+        if (verdict instanceof Verdict.Known now && now.login().identity().covers(login.identity())) {
+            return UsedLogins.State.CURRENT;
+        }
+        return verdict.isInvalidProof() ? UsedLogins.State.PROOF_ENDED : UsedLogins.State.REVOKED;
     }
 }

@@ -200,7 +200,7 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
     Outcome apply(Change change, Caller caller) {
         Outcome outcome = registry.apply(change, caller);
         Identity identity = caller.identity();
-        if (audit != null && identity != null && identity.has(Role.OPERATE) && caller.address() != null) {
+        if (audit != null && identity != null && identity.hasSomewhere(Role.OPERATE) && caller.address() != null) {
             AuditLog.Sender sender = new AuditLog.Sender(caller.address(), identity.name());
             String request = "Nacos " + describe(change) + " of " + change.key();
             var unused = outcome.settled()

@@ -1,17 +1,18 @@
 package io.rollcall.server.protocol.nacos.push;
 
-import io.rollcall.server.platform.access.AccessFile;
+import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.protocol.nacos.naming.ServiceListing;
 import io.rollcall.server.protocol.nacos.naming.ServiceQuery;
 import java.net.InetAddress;
-import java.util.Collection;
+import org.jspecify.annotations.Nullable;
 
 /** The network path to one subscriber. No method blocks. */
 public interface PushChannel {
     InetAddress address();
 
-    /** The lines of the access file that its requests have used. */
-    Collection<AccessFile.Entry> lines();
+    /** Null for an anonymous client. */
+    @Nullable
+    Identity identity();
 
     /** False while earlier messages wait for the network. */
     boolean isReady();

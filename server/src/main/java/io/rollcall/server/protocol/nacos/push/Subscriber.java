@@ -1,7 +1,6 @@
 package io.rollcall.server.protocol.nacos.push;
 
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.memory.NoRoomException;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
@@ -58,10 +57,7 @@ public final class Subscriber {
     /** Null for an anonymous client. */
     @Nullable
     Identity identity() {
-        return channel.lines().stream()
-                .map(AccessFile.Entry::identity)
-                .findFirst()
-                .orElse(null);
+        return channel.identity();
     }
 
     /**

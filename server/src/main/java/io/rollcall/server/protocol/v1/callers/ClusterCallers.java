@@ -4,6 +4,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cluster.PeerAnswers;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.protocol.v1.document.CallersDocument;
 import io.rollcall.server.protocol.v1.document.CallersDocument.Client;
 import io.rollcall.server.registry.watch.CallerTable;
@@ -66,7 +67,7 @@ final class ClusterCallers {
     }
 
     CallersDocument document(StoredName application, @Nullable Identity asker) {
-        Predicate<String> mayRead = namespace -> asker == null || asker.mayRead(new Namespace(namespace));
+        Predicate<String> mayRead = namespace -> asker == null || asker.has(Role.OPERATE, new Namespace(namespace));
         List<Client> shown = callers.values().stream()
                 .filter(client -> mayRead.test(client.namespace()))
                 .sorted(ORDER)

@@ -97,11 +97,9 @@ public final class PageResource {
     public Response findings(@Context Request request) {
         Identity sender = Admission.identity(request.getRequest());
         ClusterDocument cluster = new ClusterResource(node).document(sender);
-        List<Finding> addresses = HistoryResource.showsAuthors(request)
-                ? AddressFindings.ofSources(
-                        new AddressesResource(node).notable(sender),
-                        node.environment().wall().instant())
-                : List.of();
+        List<Finding> addresses = AddressFindings.ofSources(
+                new AddressesResource(node).notable(sender),
+                node.environment().wall().instant());
         PersistentStore store = node.core().entries().store();
         return Documents.response(new PageDocuments.Findings(
                 Stream.concat(NodeRules.of(cluster).stream(), addresses.stream())

@@ -7,7 +7,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
-import io.rollcall.server.platform.access.AccessFile;
+import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.protocol.nacos.naming.ClientMemory;
@@ -18,13 +18,13 @@ import io.rollcall.server.protocol.nacos.naming.ServiceQuery;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -67,8 +67,8 @@ class PushHubTest {
             }
 
             @Override
-            public Collection<AccessFile.Entry> lines() {
-                return List.of();
+            public @Nullable Identity identity() {
+                return null;
             }
 
             @Override

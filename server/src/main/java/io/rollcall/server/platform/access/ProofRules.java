@@ -1,0 +1,100 @@
+package io.rollcall.server.platform.access;
+
+import io.rollcall.client.wire.Excerpt;
+import io.rollcall.server.platform.access.proof.Proof;
+import io.rollcall.server.platform.access.proof.Standing;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The lines with a condition in one version of the access file. They decide the rights of a proof. Immutable. */
+final class ProofRules {
+    /** Longer names are cut, because each event of the history keeps one. */
+    static final int LONGEST_NAME = 200;
+
+    private final List<AccessFile.Rule> rules;
+
+    ProofRules(AccessFile file) {
+        rules = file.rules();
+    }
+
+    private List<AccessFile.Rule> of(String source) {
+        return rules.stream()
+                .filter(rule -> rule.condition().source().equals(source))
+                .toList();
+    }
+
+    /** The claims that the lines of a source test. */
+    List<String> claims(String source) {
+        return of(source).stream()
+                .map(rule -> rule.condition().claim())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns a proof with only the values that match a line. */
+    Proof matching(Proof proof) {
+        List<AccessFile.Rule> own = of(proof.source());
+        return proof.only((claim, value) -> own.stream()
+                .anyMatch(rule -> rule.condition().claim().equals(claim)
+                        && rule.grant(value).isPresent()));
+    }
+
+    /** The owner of a proof with the grants of all matching lines; empty if none matches. */
+    Optional<Identity> identity(Proof proof, Standing.Valid standing) {
+        Set<RoleGrant> grants = new LinkedHashSet<>();
+        String name = proof.name();
+        for (AccessFile.Rule rule : of(proof.source())) {
+            for (String value : proof.values(rule.condition().claim())) {
+                Optional<RoleGrant> grant = rule.grant(value);
+                if (grant.isPresent()) {
+                    grants.add(grant.get());
+                    name = name.isEmpty() ? value : name;
+                }
+            }
+        }
+        if (standing == Standing.Valid.IN_GRACE) {
+            grants.removeIf(grant -> grant.role() != Role.READ && grant.role() != Role.REGISTER);
+        }
+        return grants.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Identity(shown(proof, name), List.copyOf(grants), true));
+    }
+
+    /** Explains why a proof has no {@link #identity}. It names the values seen, but not those that lines expect. */
+    Verdict.RefusedProof refusal(Proof proof, Standing.Valid standing) {
+        if (standing == Standing.Valid.IN_GRACE) {
+            return Verdict.RefusedProof.invalid(
+                    "the token has expired, and grace applies only to the roles read and register");
+        }
+        List<String> claims =
+                proof.source().equals(Proof.CERTIFICATE) ? Proof.CERTIFICATE_CLAIMS : claims(proof.source());
+        String name = shown(
+                proof,
+                proof.name().isEmpty()
+                        ? claims.stream()
+                                .flatMap(claim -> proof.values(claim).stream())
+                                .findFirst()
+                                .orElse("")
+                        : proof.name());
+        String seen = claims.stream()
+                .map(claim -> proof.values(claim).isEmpty()
+                        ? "no " + claim
+                        : claim + "=" + Excerpt.of(String.join(",", proof.values(claim)), LONGEST_NAME))
+                .collect(Collectors.joining("; "));
+        if (!proof.values(Proof.GROUPS_LEFT_OUT).isEmpty()) {
+            seen = "too many groups; use app roles";
+        }
+        return new Verdict.RefusedProof(
+                Verdict.RefusedProof.Kind.NO_LINE,
+                name,
+                "no line of the access file matches '" + name + "'" + (seen.isEmpty() ? "" : ", who has " + seen));
+    }
+
+    /** No name of a password has a colon, so a proof cannot pass for one. */
+    private static String shown(Proof proof, String name) {
+        return Excerpt.of(proof.source() + ":" + name, LONGEST_NAME);
+    }
+}

@@ -1,0 +1,149 @@
+package io.rollcall.server.platform.access;
+
+import io.rollcall.client.settings.ApplicationPattern;
+import io.rollcall.client.wire.Excerpt;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.StoredName;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * The rights that one line of the access file gives.
+ *
+ * @param patterns the applications that a {@link Role#REGISTER} may change, see {@link ApplicationPattern}; else empty
+ * @param namespaces patterns, in lower case, of the namespaces in which the role applies. Without any, {@code operate}
+ *     and {@code admin} apply everywhere, and the other roles in {@code public}
+ */
+public record RoleGrant(Role role, List<String> patterns, List<String> namespaces) {
+    private static final String ROLES = "read, register=PATTERNS, operate, eureka and admin";
+
+    /** The end of a refusal names the application, and must not be cut off. */
+    static final int LONGEST_PATTERNS = 100;
+
+    public RoleGrant {
+        patterns = List.copyOf(patterns);
+        namespaces = List.copyOf(namespaces);
+        if (!namespaces.isEmpty() && (role == Role.ADMIN || role == Role.EUREKA)) {
+            throw new IllegalArgumentException(
+                    "only the roles read, register and operate can be limited to namespaces");
+        }
+        if (patterns.isEmpty() == (role == Role.REGISTER)) {
+            throw new IllegalArgumentException("the role register has patterns, and no other");
+        }
+    }
+
+    /**
+     * Parses a role as it is written in the access file, for example {@code register=ORDERS*,CART} or
+     * {@code register@dev,test=ORDERS*}.
+     *
+     * @throws IllegalArgumentException if it is not allowed; the message says what is
+     */
+    static RoleGrant parse(String role) {
+        // An application's name may contain an at sign, so the namespaces stand before the equals sign.
+        int equals = role.contains("=") ? role.indexOf('=') : role.length();
+        int at = role.substring(0, equals).indexOf('@');
+        return at < 0
+                ? parseRole(role)
+                : parseRole(role.substring(0, at) + role.substring(equals)).in(role.substring(at + 1, equals));
+    }
+
+    /**
+     * Returns this grant, limited to namespaces.
+     *
+     * @param list names with commas between, in which a star stands for any characters
+     * @throws IllegalArgumentException if a name is not allowed, or the role cannot be limited
+     */
+    RoleGrant in(String list) {
+        List<String> names = Stream.of(list.toLowerCase(Locale.ROOT).split(",", -1))
+                .map(String::strip)
+                .toList();
+        if (!names.stream().allMatch(each -> Namespace.isName(each.replace('*', '-')))) {
+            throw new IllegalArgumentException("'" + Excerpt.of(list) + "' is not a list of namespaces; write their"
+                    + " names with commas between, and * for any part of one: read@dev,team-* or register@dev=ORDERS");
+        }
+        return new RoleGrant(role, patterns, names);
+    }
+
+    private static RoleGrant parseRole(String role) {
+        String lower = role.toLowerCase(Locale.ROOT);
+        if (List.of("read", "operate", "eureka", "admin").contains(lower)) {
+            return new RoleGrant(Role.valueOf(lower.toUpperCase(Locale.ROOT)), List.of(), List.of());
+        }
+        if (!lower.startsWith("register")) {
+            throw new IllegalArgumentException("'" + Excerpt.of(role) + "' is no role; the roles are " + ROLES);
+        }
+        return new RoleGrant(Role.REGISTER, patterns(role.substring("register".length())), List.of());
+    }
+
+    private static List<String> patterns(String text) {
+        try {
+            List<String> patterns = text.startsWith("=") ? ApplicationPattern.list(text.substring(1)) : List.of();
+            if (!patterns.isEmpty()) {
+                return patterns;
+            }
+        } catch (IllegalArgumentException wrong) {
+            // refused below
+        }
+        throw new IllegalArgumentException("the role register needs names of applications, * for any part of one, with"
+                + " commas between: register=ORDERS*,CART or register=*");
+    }
+
+    /** Whether the role includes a right. Of {@link Role#REGISTER}, {@link #mayChange} tells for which applications. */
+    boolean has(Role needed) {
+        return switch (needed) {
+            case ANYONE, READ -> true;
+            case REGISTER -> role == Role.REGISTER || role == Role.OPERATE || role == Role.ADMIN;
+            case OPERATE -> role == Role.OPERATE || role == Role.ADMIN;
+            case EUREKA -> role == Role.EUREKA;
+            case ADMIN -> role == Role.ADMIN;
+            case PEER -> false;
+        };
+    }
+
+    /** Whether the role applies in a namespace. Every role may read there. */
+    boolean mayRead(Namespace namespace) {
+        if (namespaces.isEmpty()) {
+            return namespace.isPublic() || has(Role.OPERATE);
+        }
+        return namespaces.stream().anyMatch(pattern -> ApplicationPattern.matches(pattern, namespace.name()));
+    }
+
+    /** Whether the holder may read every namespace, whichever exist. */
+    boolean mayReadAll() {
+        return namespaces.isEmpty() ? has(Role.OPERATE) : namespaces.contains("*");
+    }
+
+    /** Whether the holder may change the instances of an application. */
+    boolean mayChange(StoredName application) {
+        if (!mayRead(application.namespace())) {
+            return false;
+        }
+        String app = application.shown();
+        if (role != Role.REGISTER) {
+            return has(Role.REGISTER);
+        }
+        for (int i = 0; i < patterns.size(); i++) {
+            if (ApplicationPattern.matches(patterns.get(i), app)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The patterns for a message, shortened if necessary. */
+    String patternText() {
+        return Excerpt.of(String.join(",", patterns), LONGEST_PATTERNS);
+    }
+
+    /** The role with its namespaces, as it is written in front of the patterns. */
+    String scopedRole() {
+        return role.name().toLowerCase(Locale.ROOT) + (namespaces.isEmpty() ? "" : "@" + String.join(",", namespaces));
+    }
+
+    /** The role as it is written in the access file. */
+    String roleText() {
+        String text = scopedRole();
+        return patterns.isEmpty() ? text : text + "=" + String.join(",", patterns);
+    }
+}

@@ -1,0 +1,131 @@
+package io.rollcall.server.platform.access.proof;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A condition on a {@link Proof}, written as {@code SOURCE:CLAIM=VALUE}. Immutable. */
+public final class Condition {
+    private static final Pattern FORM = Pattern.compile("([\\w.-]+):([^=]+)=(.*)", Pattern.DOTALL);
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\s\\p{Cntrl}]", Pattern.UNICODE_CHARACTER_CLASS);
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(app|ns)}");
+
+    /** Without stars, commas and other signs of a role, so that a value cannot widen its role. */
+    private static final String CHARACTER = "[A-Za-z0-9_-]";
+
+    private final String text;
+    private final String source;
+    private final String claim;
+    private final List<String> placeholders;
+    private final Pattern values;
+
+    private Condition(String text, String source, String claim, String value) {
+        this.text = text;
+        this.source = source;
+        this.claim = claim;
+        placeholders = placeholders(value);
+        require(
+                placeholders.stream().distinct().count() == placeholders.size(),
+                "a condition may have each placeholder only once");
+        require(
+                claim.length() <= Proof.LONGEST_CLAIM,
+                "the name of a claim has at most " + Proof.LONGEST_CLAIM + " characters");
+        boolean isCertificate = source.equals(Proof.CERTIFICATE);
+        require(
+                !isCertificate || Proof.CERTIFICATE_CLAIMS.contains(claim),
+                "a certificate has the claims uri, dns and cn");
+        values = Pattern.compile(
+                value.equals("*") ? "(?s).+" : expression(value),
+                isCertificate && claim.equals("dns") ? Pattern.CASE_INSENSITIVE : 0);
+    }
+
+    /** Whether a text is meant as a condition. No hash of a password has this form. */
+    public static boolean hasForm(String text) {
+        return FORM.matcher(text).matches();
+    }
+
+    /** Parses a condition. An {@link IllegalArgumentException} does not repeat the text, which may be a password. */
+    public static Condition parse(String text) {
+        Matcher parts = FORM.matcher(text);
+        require(
+                parts.matches() && !parts.group(3).isEmpty(),
+                "a condition has the form SOURCE:CLAIM=VALUE, such as certificate:cn=reports");
+        require(
+                !UNPRINTABLE.matcher(text).find(),
+                "a condition has no spaces or control characters; write %20 for a space");
+        return new Condition(
+                text,
+                parts.group(1),
+                parts.group(2).replace("%20", " "),
+                parts.group(3).replace("%20", " "));
+    }
+
+    private static List<String> placeholders(String text) {
+        String rest = PLACEHOLDER.matcher(text).replaceAll("");
+        require(!rest.contains("{") && !rest.contains("}"), "the only placeholders are {app} and {ns}");
+        return PLACEHOLDER.matcher(text).results().map(MatchResult::group).toList();
+    }
+
+    private static String expression(String value) {
+        String[] literals = PLACEHOLDER.split(value, -1);
+        require(
+                literals.length < 3 || !literals[1].matches(CHARACTER + "*"),
+                "{app} and {ns} need a character between them that neither can contain, such as : or / or a dot");
+        return Stream.of(literals).map(Pattern::quote).collect(Collectors.joining("(" + CHARACTER + "{1,255})"));
+    }
+
+    private static void require(boolean holds, String message) {
+        if (!holds) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+
+    public String source() {
+        return source;
+    }
+
+    public String claim() {
+        return claim;
+    }
+
+    /** Fills the placeholders of a template from a value of the claim; empty if the value does not match. */
+    public Optional<String> fill(String template, String value) {
+        Matcher match = values.matcher(value);
+        return match.matches()
+                ? Optional.of(PLACEHOLDER
+                        .matcher(template)
+                        .replaceAll(each -> match.group(1 + placeholders.indexOf(each.group()))))
+                : Optional.empty();
+    }
+
+    /**
+     * Replaces each placeholder of a template with a star.
+     *
+     * @throws IllegalArgumentException if this condition lacks one of them
+     */
+    public String fillWithStars(String template) {
+        for (String used : placeholders(template)) {
+            require(placeholders.contains(used), "the role has " + used + ", so the condition needs it too");
+        }
+        return PLACEHOLDER.matcher(template).replaceAll("*");
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Condition that && text.equals(that.text);
+    }
+
+    @Override
+    public int hashCode() {
+        return text.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return text;
+    }
+}

@@ -1,0 +1,24 @@
+package io.rollcall.server.platform.access.proof;
+
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Checks the JWTs of a node's issuers. Thread-safe. */
+public interface TokenVerifier {
+    /** A cause is for the caller and the log, so it must contain no token. */
+    sealed interface Result {}
+
+    /** The check decides on each use, also the first, whether the token has expired or has lost its key */
+    record Verified(Proof proof, Standing.Check check) implements Result {}
+
+    record Invalid(String cause) implements Result {}
+
+    /** The token cannot be checked now: its issuer is down, or too many tokens are waiting. */
+    record Unavailable(String cause) implements Result {}
+
+    /** The names of the issuers. */
+    Set<String> sources();
+
+    /** Checks a token without blocking. The result is never a failure. The caller remembers verified tokens. */
+    CompletableFuture<Result> verify(String token);
+}
