@@ -247,6 +247,15 @@ groups:
           summary: "{{ $labels.instance }} refused its access file and uses an older version"
           runbook: docs/runbook.md#the-access-file-has-an-error
 
+      # A node fetches the keys each minute, so one failed fetch does not fire.
+      - alert: RollcallIssuerDown
+        expr: registry_issuer_up{job=~".*rollcall.*"} == 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} cannot fetch the keys of issuer {{ $labels.issuer }}"
+          runbook: docs/runbook.md#an-issuer-is-down
+
       - alert: RollcallRemoteUnreadable
         expr: registry_remote_up{job=~".*rollcall.*"} == 0
         for: 1m

@@ -21,6 +21,8 @@ tls:
   existingSecret: ""
   # Another such Secret for the Raft port, which admits every certificate of its CA.
   raftSecret: ""
+  # A Secret whose ca.crt signs the certificates with which clients log in.
+  clientCaSecret: ""
 # With certManager or tls: the file that `rollcall access add` writes.
 access:
   existingSecret: ""
@@ -31,6 +33,14 @@ clusterSecret:
   key: cluster-secret
 # Without them: the Secret of pod N is this prefix with N, and holds a directory of `rollcall init`.
 secretPrefix: rollcall-
+# Trusts the service accounts of this Kubernetes cluster, as the issuer kube. Other issuers go into settings.issuers.
+kubernetesIssuer:
+  enabled: false
+  # The field issuer of `kubectl get --raw /.well-known/openid-configuration`.
+  url: https://kubernetes.default.svc.cluster.local
+  audience: rollcall
+  # Such as 1h: how long expired tokens count while the API server is down. Empty for no grace.
+  grace: ""
 
 # Such as 2g, and well below the memory limit. Empty for 60 % of that limit, unless env has ROLLCALL_JAVA_OPTS.
 heap: ""
@@ -113,7 +123,7 @@ serviceAccount:
   create: false
   name: ""
   annotations: {}
-  # A node never calls the Kubernetes API.
+  # Only kubernetesIssuer calls the Kubernetes API, and it turns this on.
   automount: false
 
 # Leaves out the ids of the user and the groups, which OpenShift assigns.

@@ -264,6 +264,21 @@ tests:
               summary: a:8761 refused its access file and uses an older version
               runbook: docs/runbook.md#the-access-file-has-an-error
 
+  - name: one issuer stays down, and another fails once
+    interval: 1m
+    input_series:
+      - { series: 'registry_issuer_up{job="rollcall", instance="a:8761", issuer="kube"}', values: '0x5' }
+      - { series: 'registry_issuer_up{job="rollcall", instance="a:8761", issuer="company"}', values: '1 1 0 1 1' }
+    alert_rule_test:
+      - { eval_time: 1m45s, alertname: RollcallIssuerDown, exp_alerts: [] }
+      - eval_time: 2m
+        alertname: RollcallIssuerDown
+        exp_alerts:
+          - exp_labels: { severity: warning, job: rollcall, instance: "a:8761", issuer: kube }
+            exp_annotations:
+              summary: a:8761 cannot fetch the keys of issuer kube
+              runbook: docs/runbook.md#an-issuer-is-down
+
   - name: one of two remotes is nearly too large
     interval: 1m
     input_series:

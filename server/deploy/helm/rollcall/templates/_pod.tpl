@@ -65,6 +65,12 @@ readinessProbe:
     defaultMode: 0440
     sources:
       - configMap: { name: {{ include "rollcall.name" . }} }
+{{- with (.Values.tls).clientCaSecret }}
+      - secret:
+          name: {{ quote . }}
+          items:
+            - { key: ca.crt, path: client-trusted.pem }
+{{- end }}
 {{- if eq $mode "shared" }}
 {{- range $file, $source := dict "access" .Values.access "cluster-secret" .Values.clusterSecret }}
       - secret:

@@ -19,6 +19,21 @@ raft.tls-key-file: raft-key.pem
 raft.tls-certificates-file: raft-certificate.pem
 raft.tls-trusted-file: raft-trusted.pem
 {{- end }}
+{{- if (.Values.tls).clientCaSecret }}
+tls.client-trusted-file: {{ if eq (include "rollcall.mode" .) "init" }}../settings/{{ end }}client-trusted.pem
+{{- end }}
+{{- end }}
+
+{{/* The entry kube of the setting issuers. The API server has the keys, also where the issuer's URL leads elsewhere. */}}
+{{- define "rollcall.kubernetesIssuer" -}}
+url: {{ .url | default "https://kubernetes.default.svc.cluster.local" | quote }}
+audience: {{ .audience | default "rollcall" | quote }}
+keys: https://kubernetes.default.svc/openid/v1/jwks
+trusted-file: /var/run/secrets/kubernetes.io/serviceaccount/ca.crt
+token-file: /var/run/secrets/kubernetes.io/serviceaccount/token
+{{- with .grace }}
+grace: {{ . }}
+{{- end }}
 {{- end }}
 
 {{/* The keys of nested settings in their dotted form, each followed by a blank. */}}
@@ -38,7 +53,19 @@ raft.tls-trusted-file: raft-trusted.pem
 {{- if and (eq (include "rollcall.mode" .) "shared") (not (has "access.strict-vips" $keys)) }}
 access.strict-vips: true
 {{- end }}
-{{- with .Values.settings }}
+{{- $settings := deepCopy (.Values.settings | default dict) }}
+{{- if (.Values.kubernetesIssuer).enabled }}
+{{- $kube := include "rollcall.kubernetesIssuer" .Values.kubernetesIssuer | fromYaml }}
+{{- /* A node refuses a file that has its issuers both nested and as dotted keys. */}}
+{{- if not (hasKey $settings "issuers") }}
+{{- range $option, $value := $kube }}{{ $_ := set $settings (print "issuers.kube." $option) $value }}{{ end }}
+{{- else if kindIs "map" $settings.issuers }}
+{{- $_ := set $settings.issuers "kube" $kube }}
+{{- else }}
+{{- fail "kubernetesIssuer adds an entry to settings.issuers: write that setting as a map by name" }}
+{{- end }}
+{{- end }}
+{{- with $settings }}
 {{ toYaml . }}
 {{- end }}
 {{- end }}

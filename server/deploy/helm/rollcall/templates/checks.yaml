@@ -10,6 +10,9 @@
   {{- if or $secrets (include "rollcall.tlsSecret" .) }}
     {{- fail "a trial uses no Secrets: remove trial, or tls, certManager, access and clusterSecret" }}
   {{- end }}
+  {{- if or (.Values.kubernetesIssuer).enabled (.Values.tls).clientCaSecret }}
+    {{- fail "a trial has no logins: remove trial, or kubernetesIssuer and tls.clientCaSecret" }}
+  {{- end }}
   {{- if or (not (has (int .Values.replicas) (list 1 3))) (gt (int .Values.replicaCount) 1) }}
     {{- fail "a trial has one node: remove replicas" }}
   {{- end }}
@@ -50,6 +53,12 @@
 {{- end }}
 
 {{- $owned := concat (list "name" "bind" "port" "data-dir" "nacos.port" "dns.port") (include "rollcall.ownSettings" . | fromYaml | keys) }}
+{{- if (.Values.kubernetesIssuer).enabled }}
+  {{- $owned = concat $owned (list "issuers.kube" "issuers.kube.url" "issuers.kube.audience") }}
+  {{- if hasKey $env "ROLLCALL_ISSUERS" }}
+    {{- fail "the variable ROLLCALL_ISSUERS would override kubernetesIssuer: move its entries to settings.issuers" }}
+  {{- end }}
+{{- end }}
 {{- if and (ne $mode "init") (.Values.env).ROLLCALL_NAME }}
   {{- fail "each node has the name of its pod: remove env.ROLLCALL_NAME" }}
 {{- end }}

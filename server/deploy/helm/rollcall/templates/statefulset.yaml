@@ -42,7 +42,7 @@ spec:
     spec:
       # The pause of preStop, twice shutdown.grace, and 40 s for the log of persistent entries.
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds | default 70 }}
-      automountServiceAccountToken: {{ (.Values.serviceAccount).automount | default false }}
+      automountServiceAccountToken: {{ or (.Values.serviceAccount).automount (.Values.kubernetesIssuer).enabled | default false }}
 {{- with include "rollcall.serviceAccount" . }}
       serviceAccountName: {{ . }}
 {{- end }}

@@ -30,7 +30,8 @@ final class ControlPlane {
             """
             kube-apiserver --etcd-servers=$CLIENTS --bind-address=127.0.0.1 --secure-port=$API --cert-dir=tls \
               --advertise-address=127.0.0.1 --endpoint-reconciler-type=none --token-auth-file=tokens \
-              --authorization-mode=RBAC --service-cluster-ip-range=10.96.0.0/24 --service-account-issuer=test \
+              --authorization-mode=RBAC --service-cluster-ip-range=10.96.0.0/24 \
+              --service-account-issuer=https://127.0.0.1:$API \
               --service-account-key-file=accounts.key --service-account-signing-key-file=accounts.key
             exit
             """;
