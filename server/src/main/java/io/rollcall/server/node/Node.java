@@ -148,7 +148,12 @@ public final class Node implements NodeContext, AutoCloseable {
                 this,
                 config.get(Keys.ACCESS_FILE)
                         .map(file -> AccessControl.open(
-                                file, config, environment, app -> reader().isOwnOrLent(app), core.budget(), null))
+                                file,
+                                config,
+                                environment,
+                                app -> reader().isOwnOrLent(app),
+                                core.budget(),
+                                issuers.orElse(null)))
                         .orElse(null));
 
         AccessControl access = http.access();

@@ -55,6 +55,7 @@ public record Doctor(Config config, InstantSource wall, RandomGenerator random) 
         found.addAll(new FileCheck(config).run());
         found.addAll(new AddressCheck(config).run());
         found.addAll(new EffectCheck(config).run());
+        found.addAll(new IssuerCheck(config).run());
         found.addAll(new PortCheck(config).run());
         Features.on(Features.ALL, config).forEach(feature -> found.addAll(feature.examine(config)));
         found.addAll(new NameCheck(config, dns).run());

@@ -77,7 +77,7 @@ public final class Credentials {
         }
         String name = sent.name();
         if (name == null) {
-            return checkToken(LoginTokens.Use.PAGE, sent.secret());
+            return checkToken(LoginTokens.Use.PAGE, sent.secret(), address);
         }
         return now.chosen(name).isEmpty()
                 ? CompletableFuture.completedFuture(Verdict.Refused.UNKNOWN)
@@ -124,9 +124,11 @@ public final class Credentials {
     }
 
     /** Checks a token of this cluster or of an issuer. The result is there at once, unless a JWT is new. */
-    public CompletableFuture<Verdict> checkToken(LoginTokens.Use use, String token) {
+    public CompletableFuture<Verdict> checkToken(LoginTokens.Use use, String token, InetAddress address) {
         AccessFile.Entry entry = tokens.owner(use, token, known);
-        return entry == null ? proofs.checkJwt(token) : CompletableFuture.completedFuture(new Verdict.Known(entry));
+        return entry == null
+                ? proofs.checkJwt(token, address)
+                : CompletableFuture.completedFuture(new Verdict.Known(entry));
     }
 
     /** Sets the keys of tokens and of {@link #fileDigests}. The first one signs tokens. Call it before the node starts. */

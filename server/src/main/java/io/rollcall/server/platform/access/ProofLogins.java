@@ -8,6 +8,7 @@ import io.rollcall.server.platform.access.proof.Standing;
 import io.rollcall.server.platform.access.proof.TokenVerifier;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -152,7 +153,7 @@ public final class ProofLogins {
     }
 
     /** Checks a text that may be a JWT. The result is there at once if the token is remembered. */
-    CompletableFuture<Verdict> checkJwt(String token) {
+    CompletableFuture<Verdict> checkJwt(String token, InetAddress sender) {
         // The Base64 of a JSON object begins with an e. No generated secret has a dot.
         if (verifier == null || !token.startsWith("e") || !token.contains(".")) {
             return CompletableFuture.completedFuture(Verdict.Refused.UNKNOWN);
@@ -165,7 +166,7 @@ public final class ProofLogins {
         Verdict known = find(hash);
         return known != null
                 ? CompletableFuture.completedFuture(known)
-                : verifier.verify(token).thenApply(result -> verdict(hash, result));
+                : verifier.verify(token, sender).thenApply(result -> verdict(hash, result));
     }
 
     private Verdict verdict(HeaderHash hash, TokenVerifier.Result result) {

@@ -90,6 +90,10 @@ public final class Config {
     /** Checks rules that involve several keys. */
     private Config checked() {
         Exposure.requirePermitted(this, bindAddress());
+        if (!get(Keys.ISSUERS).isEmpty() && get(Keys.ACCESS_FILE).isEmpty()) {
+            throw new InvalidConfigException(named(Keys.ISSUERS)
+                    + " need access.file, whose lines give tokens their roles; see docs/identity.md");
+        }
         if (!get(Keys.PEERS).isEmpty() && get(Keys.CLUSTER_SECRET_FILE).isEmpty()) {
             throw new InvalidConfigException(named(Keys.PEERS)
                     + " need cluster-secret-file, by which the nodes know each other; make one with: openssl"

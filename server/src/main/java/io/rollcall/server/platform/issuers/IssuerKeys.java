@@ -5,7 +5,6 @@ import io.rollcall.server.platform.config.rules.Issuer;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -80,13 +79,18 @@ public final class IssuerKeys {
         return failure;
     }
 
+    /** Fetches and counts the keys, but does not use them. */
+    public CompletableFuture<Integer> probe() {
+        return provider.call(() -> download().keys().size());
+    }
+
     SigningKeys keys() {
         return keys;
     }
 
-    /** Whether a token that has ended still counts, because its client may have been unable to renew it. */
-    boolean givesGrace(Instant end, Instant now) {
-        return now.isBefore(end.plus(issuer.grace())) && (!hasTried || loop.nanos() - recoveryEndNanos < 0);
+    /** Whether clients may have been unable to renew their tokens. */
+    boolean mayHaveBeenDown() {
+        return !hasTried || loop.nanos() - recoveryEndNanos < 0;
     }
 
     Stream<String> warnings() {

@@ -2,18 +2,27 @@ package io.rollcall.server.platform.issuers;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.access.proof.Proof;
+import io.rollcall.server.platform.access.proof.TokenVerifier;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.config.rules.Issuer;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricPage;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The issuers that a node trusts. A node without the setting has no instance, and loads no JWT library. Thread-safe. */
-public final class Issuers {
+public final class Issuers implements TokenVerifier {
+    private static final Logger log = LoggerFactory.getLogger(Issuers.class);
+
     private final List<IssuerKeys> all;
     private final TokenChecks checks;
     private final LongAdder valid = new LongAdder();
@@ -39,6 +48,15 @@ public final class Issuers {
         all.forEach(IssuerKeys::start);
     }
 
+    public List<IssuerKeys> all() {
+        return all;
+    }
+
+    @Override
+    public Set<String> sources() {
+        return all.stream().map(each -> each.issuer().name()).collect(Collectors.toSet());
+    }
+
     /** The issuer at which people sign in. */
     public Optional<IssuerKeys> signIn() {
         return all.stream().filter(each -> each.issuer().signIn().isPresent()).findFirst();
@@ -47,6 +65,26 @@ public final class Issuers {
     /** Checks a JWT of any issuer. What follows the result must not block, because it runs on the thread of all checks. */
     public CompletableFuture<TokenResult> check(String token, InetAddress sender) {
         return checks.check(token, sender).thenApply(this::counted);
+    }
+
+    @Override
+    public CompletableFuture<Result> verify(String token, InetAddress sender) {
+        return check(token, sender).thenApply(Issuers::asProof).exceptionally(fault -> {
+            log.error("the check of a token failed on a fault of this server; please report it", fault);
+            return new Unavailable("this node failed to check the token");
+        });
+    }
+
+    private static Result asProof(TokenResult result) {
+        if (result instanceof TokenResult.Valid token) {
+            Issuer issuer = token.source().issuer();
+            return new Verified(
+                    Proof.ofJson(issuer.name(), issuer.nameClaim(), token.claims(), token.end()),
+                    new TokenLife(token.source(), token.thumbprint(), token.end()));
+        }
+        return result instanceof TokenResult.Undecided later
+                ? new Unavailable(later.reason())
+                : new Invalid(((TokenResult.Invalid) result).reason());
     }
 
     private TokenResult counted(TokenResult result) {

@@ -5,6 +5,7 @@ import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.rollcall.client.wire.Excerpt;
+import io.rollcall.server.platform.access.proof.Standing;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
@@ -93,10 +94,9 @@ final class TokenRules {
         if (start.isAfter(now.plus(LEEWAY))) {
             return invalid("the token is not valid before " + start + "; compare the clocks of node and issuer");
         }
-        Instant expiry = claims.getExpirationTime().toInstant();
-        Instant end = expiry.plus(LEEWAY);
-        if (!now.isBefore(end) && !source.givesGrace(end, now)) {
-            return invalid("the token expired at " + expiry);
+        Instant end = claims.getExpirationTime().toInstant().plus(LEEWAY);
+        if (new TokenLife(source, key.thumbprint(), end).at(now) instanceof Standing.Invalid ended) {
+            return invalid(ended.cause());
         }
         return new Decision(
                 new TokenResult.Valid(source, key.thumbprint(), claims.toJSONObject(), end), Optional.empty());

@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.access.proof;
 
+import java.net.InetAddress;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -20,5 +21,5 @@ public interface TokenVerifier {
     Set<String> sources();
 
     /** Checks a token without blocking. The result is never a failure. The caller remembers verified tokens. */
-    CompletableFuture<Result> verify(String token);
+    CompletableFuture<Result> verify(String token, InetAddress sender);
 }

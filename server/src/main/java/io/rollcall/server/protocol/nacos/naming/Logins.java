@@ -78,7 +78,7 @@ public final class Logins {
             return completedFuture(decide(origin, "", Verdict.Refused.NOTHING_SENT));
         }
         return access.credentials()
-                .checkToken(LoginTokens.Use.NACOS, token)
+                .checkToken(LoginTokens.Use.NACOS, token, origin.address())
                 .thenApply(verdict -> decide(origin, "", verdict));
     }
 

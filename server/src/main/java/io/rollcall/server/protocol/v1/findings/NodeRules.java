@@ -170,7 +170,7 @@ public final class NodeRules {
         return cluster.warnings().stream()
                 .map(warning -> Finding.problem(
                         ended("Node " + cluster.node() + " warns: " + warning),
-                        lookAt("that file at node " + cluster.node())))
+                        lookAt("that file or setting at node " + cluster.node())))
                 .toList();
     }
 

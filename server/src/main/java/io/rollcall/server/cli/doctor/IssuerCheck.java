@@ -1,0 +1,40 @@
+package io.rollcall.server.cli.doctor;
+
+import io.rollcall.server.feature.Finding;
+import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.SystemEnvironment;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.InvalidConfigException;
+import io.rollcall.server.platform.issuers.IssuerKeys;
+import io.rollcall.server.platform.issuers.Issuers;
+import io.rollcall.server.platform.issuers.ProviderException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Fetches the keys of each issuer as a node does, but saves nothing. */
+record IssuerCheck(Config config) implements Check {
+    @Override
+    public List<Finding> run() {
+        try (Environment environment = new SystemEnvironment()) {
+            List<CompletableFuture<Finding>> running = Issuers.open(config, environment).stream()
+                    .flatMap(issuers -> issuers.all().stream())
+                    .map(IssuerCheck::probe)
+                    .toList();
+            return running.stream().map(CompletableFuture::join).toList();
+        } catch (InvalidConfigException unusable) {
+            return List.of(Finding.problem(String.valueOf(unusable.getMessage())));
+        }
+    }
+
+    private static CompletableFuture<Finding> probe(IssuerKeys keys) {
+        String name = keys.issuer().name();
+        return keys.probe()
+                .handle((count, failure) -> failure == null
+                        ? Finding.ok(
+                                "Issuer " + name + " has " + count + (count == 1 ? " signing key." : " signing keys."))
+                        : Finding.problem(
+                                "The keys of issuer " + name + " cannot be fetched: "
+                                        + ProviderException.reason(failure) + ".",
+                                "Check the provider, and its entry in the setting 'issuers'."));
+    }
+}
