@@ -73,6 +73,11 @@ public final class TrustedFile {
         return new CertificatesInUse(List.of(files.value().getAcceptedIssuers()), files.refusal());
     }
 
+    /** The trust manager of the newest file. It is the same object until the file changes. */
+    public X509ExtendedTrustManager current() {
+        return files.value();
+    }
+
     /** A trust manager that always uses the newest file. */
     public TrustManager trustManager() {
         return new Newest(certificate -> false);

@@ -133,6 +133,7 @@ public final class Node implements NodeContext, AutoCloseable {
         certificates = new CertificateWarnings(config, environment.wall(), this::ownHosts);
         certificates.follow(Keys.TLS_CERTIFICATES_FILE, tls::chain);
         certificates.follow(Keys.TLS_TRUSTED_FILE, tls::authorities);
+        tls.clientAuthorities().ifPresent(file -> certificates.follow(Keys.TLS_CLIENT_TRUSTED_FILE, file::inUse));
         certificates.follow(
                 Keys.RAFT_CERTIFICATES_FILE, () -> persistence.certificates().chain());
         certificates.follow(

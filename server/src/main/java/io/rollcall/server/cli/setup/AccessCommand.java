@@ -1,5 +1,7 @@
 package io.rollcall.server.cli.setup;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;
@@ -9,12 +11,14 @@ import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.access.ChosenSecret;
 import io.rollcall.server.platform.access.GeneratedSecret;
 import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.platform.access.proof.Condition;
 import io.rollcall.server.platform.files.UpdateLock;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -38,31 +42,49 @@ public final class AccessCommand {
         Path file = Path.of("");
     }
 
-    @Command(name = "list", description = "Lists names and roles.")
+    @Command(name = "list", description = "Lists names, roles and conditions.")
     static final class Show extends OnFile {
         @Mixin
         private final JsonOption json = new JsonOption();
 
-        record Line(String name, String role, String kind) {}
+        record Line(
+                String name,
+                String role,
+                String kind,
+                @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String condition) {
+            static Line of(AccessFile.Permit permit) {
+                if (permit instanceof AccessFile.Rule rule) {
+                    return new Line(
+                            rule.name(),
+                            rule.role(),
+                            "condition",
+                            rule.condition().toString());
+                }
+                boolean isChosen = ((AccessFile.Entry) permit).secret() instanceof ChosenSecret;
+                return new Line(permit.name(), permit.role(), isChosen ? "password" : "secret", null);
+            }
+        }
 
         @Override
         public int run(Console console) {
-            List<Line> lines = AccessFile.read(file).entries().stream()
-                    .map(entry -> new Line(
-                            entry.identity().name(),
-                            entry.identity().roleText(),
-                            entry.secret() instanceof ChosenSecret ? "password" : "secret"))
-                    .toList();
+            List<Line> lines =
+                    AccessFile.read(file).permits().stream().map(Line::of).toList();
             if (json.isWanted()) {
                 console.printJson(lines);
             } else {
-                lines.forEach(line -> console.out().printf("%-11s %-18s %s%n", line.name(), line.role(), line.kind()));
+                lines.forEach(line -> console.out()
+                        .printf(
+                                "%-11s %-18s %s%n",
+                                line.name(), line.role(), Objects.requireNonNullElse(line.condition(), line.kind())));
             }
             return 0;
         }
     }
 
-    @Command(name = "add", description = "Adds a name, or another password for it, and prints the new password.")
+    @Command(
+            name = "add",
+            description =
+                    "Adds a name, or another password for it, and prints the new password. With --when, adds a condition instead.")
     static final class Add extends OnFile {
         @Parameters(index = "0", paramLabel = "NAME", description = "Name of a person or a program.")
         private String name = "";
@@ -88,11 +110,23 @@ public final class AccessCommand {
                                 + " part of one.")
         private @Nullable String namespaces;
 
+        @Option(
+                names = "--when",
+                paramLabel = "CONDITION",
+                description =
+                        "Gives the role to each token or certificate with SOURCE:CLAIM=VALUE. {app} and {ns} carry"
+                                + " a part of the value into the role.")
+        private @Nullable String condition;
+
         @Override
         public int run(Console console) {
             SecureRandom random = new SecureRandom();
             try {
-                Identity identity = identity();
+                if (condition != null) {
+                    add(rule(Condition.parse(condition)), console);
+                    return 0;
+                }
+                Identity identity = Identity.parse(name, scopedRole());
                 if (hasPassword) {
                     add(new AccessFile.Entry(identity, ChosenSecret.of(PasswordPrompt.read(console), random)), console);
                 } else {
@@ -107,52 +141,84 @@ public final class AccessCommand {
             }
         }
 
-        private Identity identity() {
-            Identity identity = Identity.parse(name, role);
-            if (namespaces != null && !identity.grants().get(0).namespaces().isEmpty()) {
-                throw new CommandFailedException("name the namespaces either in ROLE or with --namespace");
+        private AccessFile.Rule rule(Condition when) {
+            if (hasPassword) {
+                throw new CommandFailedException(
+                        "a line has either a password or a condition; leave out --password or --when");
             }
-            return namespaces == null ? identity : identity.in(namespaces);
+            return new AccessFile.Rule(name, scopedRole().strip().replaceAll(" *([=,]) *", "$1"), when);
         }
 
-        private void add(AccessFile.Entry entry, Console console) {
-            change(file, console, () -> AccessFile.readOrNew(file), before -> before.with(entry));
+        /** The role with the namespaces of the option, which stand before its patterns. */
+        private String scopedRole() {
+            if (namespaces == null) {
+                return role;
+            }
+            String kind = role.split("=", 2)[0];
+            if (kind.contains("@")) {
+                throw new CommandFailedException("name the namespaces either in ROLE or with --namespace");
+            }
+            if (namespaces.contains("=")) {
+                throw new CommandFailedException(Namespace.whyNoName(namespaces));
+            }
+            return kind + "@" + namespaces + role.substring(kind.length());
+        }
+
+        private void add(AccessFile.Permit line, Console console) {
+            change(
+                    file,
+                    console,
+                    () -> AccessFile.readOrNew(file),
+                    before -> before.permits().contains(line) ? before : before.with(line));
         }
     }
 
     @Command(
             name = "remove",
-            description = "Removes a name with all of its passwords.",
+            description = "Removes a name with all of its passwords and conditions.",
             exitCodeList = {"0:done", "1:the file does not have the name", "2:failed; the message says why"})
     static final class Remove extends OnFile {
         @Parameters(index = "0", paramLabel = "NAME", description = "The name.")
         private String name = "";
 
-        @Option(names = "--old", description = "Keeps the newest password of the name, and removes the others.")
+        @Option(names = "--old", description = "Keeps the newest password of the name, and its conditions.")
         private boolean keepsNewest;
 
         @Override
         public int run(Console console) {
-            int kept = keepsNewest ? 1 : 0;
             AccessFile before = change(file, console, () -> AccessFile.read(file), read -> {
-                List<AccessFile.Entry> found = entries(read, name);
-                if (found.isEmpty()) {
+                if (named(read.permits()).isEmpty()) {
                     throw CommandFailedException.refused(
                             "'" + name + "' is not in " + file + "; rollcall access list shows the names");
                 }
-                return read.without(found.subList(0, found.size() - kept)::contains);
+                return read.without(removed(read)::contains);
             });
-            int found = entries(before, name).size();
-            console.err().println("Removed " + (found - kept) + " of " + found + " passwords of " + name + ".");
+            int passwords = named(before.entries()).size();
+            int conditions = keepsNewest ? 0 : named(before.rules()).size();
+            if (passwords > 0 || conditions == 0) {
+                console.err()
+                        .println("Removed " + (removed(before).size() - conditions) + " of " + passwords
+                                + " passwords of " + name + ".");
+            }
+            if (conditions > 0) {
+                console.err()
+                        .println("Removed " + conditions + (conditions == 1 ? " condition of " : " conditions of ")
+                                + name + ".");
+            }
             return 0;
         }
-    }
 
-    private static List<AccessFile.Entry> entries(AccessFile file, String name) {
-        return file.entries().stream()
-                .filter(entry -> entry.identity().name().equals(name))
-                .distinct()
-                .toList();
+        private List<? extends AccessFile.Permit> removed(AccessFile from) {
+            List<AccessFile.Entry> passwords = named(from.entries());
+            return keepsNewest ? passwords.subList(0, Math.max(0, passwords.size() - 1)) : named(from.permits());
+        }
+
+        private <T extends AccessFile.Permit> List<T> named(List<T> lines) {
+            return lines.stream()
+                    .filter(line -> line.name().equals(name))
+                    .distinct()
+                    .toList();
+        }
     }
 
     /** Replaces the file while no other command does, and returns what it was before. */

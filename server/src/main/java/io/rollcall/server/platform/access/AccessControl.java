@@ -2,6 +2,7 @@ package io.rollcall.server.platform.access;
 
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.platform.access.proof.Proof;
 import io.rollcall.server.platform.access.proof.TokenVerifier;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
@@ -41,6 +42,7 @@ public record AccessControl(
             HeapBudget budget,
             @Nullable TokenVerifier verifier) {
         Set<String> sources = new HashSet<>(verifier == null ? Set.of() : verifier.sources());
+        config.get(Keys.TLS_CLIENT_TRUSTED_FILE).ifPresent(authorities -> sources.add(Proof.CERTIFICATE));
         AccessFile first = read(file, sources);
         ProofLogins proofs = new ProofLogins(first, verifier, environment.wall(), environment::nanos, budget);
         LoginTokens tokens = new LoginTokens(config, environment.wall(), environment.random());

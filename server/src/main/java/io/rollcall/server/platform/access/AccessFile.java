@@ -69,6 +69,10 @@ public final class AccessFile {
     public record Rule(String name, String role, Condition condition) implements Permit {
         /** @throws IllegalArgumentException if the name or the role is not allowed */
         public Rule {
+            if (!WORD.matcher(role).matches()) {
+                throw new IllegalArgumentException(
+                        "a line has a name, a role without spaces, and one condition or password");
+            }
             Identity unused = Identity.parse(name, condition.fillWithStars(role));
         }
 
@@ -172,9 +176,7 @@ public final class AccessFile {
         String role = String.join(" ", columns.subList(1, last)).replaceAll(" ?([=,]) ?", "$1");
         // The last column comes first, so that no message repeats a secret that stands in the column of the role.
         if (Condition.hasForm(columns.get(last))) {
-            if (columns.subList(2, last).stream().anyMatch(column -> column.contains(":"))) {
-                throw new IllegalArgumentException("a line has one condition or one password");
-            }
+
             return new Rule(columns.get(0), role, Condition.parse(columns.get(last)));
         }
         if (columns.subList(2, last).stream().anyMatch(Condition::hasForm)) {

@@ -138,6 +138,11 @@ public final class Credentials {
         fileDigests = AccessFileDigests.of(file, secrets);
     }
 
+    /** Decides on a request that has neither a password nor a token. */
+    public Verdict checkCertificate(ProofLogins.@Nullable Held certificate) {
+        return certificate == null ? Verdict.Refused.NOTHING_SENT : proofs.check(certificate);
+    }
+
     /** Decides on an earlier login again, by the current time, keys, CAs and access file. */
     public Verdict recheck(Login login) {
         if (login instanceof Login.ByProof proven) {

@@ -53,11 +53,6 @@ public record Identity(String name, List<RoleGrant> grants, boolean hasProof) {
         return new Identity(name, List.of(RoleGrant.parse(role)), false);
     }
 
-    /** Returns this identity, limited to namespaces. See {@link RoleGrant#in}. */
-    public Identity in(String list) {
-        return new Identity(name, grants.stream().map(grant -> grant.in(list)).toList(), hasProof);
-    }
-
     /** Whether this caller has a right in a namespace. Of {@link Role#REGISTER}, {@link #mayChange} tells for which applications. */
     public boolean has(Role needed, Namespace namespace) {
         for (int i = 0; i < grants.size(); i++) {

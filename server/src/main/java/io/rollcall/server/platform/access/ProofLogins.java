@@ -61,7 +61,10 @@ public final class ProofLogins {
         /** The approximate heap of the proof and its last verdict. */
         public int heapBytes() {
             Decision decision = last;
-            Verdict verdict = decision == null ? null : decision.verdict;
+            return decision == null ? heapBytesWith(null) : decision.heapBytes;
+        }
+
+        private int heapBytesWith(@Nullable Verdict verdict) {
             int bytes = BASE_BYTES + proof.heapBytes();
             if (verdict instanceof Verdict.Known known) {
                 for (RoleGrant grant : known.login().identity().grants()) {
@@ -78,7 +81,7 @@ public final class ProofLogins {
         }
     }
 
-    private record Decision(ProofRules rules, Standing.Valid standing, Verdict verdict) {}
+    private record Decision(ProofRules rules, Standing.Valid standing, Verdict verdict, int heapBytes) {}
 
     /** @param verifier null on a node without issuers */
     ProofLogins(
@@ -98,7 +101,7 @@ public final class ProofLogins {
                 .ticker(nanos::getAsLong)
                 .executor(Runnable::run)
                 .build();
-        budget.report(Share.CALLERS, () -> tokenBytes);
+        budget.report(Share.TOKENS, () -> tokenBytes);
     }
 
     /** A remembered token has only the claims that lines tested, so a line with another claim needs a new check. */
@@ -124,7 +127,7 @@ public final class ProofLogins {
             Verdict verdict = now.identity(held.proof, valid)
                     .<Verdict>map(identity -> new Verdict.Known(new Login.ByProof(identity, held)))
                     .orElseGet(() -> now.refusal(held.proof, valid));
-            last = new Decision(now, valid, verdict);
+            last = new Decision(now, valid, verdict, held.heapBytesWith(verdict));
             held.last = last;
         }
         return last.verdict;
@@ -186,7 +189,7 @@ public final class ProofLogins {
         Verdict verdict = check(held);
         if (!verdict.isInvalidProof()) {
             Policy.Eviction<HeaderHash, Held> size = tokens.policy().eviction().orElseThrow();
-            size.setMaximum(Math.max(MIN_BYTES, budget.capacity(Share.CALLERS) / 2));
+            size.setMaximum(Math.max(MIN_BYTES, budget.capacity(Share.TOKENS)));
             tokens.put(hash, held);
             tokenBytes = size.weightedSize().orElseThrow();
         }

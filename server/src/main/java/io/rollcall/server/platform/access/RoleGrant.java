@@ -54,7 +54,7 @@ public record RoleGrant(Role role, List<String> patterns, List<String> namespace
      * @param list names with commas between, in which a star stands for any characters
      * @throws IllegalArgumentException if a name is not allowed, or the role cannot be limited
      */
-    RoleGrant in(String list) {
+    private RoleGrant in(String list) {
         List<String> names = Stream.of(list.toLowerCase(Locale.ROOT).split(",", -1))
                 .map(String::strip)
                 .toList();

@@ -85,6 +85,9 @@ public final class Keys {
     public static final Key<Optional<Path>> TLS_TRUSTED_FILE = file(
             "tls.trusted-file",
             "CA certificate (PEM) for the peers, in place of Java's trust store. Turns https on for `dns:` and `srv:` peers.");
+    public static final Key<Optional<Path>> TLS_CLIENT_TRUSTED_FILE = file(
+            "tls.client-trusted-file",
+            "CA certificates (PEM) whose client certificates the conditions of the access file can match.");
     public static final Key<List<String>> BROWSER_ORIGINS = add(Key.parts(
             "browser.origins",
             "",

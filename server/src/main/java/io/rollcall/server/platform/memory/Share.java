@@ -31,6 +31,8 @@ public enum Share {
     COPIES("copies of remotes", 0, 46),
     /** The {@link Grant}s of reads, and the replaced instances that slow readers keep. */
     READS("reads in progress", 6, 20),
+    /** Verified JWTs. One that is dropped needs another check of its signature. */
+    TOKENS("remembered tokens", 0, 20),
     /** The table of callers, beyond the small part that it has outside the budget. */
     CALLERS("remembered callers", 0, 20),
     CACHED_ANSWERS("cached answers", 6, 100);

@@ -42,8 +42,11 @@ public final class CertificateWarnings {
             List.of(Keys.TLS_CERTIFICATES_FILE, Keys.RAFT_CERTIFICATES_FILE);
 
     /** Files with authorities. One that ends is harmless if its successor is there. */
-    private static final List<Key<Optional<Path>>> AUTHORITIES =
-            List.of(Keys.TLS_TRUSTED_FILE, Keys.RAFT_TRUSTED_FILE, Keys.EUREKA_PEERS_CERTIFICATES);
+    private static final List<Key<Optional<Path>>> AUTHORITIES = List.of(
+            Keys.TLS_TRUSTED_FILE,
+            Keys.TLS_CLIENT_TRUSTED_FILE,
+            Keys.RAFT_TRUSTED_FILE,
+            Keys.EUREKA_PEERS_CERTIFICATES);
 
     private final Config config;
     private final InstantSource wall;

@@ -15,13 +15,19 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/** The certificates with which a node serves clients, and those that it accepts from other nodes. */
+/** The certificates with which a node serves clients, and those that it accepts from other nodes and from clients. */
 public final class TlsFiles {
     private final Optional<IdentityFiles> identity;
     private final Optional<TrustedFile> trusted;
+    private final Optional<TrustedFile> clientAuthorities;
     private final Config config;
 
-    private TlsFiles(Optional<IdentityFiles> identity, Optional<TrustedFile> trusted, Config config) {
+    private TlsFiles(
+            Optional<IdentityFiles> identity,
+            Optional<TrustedFile> trusted,
+            Optional<TrustedFile> clientAuthorities,
+            Config config) {
+        this.clientAuthorities = clientAuthorities;
         this.identity = identity;
         this.trusted = trusted;
         this.config = config;
@@ -39,12 +45,18 @@ public final class TlsFiles {
             throw new InvalidConfigException(
                     "tls.key-file and tls.certificates-file go together; give both for TLS, or none");
         }
+        if (config.get(Keys.TLS_CLIENT_TRUSTED_FILE).isPresent()
+                && (key.isEmpty() || config.get(Keys.ACCESS_FILE).isEmpty())) {
+            throw new InvalidConfigException(
+                    "tls.client-trusted-file needs tls.key-file, and an access.file that gives roles to certificates");
+        }
         try {
             return new TlsFiles(
                     key.isPresent() && certificates.isPresent()
                             ? Optional.of(IdentityFiles.open(key.get(), certificates.get()))
                             : Optional.empty(),
                     trusted(config, Keys.TLS_TRUSTED_FILE),
+                    trusted(config, Keys.TLS_CLIENT_TRUSTED_FILE),
                     config);
         } catch (UnusableFileException unusable) {
             boolean isKey = key.filter(unusable.file()::equals).isPresent();
@@ -66,6 +78,7 @@ public final class TlsFiles {
     /** Looks at the files every 10 s. The loop may block for the time of a slow disk. */
     public void watch(Loop loop) {
         identity.ifPresent(files -> files.watch(loop, loop::execute));
+        clientAuthorities.ifPresent(file -> file.watch(loop, loop::execute));
         trusted.ifPresent(file -> file.watch(loop, loop::execute));
     }
 
@@ -82,6 +95,11 @@ public final class TlsFiles {
     /** The CAs that this node accepts from other nodes now; empty if it trusts those of Java. */
     public CertificatesInUse authorities() {
         return trusted.map(TrustedFile::inUse).orElse(CertificatesInUse.NONE);
+    }
+
+    /** The CAs of client certificates; empty if this node asks for none. */
+    public Optional<TrustedFile> clientAuthorities() {
+        return clientAuthorities;
     }
 
     /** The context for connections to other nodes; empty to trust the authorities of Java. */

@@ -17,8 +17,10 @@ public final class ConnectionMemory {
     public enum Use {
         /** Grizzly's and Java's objects for an open socket. */
         SOCKET,
-        /** The TLS engine. */
+        /** The TLS engine, and the client's certificates. */
         TLS,
+        /** The claims and rights of the last proof. */
+        PROOF,
         /** Received bytes that are not decrypted yet, and a handshake in progress. */
         TLS_INPUT,
         /** The buffer with the head of a request, and with the requests behind it. */

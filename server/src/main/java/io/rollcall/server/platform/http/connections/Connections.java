@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSession;
 import org.glassfish.grizzly.filterchain.TransportFilter;
 import org.glassfish.grizzly.http.server.NetworkListener;
 import org.glassfish.grizzly.memory.HeapMemoryManager;
@@ -24,7 +25,9 @@ public final class Connections {
     public Connections(Config config, TlsFiles files) {
         limits = new ConnectionLimits(
                 config.get(Keys.LIMIT_CONNECTIONS), config.get(Keys.LIMIT_CONNECTIONS_PER_ADDRESS));
-        tls = files.identity().map(TlsFilter::new);
+        tls = files.identity()
+                .map(identity ->
+                        new TlsFilter(identity, files.clientAuthorities().orElse(null)));
     }
 
     /**
@@ -61,6 +64,11 @@ public final class Connections {
     /** Creates the TLS engine for such a connection, with the node's certificate and ciphers. Needs {@link #hasTls}. */
     public SSLEngine newTlsEngine() {
         return tls.orElseThrow().getServerSSLEngineConfigurator().createSSLEngine();
+    }
+
+    /** Checks the certificate of such a connection after its handshake; empty if it has none. */
+    public Optional<ClientCertificates.Shown> clientCertificate(SSLSession session) {
+        return tls.map(filter -> filter.clients).flatMap(clients -> clients.read(session));
     }
 
     public boolean hasTls() {

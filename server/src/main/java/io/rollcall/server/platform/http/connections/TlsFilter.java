@@ -1,6 +1,7 @@
 package io.rollcall.server.platform.http.connections;
 
 import io.rollcall.client.tls.IdentityFiles;
+import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.server.platform.http.connections.ConnectionMemory.Use;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,6 +15,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
 import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.CloseType;
 import org.glassfish.grizzly.Connection;
@@ -28,6 +30,7 @@ import org.glassfish.grizzly.ssl.SSLBaseFilter;
 import org.glassfish.grizzly.ssl.SSLConnectionContext;
 import org.glassfish.grizzly.ssl.SSLEngineConfigurator;
 import org.glassfish.grizzly.ssl.SSLUtils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decrypts connections that begin with a TLS handshake, and leaves the others as they are, so that one port takes HTTPS
@@ -53,8 +56,13 @@ final class TlsFilter extends SSLBaseFilter {
 
     final HandshakeFailures failures;
 
-    TlsFilter(IdentityFiles identity) {
-        super(new Engines(context(identity)).setEnabledProtocols(new String[] {"TLSv1.3", "TLSv1.2"}));
+    /** Null if the node asks for no client certificates. */
+    final @Nullable ClientCertificates clients;
+
+    TlsFilter(IdentityFiles identity, @Nullable TrustedFile clientAuthorities) {
+        super(new Engines(context(identity, clientAuthorities), clientAuthorities != null)
+                .setEnabledProtocols(new String[] {"TLSv1.3", "TLSv1.2"}));
+        this.clients = clientAuthorities == null ? null : new ClientCertificates(clientAuthorities);
         this.failures = new HandshakeFailures(() -> identity.chain().get(0));
     }
 
@@ -65,8 +73,8 @@ final class TlsFilter extends SSLBaseFilter {
                         "TLS_(ECDHE_.*_WITH_)?(AES_[0-9]+_GCM|CHACHA20_POLY1305)_.*")
                 .asMatchPredicate();
 
-        Engines(SSLContext context) {
-            super(context, false, false, false);
+        Engines(SSLContext context, boolean wantsCertificate) {
+            super(context, false, false, wantsCertificate);
         }
 
         @Override
@@ -79,10 +87,12 @@ final class TlsFilter extends SSLBaseFilter {
         }
     }
 
-    private static SSLContext context(IdentityFiles identity) {
+    private static SSLContext context(IdentityFiles identity, @Nullable TrustedFile clientAuthorities) {
+        TrustManager[] trust =
+                clientAuthorities == null ? null : new TrustManager[] {new AnyClientChain(clientAuthorities)};
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[] {identity.keyManager()}, null, null);
+            context.init(new KeyManager[] {identity.keyManager()}, trust, null);
             return context;
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("every Java runtime has TLS", impossible);
@@ -132,6 +142,9 @@ final class TlsFilter extends SSLBaseFilter {
         forgetOutputBuffer(connection);
         if (!SSLUtils.isHandshaking(SSLUtils.getSSLEngine(connection))) {
             memory.hold(Use.TLS, ENGINE_BYTES);
+            if (clients != null) {
+                clients.keep(connection, SSLUtils.getSSLEngine(connection).getSession());
+            }
             // The start of a request may follow the handshake.
             memory.hold(Use.TLS_INPUT, end);
         }

@@ -5,6 +5,8 @@ import io.rollcall.server.platform.access.AuditedChange;
 import io.rollcall.server.platform.access.Login;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.access.Verdict;
+import io.rollcall.server.platform.http.connections.ClientCertificates;
+import io.rollcall.server.platform.http.connections.ConnectionMemory;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.Route;
@@ -79,7 +81,11 @@ public final class AccessFilter extends BaseFilter {
         if (header == null) {
             String token = route.tokenHeader().isEmpty() ? null : token(request, route.tokenHeader());
             return token == null
-                    ? decide(context, request, Verdict.Refused.NOTHING_SENT, began)
+                    ? decide(
+                            context,
+                            request,
+                            access.credentials().checkCertificate(ClientCertificates.of(request)),
+                            began)
                     : check(context, request, "Bearer " + token, began);
         }
         ByteChunk bytes = HeaderBytes.bytes(header);
@@ -144,6 +150,10 @@ public final class AccessFilter extends BaseFilter {
             journal.refused(request, verdict, problem);
             Reply.Whole reply = problem.reply(problem.status() == 401 ? LoginChallenge.to(request) : Map.of());
             return refusals.refuse(context, request, reply, began);
+        }
+        if (sender instanceof Login.ByProof proven) {
+            ConnectionMemory.of(context.getConnection())
+                    .hold(ConnectionMemory.Use.PROOF, proven.held().heapBytes());
         }
         AuditedChange change = journal.admitted(request, sender, route);
         new Admission(access, sender, change).keep(request);

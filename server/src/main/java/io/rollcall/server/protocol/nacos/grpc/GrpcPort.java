@@ -21,6 +21,7 @@ import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.http.connections.ClientCertificates;
 import io.rollcall.server.platform.http.connections.Connections;
 import io.rollcall.server.platform.memory.HeapBudget;
 import java.io.IOException;
@@ -104,6 +105,11 @@ public final class GrpcPort {
         return ServerServiceDefinition.builder(Objects.requireNonNull(method.getServiceName()))
                 .addMethod(Payload.unread(method), (call, headers) -> {
                     GrpcSession session = call.getAttributes().get(GrpcSession.KEY);
+                    if (session != null
+                            && session.certificate != null
+                            && ClientCertificates.PROXY_HEADERS.stream().anyMatch(headers.keys()::contains)) {
+                        session.isFromProxy = true;
+                    }
                     // Without a session, the socket is closed already.
                     return session == null ? new ServerCall.Listener<>() {} : calls.begin(call, session);
                 })
@@ -118,7 +124,11 @@ public final class GrpcPort {
             public void channelRead(ChannelHandlerContext context, Object accepted) {
                 Channel socket = (Channel) accepted;
                 if (connections.hasTls()) {
-                    socket.pipeline().addLast(new TlsDetector(connections::newTlsEngine));
+                    socket.pipeline()
+                            .addLast(new TlsDetector(
+                                    connections::newTlsEngine,
+                                    tls -> sessions.secured(
+                                            new GrpcSession.Ends(socket.remoteAddress(), socket.localAddress()), tls)));
                 }
                 socket.pipeline().addLast(new SocketEvents());
                 context.fireChannelRead(socket);

@@ -156,7 +156,9 @@ public final class GrpcRequests {
                     "the request has " + payload.body().length + " bytes; " + limit.name() + " allows "
                             + config.get(limit) + " KiB");
         }
-        return logins.byToken(session.origin(), payload.token()).thenCompose(client -> {
+        Logins.Origin origin = session.origin();
+        session.needsNewCertificate = payload.token().isEmpty() && logins.needsNewCertificate(origin);
+        return session.await(logins.byToken(origin, payload.token()), payload).thenCompose(client -> {
             sessions.loggedIn(session, client);
             return handler.answer(
                     session, Fields.parseRequest(payload.body()), new Sender(client.caller(), payload.app()));

@@ -8,6 +8,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.platform.http.connections.ClientCertificates;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.protocol.nacos.lease.ConnectionInstances;
 import io.rollcall.server.protocol.nacos.naming.Logins;
@@ -35,6 +36,9 @@ final class GrpcSession implements PushChannel {
     /** A client that has not left after this number of ticks has nowhere to go, or has missed the request. */
     private static final int MOVE_TICKS = 3;
 
+    /** The heap of a waiting request without its texts. It stays when the client cancels the call. */
+    private static final int WAITING_BYTES = 2_048;
+
     /** The addresses of both ends, which identify a connection. */
     record Ends(@Nullable SocketAddress remote, @Nullable SocketAddress local) {}
 
@@ -58,6 +62,18 @@ final class GrpcSession implements PushChannel {
     final AtomicInteger movingTicks = new AtomicInteger();
 
     final AtomicBoolean hasStream = new AtomicBoolean();
+
+    /** The heap of the certificates and proofs, as far as it is taken from the budget. */
+    final AtomicInteger proofBytes = new AtomicInteger();
+
+    /** Null if the handshake has brought none. */
+    volatile ClientCertificates.@Nullable Shown certificate;
+
+    /** Whether a call had the header of a proxy. */
+    volatile boolean isFromProxy;
+
+    /** Whether the last request relied on an invalid certificate. */
+    volatile boolean needsNewCertificate;
 
     private final ChannelHandlerContext socket;
     private final InetAddress address;
@@ -90,7 +106,23 @@ final class GrpcSession implements PushChannel {
     }
 
     Logins.Origin origin() {
-        return new Logins.Origin(address, socket.pipeline().get(SslHandler.class) != null);
+        ClientCertificates.Shown shown = certificate;
+        return new Logins.Origin(
+                address,
+                socket.pipeline().get(SslHandler.class) != null,
+                shown == null || isFromProxy ? null : shown.proof());
+    }
+
+    /** Continues on the thread of the connection after a check. The waiting request counts in the heap budget. */
+    <T> CompletableFuture<T> await(CompletableFuture<T> check, Payload request) {
+        if (check.isDone()) {
+            return check;
+        }
+        InboundMemory.Hold hold = inbound.hold(WAITING_BYTES
+                + request.body().length
+                + 2L * (request.token().length() + request.app().length()));
+        hold.complete();
+        return check.whenCompleteAsync((result, failure) -> hold.release(), socket.executor());
     }
 
     /** Notes a message, which proves that the client is alive and still uses this connection. */

@@ -4,6 +4,7 @@ import io.grpc.ServerCall;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.http.connections.ClientCertificates;
 import io.rollcall.server.platform.http.connections.Connections;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.protocol.nacos.lease.ConnectionLeases;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -100,7 +102,7 @@ public final class GrpcSessions {
         if (isStopping || !limits.tryOpen(session.address())) {
             return null;
         }
-        if (!takeRoom()) {
+        if (!takeRoom(sessionBytes)) {
             limits.closed(session.address());
             log.warn("refused a Nacos connection: {}", memory.budget().refuse(Share.CONNECTIONS));
             return null;
@@ -116,12 +118,12 @@ public final class GrpcSessions {
     }
 
     /** Makes room by closing the oldest connections that have not logged in. */
-    private boolean takeRoom() {
+    private boolean takeRoom(int bytes) {
         long maxAnonymous = memory.budget().limitBytes() / 100 * ANONYMOUS_PERCENT / sessionBytes;
         while (true) {
             GrpcSession oldest;
             synchronized (anonymous) {
-                if (anonymous.size() <= maxAnonymous && memory.tryTake(sessionBytes)) {
+                if (anonymous.size() <= maxAnonymous && memory.tryTake(bytes)) {
                     return true;
                 }
                 if (anonymous.isEmpty()) {
@@ -150,6 +152,35 @@ public final class GrpcSessions {
     void loggedIn(GrpcSession session, Logins.Admitted client) {
         if (client.login() != null && session.used.add(client.login())) {
             leaveAnonymous(session);
+            countProofs(session);
+        }
+    }
+
+    /** Notes the certificate of a completed handshake. */
+    void secured(GrpcSession.Ends ends, SSLSession tls) {
+        GrpcSession session = open.get(ends);
+        if (session != null) {
+            session.certificate = limits.clientCertificate(tls).orElse(null);
+            countProofs(session);
+        }
+    }
+
+    /** Runs on the thread of the connection. */
+    private void countProofs(GrpcSession session) {
+        ClientCertificates.Shown shown = session.certificate;
+        int more = (shown == null ? 0 : shown.chainBytes()) + session.used.heapBytes() - session.proofBytes.get();
+        if (more <= 0) {
+            return;
+        }
+        if (!takeRoom(more)) {
+            log.warn("closed a Nacos connection: {}", memory.budget().refuse(Share.CONNECTIONS));
+            session.disconnect();
+            return;
+        }
+        session.proofBytes.addAndGet(more);
+        // Another thread may have closed the session meanwhile.
+        if (!session.equals(open.get(session.ends))) {
+            memory.giveBack(session.proofBytes.getAndSet(0));
         }
     }
 
@@ -174,7 +205,7 @@ public final class GrpcSessions {
         } else {
             session.instances.close();
         }
-        memory.giveBack(sessionBytes);
+        memory.giveBack((long) sessionBytes + session.proofBytes.getAndSet(0));
         limits.closed(session.address());
         if (count.decrementAndGet() == 0 && isStopping) {
             allMoved.complete(null);
@@ -191,8 +222,8 @@ public final class GrpcSessions {
         session.movingTicks.updateAndGet(ticks -> Math.max(0, ticks - 1));
         boolean isSlow = session.inbound.tickFindsSlow(bodyTicks);
         UsedLogins.State state = session.used.state(logins);
-        int unproven =
-                session.unprovenTicks.updateAndGet(ticks -> state == UsedLogins.State.PROOF_ENDED ? ticks + 1 : 0);
+        boolean isUnproven = state == UsedLogins.State.PROOF_ENDED || session.needsNewCertificate;
+        int unproven = session.unprovenTicks.updateAndGet(ticks -> isUnproven ? ticks + 1 : 0);
         if (unproven > 0 && !session.isMoving()) {
             // An idle client sends no new token. On a new connection it does, and its instances stay meanwhile.
             session.askToMove();

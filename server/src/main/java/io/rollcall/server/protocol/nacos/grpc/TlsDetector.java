@@ -8,9 +8,11 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSession;
 
 /**
  * Adds TLS to a connection that begins with a TLS record. Other connections stay plain, so that their requests can get a
@@ -21,11 +23,13 @@ final class TlsDetector extends ChannelDuplexHandler {
     private static final byte HANDSHAKE_RECORD = 22;
 
     private final Supplier<SSLEngine> tls;
+    private final Consumer<SSLSession> afterHandshake;
     private final List<Write> waiting = new ArrayList<>();
 
     private record Write(Object message, ChannelPromise promise) {}
 
-    TlsDetector(Supplier<SSLEngine> tls) {
+    TlsDetector(Supplier<SSLEngine> tls, Consumer<SSLSession> afterHandshake) {
+        this.afterHandshake = afterHandshake;
         this.tls = tls;
     }
 
@@ -38,7 +42,13 @@ final class TlsDetector extends ChannelDuplexHandler {
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
         if (bytes.getByte(bytes.readerIndex()) == HANDSHAKE_RECORD) {
-            context.pipeline().addFirst(new SslHandler(engine()));
+            SslHandler handler = new SslHandler(engine());
+            var unused = handler.handshakeFuture().addListener(handshake -> {
+                if (handshake.isSuccess()) {
+                    afterHandshake.accept(handler.engine().getSession());
+                }
+            });
+            context.pipeline().addFirst(handler);
         }
         release(context);
         context.pipeline().remove(this).fireChannelRead(bytes);

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.rollcall.client.wire.Json;
 import io.rollcall.client.wire.MalformedDocumentException;
+import io.rollcall.server.platform.http.connections.ClientCertificates;
 import io.rollcall.server.platform.http.guard.ClientAddress;
 import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
@@ -57,7 +58,10 @@ final class HttpRequests {
     }
 
     static Logins.Origin origin(Request request) {
-        return new Logins.Origin(ClientAddress.orLoopback(request.getRequest().getConnection()), request.isSecure());
+        return new Logins.Origin(
+                ClientAddress.orLoopback(request.getRequest().getConnection()),
+                request.isSecure(),
+                ClientCertificates.of(request.getRequest()));
     }
 
     /** Converts each failure to a status with a text, which clients show. */

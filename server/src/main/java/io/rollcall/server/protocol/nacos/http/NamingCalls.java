@@ -61,7 +61,11 @@ public record NamingCalls(Logins logins, Naming naming) {
         if (token.isEmpty() && fields.has("password")) {
             return logins.byPassword(origin, fields.text("username"), fields.text("password"));
         }
-        return logins.byToken(origin, token.isEmpty() ? bearerToken(request) : token);
+        String sent = token.isEmpty() ? bearerToken(request) : token;
+        if (sent.isEmpty() && logins.needsNewCertificate(origin)) {
+            request.getResponse().setHeader("Connection", "close");
+        }
+        return logins.byToken(origin, sent);
     }
 
     private static String bearerToken(Request request) {

@@ -8,6 +8,7 @@ import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.access.AuditLog;
 import io.rollcall.server.platform.access.Login;
 import io.rollcall.server.platform.access.LoginTokens;
+import io.rollcall.server.platform.access.ProofLogins;
 import io.rollcall.server.platform.access.UnsecuredCallers;
 import io.rollcall.server.platform.access.Verdict;
 import io.rollcall.server.platform.config.Config;
@@ -39,7 +40,7 @@ public final class Logins {
     private final boolean hasClusterSecret;
 
     /** What the connection of a request proves. */
-    public record Origin(InetAddress address, boolean isTls) {}
+    public record Origin(InetAddress address, boolean isTls, ProofLogins.@Nullable Held certificate) {}
 
     /** A client that may send requests. An anonymous one has no login. */
     public record Admitted(Caller caller, @Nullable Login login) {}
@@ -72,10 +73,13 @@ public final class Logins {
                         : access.credentials().loginToken(LoginTokens.Use.NACOS, line));
     }
 
-    /** Checks a token, which is empty if the request has none. Completes at once, unless a JWT is new. */
+    /** Checks a token, or the certificate if the token is empty. Completes at once, unless a JWT is new. */
     public CompletableFuture<Admitted> byToken(Origin origin, String token) {
-        if (access == null || token.isEmpty() || (requiresTls && !origin.isTls())) {
+        if (access == null || (requiresTls && !origin.isTls())) {
             return completedFuture(decide(origin, "", Verdict.Refused.NOTHING_SENT));
+        }
+        if (token.isEmpty()) {
+            return completedFuture(decide(origin, "", access.credentials().checkCertificate(origin.certificate())));
         }
         return access.credentials()
                 .checkToken(LoginTokens.Use.NACOS, token, origin.address())
@@ -139,6 +143,13 @@ public final class Logins {
                             why);
         }
         return new NacosException(code, why);
+    }
+
+    /** Whether requests without a token are refused until the client connects with another certificate. */
+    public boolean needsNewCertificate(Origin origin) {
+        return access != null
+                && !admitsAnonymous()
+                && access.credentials().checkCertificate(origin.certificate()).isInvalidProof();
     }
 
     UsedLogins.State state(Login login) {

@@ -27,7 +27,7 @@ public final class UsedLogins {
     private volatile List<Login> used = List.of();
 
     /**
-     * Notes the login of a request, and returns whether it is the first.
+     * Notes the login of a request, and returns whether it is new.
      *
      * @throws NacosException if the client has used too many identities
      */
@@ -46,16 +46,23 @@ public final class UsedLogins {
                         "one client may use at most " + MAX_PROOFS + " identities; connect again");
             }
         }
-        boolean isFirst = used.isEmpty();
+
         next.add(login);
         used = List.copyOf(next);
-        return isFirst;
+        return true;
     }
 
     /** Null for an anonymous client. */
     public @Nullable Identity identity() {
         List<Login> now = used;
         return now.isEmpty() ? null : now.get(0).identity();
+    }
+
+    public int heapBytes() {
+        return used.stream()
+                .mapToInt(login ->
+                        login instanceof Login.ByProof proven ? proven.held().heapBytes() : 0)
+                .sum();
     }
 
     /** The worst state of any login. */

@@ -100,7 +100,7 @@ class TlsPortTest {
 
     @Test
     void ciphers_without_forward_secrecy_or_aead_are_removed() throws Exception {
-        TlsFilter filter = new TlsFilter(IdentityFiles.open(identity.key(), identity.certificate()));
+        TlsFilter filter = new TlsFilter(IdentityFiles.open(identity.key(), identity.certificate()), null);
 
         assertThat(filter.getServerSSLEngineConfigurator().createSSLEngine().getEnabledCipherSuites())
                 .contains("TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256")
