@@ -87,6 +87,7 @@
     <archunit.version>1.5.1</archunit.version>
     <wiremock.version>3.13.2</wiremock.version>
     <json-schema.version>1.5.8</json-schema.version>
+    <keycloak.version>26.4.7</keycloak.version>
     <selenium.version>4.52.0</selenium.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>

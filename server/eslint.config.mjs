@@ -21,4 +21,5 @@ export default [
       ],
     },
   },
+  { files: ["src/test/**"], languageOptions: { globals: globals.node } },
 ];

@@ -711,6 +711,37 @@
         </plugins>
       </build>
     </profile>
+    <!-- Downloads Keycloak (160 MB) for KeycloakBrowserTest. -->
+    <profile>
+      <id>keycloak</id>
+      <activation>
+        <property>
+          <name>long</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>keycloak</id>
+                <phase>process-test-resources</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifact>org.keycloak:keycloak-quarkus-dist:${keycloak.version}:tar.gz</artifact>
+                  <outputDirectory>${project.build.directory}/libraries</outputDirectory>
+                  <stripVersion>true</stripVersion>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- mvn verify -Pfuzz -pl server -am: the readers of registrations against bytes of a fuzzer's making. -->
     <profile>
       <id>fuzz</id>

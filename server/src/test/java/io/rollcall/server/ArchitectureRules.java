@@ -254,6 +254,7 @@ final class ArchitectureRules {
             "io.rollcall.server.cli.demo.DemoCommand",
             "io.rollcall.server.cli.doctor.DoctorCommand",
             "io.rollcall.server.cli.setup.InitCommand",
+            "io.rollcall.server.cli.login.LoginCommand",
             "io.rollcall.server.Main");
 
     /** Creates the threads of the workers. */

@@ -124,6 +124,7 @@ class ArchitectureTest {
                             "HttpEurekaTransport.java",
                             "HttpPeerTransport.java",
                             "OutgoingSession.java",
+                            "ProviderCalls.java",
                             "PeerHeaders.java");
         }
     }

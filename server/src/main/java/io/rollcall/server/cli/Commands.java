@@ -21,6 +21,7 @@ import io.rollcall.server.cli.instances.SetCommand;
 import io.rollcall.server.cli.instances.StatusCommand;
 import io.rollcall.server.cli.instances.UndrainCommand;
 import io.rollcall.server.cli.instances.WatchCommand;
+import io.rollcall.server.cli.login.LoginCommand;
 import io.rollcall.server.cli.migration.DiffCommand;
 import io.rollcall.server.cli.migration.ImportCommand;
 import io.rollcall.server.cli.serve.ConfigCommand;
@@ -62,7 +63,7 @@ public final class Commands {
               serve                    runs a node; the same as rollcall alone
               demo                     runs a node with sample services, or a cluster
               init                     writes certificates and passwords for nodes
-              access                   lists and changes who may use a node
+              access, login            change who may use a node, sign in as a person
               config                   prints the settings in force and their sources
               doctor                   finds what keeps a node or cluster from working
               cluster, status          shows nodes, links and what is wrong
@@ -89,6 +90,7 @@ public final class Commands {
                 DemoNodeCommand.class,
                 InitCommand.class,
                 AccessCommand.class,
+                LoginCommand.class,
                 ConfigCommand.class,
                 DoctorCommand.class,
                 ClusterCommand.class,

@@ -60,6 +60,7 @@ public final class AccessOptions {
                 OptionValue.of(credentialsFile, CommandVariable.CREDENTIALS_FILE, console)
                         .map(file -> CredentialsFile.authorization(file.source(), Path.of(file.value()))),
                 credentialsFile != null,
+                SavedLogins.of(console.environment()),
                 OptionValue.of(namespace, CommandVariable.NAMESPACE, console).map(AccessOptions::checked),
                 console.timeouts());
     }

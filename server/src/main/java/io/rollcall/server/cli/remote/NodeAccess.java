@@ -25,6 +25,7 @@ public record NodeAccess(
         Optional<IdentityFiles> identity,
         Optional<Supplier<String>> credentials,
         boolean areCredentialsTyped,
+        Optional<SavedLogins> saved,
         Optional<OptionValue> namespace,
         UnaryOperator<Duration> timeouts) {
     private static final Duration CONNECT = Duration.ofSeconds(5);
@@ -35,14 +36,26 @@ public record NodeAccess(
 
     /** Parses the URL of the option or argument {@code what}. */
     public RegistryAddress address(String what, String url) {
-        return RegistryAddress.parse(what, url).orWith(credentials);
+        return orWithSaved(RegistryAddress.parse(what, url).orWith(credentials));
+    }
+
+    /** A saved login comes last. At the node, it would take precedence over a certificate that the user has named. */
+    private RegistryAddress orWithSaved(RegistryAddress address) {
+        return address.login().isPresent() || identity.isPresent()
+                ? address
+                : address.orWith(saved.flatMap(logins -> logins.find(address)));
+    }
+
+    /** A sign-in needs no namespace and no earlier login, which may be damaged. */
+    NodeAccess forSignIn() {
+        return new NodeAccess(trusted, identity, Optional.empty(), false, Optional.empty(), Optional.empty(), timeouts);
     }
 
     /** Parses the URLs of nodes, which have commas between them and may lack the scheme. Returns at least one. */
     List<RegistryAddress> nodes(String what, String urls) {
         List<RegistryAddress> addresses = Arrays.stream(urls.split(",", -1))
                 .filter(url -> !url.isBlank())
-                .map(url -> address(what, withScheme(url.strip())))
+                .map(url -> address(what, withScheme(what, url.strip())))
                 .toList();
         if (addresses.isEmpty()) {
             throw new CommandFailedException(what + " names no node; use a URL such as " + NodeClient.LOCAL_NODE);
@@ -59,7 +72,7 @@ public record NodeAccess(
     NodeAccess withoutDefaultNamespace() {
         Optional<OptionValue> typed =
                 namespace.filter(given -> given.source().equals(CommandVariable.NAMESPACE.option()));
-        return new NodeAccess(trusted, identity, credentials, areCredentialsTyped, typed, timeouts);
+        return new NodeAccess(trusted, identity, credentials, areCredentialsTyped, saved, typed, timeouts);
     }
 
     /** Returns the nodes of {@code ROLLCALL_AT}, for commands that lack the option. */
@@ -76,17 +89,18 @@ public record NodeAccess(
             return address(what, url);
         }
         RegistryAddress typed = RegistryAddress.parse(what, url);
-        return new RegistryAddress(typed.typed(), typed.login().or(() -> ownNodes(environment).stream()
+        return orWithSaved(new RegistryAddress(typed.typed(), typed.login().or(() -> ownNodes(environment).stream()
                 .filter(own -> own.isSameNode(typed))
                 .findFirst()
-                .flatMap(RegistryAddress::login)));
+                .flatMap(RegistryAddress::login))));
     }
 
     /** Adds the scheme that people leave out. Credentials are sent in plain text only if the URL itself says http. */
-    private String withScheme(String url) {
+    private String withScheme(String what, String url) {
         if (url.contains("://") || url.contains("@")) {
             return url;
         }
-        return (credentials.isPresent() || trusted.isPresent() || identity.isPresent() ? "https://" : "http://") + url;
+        boolean hasLogin = address(what, "https://" + url).login().isPresent();
+        return (hasLogin || trusted.isPresent() || identity.isPresent() ? "https://" : "http://") + url;
     }
 }

@@ -228,8 +228,11 @@ public record NodeClient(
             return answer;
         }
         if (answer.status / 100 == 4) {
-            String credentials =
-                    answer.status == 401 && address.login().isEmpty() ? ", or name a --credentials-file" : "";
+            String credentials = answer.status == 401
+                            && answer.problem != ProblemCode.UNKNOWN_CREDENTIALS
+                            && address.login().isEmpty()
+                    ? ", or name a --credentials-file, or run rollcall login"
+                    : "";
             throw CommandFailedException.refused(
                     address + " refuses: " + answer.detail() + credentials, answer.problem);
         }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,6 +42,16 @@ public final class NodeOptions {
         return connect(access.open(console).withoutDefaultNamespace(), console, within);
     }
 
+    /** Same as {@link #connect}, for a sign-in. Its answer has a token, so a URL without a scheme means https. */
+    public NodeClient connectForSignIn(Console console) {
+        OptionValue at = at(console);
+        String secure = Stream.of(at.value().split(",", -1))
+                .map(url -> url.isBlank() || url.contains("://") ? url : "https://" + url.strip())
+                .collect(Collectors.joining(","));
+        return NodeClient.of(
+                access.open(console).forSignIn(), new OptionValue(at.source(), secure), NodeClient.TIMEOUT);
+    }
+
     /** Returns a command about an instance that reaches the same nodes and namespace. It contains no secret. */
     public String suggest(String command, InstanceClient instance, String... more) {
         List<String> words = new ArrayList<>(List.of(
@@ -71,8 +82,11 @@ public final class NodeOptions {
     }
 
     private NodeClient connect(NodeAccess opened, Console console, Duration within) {
-        OptionValue at = OptionValue.of(urls, CommandVariable.AT, console)
+        return NodeClient.of(opened, at(console), within);
+    }
+
+    private OptionValue at(Console console) {
+        return OptionValue.of(urls, CommandVariable.AT, console)
                 .orElse(new OptionValue(CommandVariable.AT.option(), NodeClient.LOCAL_NODE));
-        return NodeClient.of(opened, at, within);
     }
 }

@@ -80,7 +80,7 @@ public record RegistryAddress(URI typed, Optional<Supplier<String>> login) {
         return withoutNamespace().equals(other.withoutNamespace());
     }
 
-    private String withoutNamespace() {
+    String withoutNamespace() {
         return root().toString().replaceFirst("(?<!/)/ns/[^/]+/$", "/");
     }
 

@@ -3,6 +3,7 @@ package io.rollcall.server.platform.access;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.platform.access.proof.Proof;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -118,6 +119,11 @@ public final class Credentials {
         return known.lines(name);
     }
 
+    /** Creates the token of a sign-in. It must fit into a header, so it has only the values that give rights now. */
+    public String signInToken(Proof proof) {
+        return tokens.issueSignIn(proofs.matching(proof));
+    }
+
     /** Creates a token that has the rights of a line until it expires. The page sends it as a Bearer token. */
     public String loginToken(LoginTokens.Use use, AccessFile.Entry entry) {
         return tokens.issue(use, entry);
@@ -125,6 +131,12 @@ public final class Credentials {
 
     /** Checks a token of this cluster or of an issuer. The result is there at once, unless a JWT is new. */
     public CompletableFuture<Verdict> checkToken(LoginTokens.Use use, String token, InetAddress address) {
+        if (use == LoginTokens.Use.PAGE && token.startsWith(LoginTokens.SIGN_IN)) {
+            return CompletableFuture.completedFuture(tokens.proof(token)
+                    .map(proofs::checkSignIn)
+                    .orElseGet(() -> Verdict.RefusedProof.invalid(
+                            "the sign-in is damaged, or was not signed with this node's key; sign in again")));
+        }
         AccessFile.Entry entry = tokens.owner(use, token, known);
         return entry == null
                 ? proofs.checkJwt(token, address)

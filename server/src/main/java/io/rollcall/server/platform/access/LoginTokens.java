@@ -1,6 +1,7 @@
 package io.rollcall.server.platform.access;
 
 import io.rollcall.client.wire.Sha256;
+import io.rollcall.server.platform.access.proof.Proof;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Keys;
@@ -12,12 +13,18 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * Tokens that stand for a line of the access file, so that a browser or a Nacos client need not send its secret each
  * time. A token is signed, contains nothing secret, and no node stores it. It has the rights that its line has now, and
  * ends early when its name or secret leaves the file. Thread-safe.
+ *
+ * <p>The token of a sign-in contains a {@link Proof} instead, and has the rights of the lines that match it now.
  *
  * <p>The key never follows from the access file, whose readers could then make tokens. It follows from the cluster
  * secret, so a token is valid at every node. A node without one uses its TLS key, so tokens outlast a restart. A node with
@@ -50,6 +59,9 @@ public final class LoginTokens {
 
     /** The use, the end in seconds since the epoch, the name, and the signature. No generated secret has a dot. */
     private static final Pattern FORM = Pattern.compile("[a-z]+\\.([0-9]{1,12})\\.([\\w-]{1,700})\\.[\\w-]{43}");
+
+    /** Differs from the prefix of each {@link Use}, so no signature fits both kinds of token. */
+    static final String SIGN_IN = "signin.";
 
     private final InstantSource wall;
 
@@ -99,7 +111,7 @@ public final class LoginTokens {
         if (end <= wall.instant().getEpochSecond()) {
             return null;
         }
-        String name = new String(Base64.getUrlDecoder().decode(parts.group(2)), StandardCharsets.UTF_8);
+        String name = decoded(parts.group(2));
         for (AccessFile.Entry entry : known.lines(name)) {
             for (SecretKeySpec key : keys) {
                 if (MessageDigest.isEqual(utf8(token(key, use, entry, end)), utf8(token))) {
@@ -113,10 +125,55 @@ public final class LoginTokens {
     private static String token(SecretKeySpec key, Use use, AccessFile.Entry entry, long end) {
         String head =
                 use.prefix + "." + end + "." + encoded(utf8(entry.identity().name())) + ".";
+        return head + signature(key, head + entry.secret().text());
+    }
+
+    /** The parts between the dots are the end, source and name, each claim with its values, and the signature. */
+    String issueSignIn(Proof proof) {
+        StringBuilder head = new StringBuilder(SIGN_IN + proof.end().getEpochSecond() + ".");
+        head.append(part(proof.source(), List.of(proof.name())));
+        new TreeMap<>(proof.claims()).forEach((claim, values) -> head.append(part(claim, values)));
+        return head + signature(keys.get(0), head.toString());
+    }
+
+    /** Returns the proof in the token of a sign-in, also after its end; empty if this cluster has not signed it. */
+    Optional<Proof> proof(String token) {
+        String head = token.substring(0, token.lastIndexOf('.') + 1);
+        if (!head.startsWith(SIGN_IN)
+                || keys.stream()
+                        .noneMatch(key -> MessageDigest.isEqual(utf8(head + signature(key, head)), utf8(token)))) {
+            return Optional.empty();
+        }
+        List<String> parts =
+                List.of(head.substring(SIGN_IN.length(), head.length() - 1).split("\\.", -1));
+        List<String> owner = texts(parts.get(1));
+        Map<String, List<String>> claims = parts.stream()
+                .skip(2)
+                .map(LoginTokens::texts)
+                .collect(Collectors.toMap(claim -> claim.get(0), claim -> claim.subList(1, claim.size())));
+        return Optional.of(
+                new Proof(owner.get(0), owner.get(1), claims, Instant.ofEpochSecond(Long.parseLong(parts.get(0)))));
+    }
+
+    private static String part(String first, List<String> more) {
+        return Stream.concat(Stream.of(first), more.stream())
+                .map(text -> encoded(utf8(text)))
+                .collect(Collectors.joining("~", "", "."));
+    }
+
+    private static List<String> texts(String part) {
+        return Stream.of(part.split("~", -1)).map(LoginTokens::decoded).toList();
+    }
+
+    private static String decoded(String base64) {
+        return new String(Base64.getUrlDecoder().decode(base64), StandardCharsets.UTF_8);
+    }
+
+    private static String signature(SecretKeySpec key, String text) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(key);
-            return head + encoded(mac.doFinal(utf8(head + entry.secret().text())));
+            return encoded(mac.doFinal(utf8(text)));
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("every Java runtime has " + ALGORITHM, impossible);
         }

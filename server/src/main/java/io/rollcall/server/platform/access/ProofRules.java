@@ -3,8 +3,10 @@ package io.rollcall.server.platform.access;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.server.platform.access.proof.Proof;
 import io.rollcall.server.platform.access.proof.Standing;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -34,12 +36,18 @@ final class ProofRules {
                 .toList();
     }
 
-    /** Returns a proof with only the values that match a line. */
+    /** Returns a proof with only the first value for each grant of each line. */
     Proof matching(Proof proof) {
-        List<AccessFile.Rule> own = of(proof.source());
-        return proof.only((claim, value) -> own.stream()
-                .anyMatch(rule -> rule.condition().claim().equals(claim)
-                        && rule.grant(value).isPresent()));
+        Set<Map.Entry<String, String>> needed = new HashSet<>();
+        for (AccessFile.Rule rule : of(proof.source())) {
+            Set<RoleGrant> grants = new HashSet<>();
+            for (String value : proof.values(rule.condition().claim())) {
+                if (rule.grant(value).filter(grants::add).isPresent()) {
+                    needed.add(Map.entry(rule.condition().claim(), value));
+                }
+            }
+        }
+        return proof.only((claim, value) -> needed.contains(Map.entry(claim, value)));
     }
 
     /** The owner of a proof with the grants of all matching lines; empty if none matches. */

@@ -8,9 +8,11 @@ import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.v1.callers.CallersResource;
 import io.rollcall.server.protocol.v1.hosts.HostsResource;
 import io.rollcall.server.protocol.v1.hosts.SelectionResource;
+import io.rollcall.server.protocol.v1.signin.SignInResource;
 import io.rollcall.server.protocol.v1.why.OutageResource;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.read.RegistryReader;
+import io.rollcall.server.registry.view.RegistryView.Part;
 import java.time.InstantSource;
 import java.util.List;
 
@@ -55,6 +57,7 @@ public final class NativeApiFeature implements Feature {
                 new ClusterResource(node),
                 new NamespacesResource(reader),
                 new IdentityResource(),
+                new SignInResource(node),
                 new VersionResource(name),
                 new OpenApiResource(),
                 new HealthResource(node, access == null || access.admitsAnonymous()));

@@ -25,6 +25,8 @@ class RouteAccessTest {
             anyone   GET /actuator/health
             anyone   GET /actuator/health/liveness
             anyone   GET /actuator/health/readiness
+            anyone   GET /api/v1/login
+            anyone   POST /api/v1/login
             anyone   GET /health/live
             anyone   GET /health/ready
             read     GET

@@ -100,6 +100,8 @@ class OpenApiTest {
             new Call("GET", "/api/v1/cluster", "/api/v1/cluster", "", 200),
             new Call("GET", "/api/v1/namespaces", "/api/v1/namespaces", "", 200),
             new Call("GET", "/api/v1/identity", "/api/v1/identity", "", 200),
+            new Call("GET", "/api/v1/login", "/api/v1/login", "", 404),
+            new Call("POST", "/api/v1/login", "/api/v1/login", "{}", 404),
             new Call("GET", "/api/v1/version", "/api/v1/version", "", 200),
             new Call("GET", ONE, "/api/v1/instances/HELD/held-1", "", 200),
             new Call("GET", ONE, "/api/v1/instances/HELD/none?consistent=true", "", 404),

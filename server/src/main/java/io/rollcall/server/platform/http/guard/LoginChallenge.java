@@ -13,7 +13,7 @@ public final class LoginChallenge {
     public static final String PASSWORD = "Basic realm=\"rollcall\", charset=\"UTF-8\"";
 
     /** Browsers do not know this scheme, so the script that sent the request receives the answer. */
-    private static final String TOKEN = "Bearer realm=\"rollcall\"";
+    public static final String TOKEN = "Bearer realm=\"rollcall\"";
 
     private LoginChallenge() {}
 

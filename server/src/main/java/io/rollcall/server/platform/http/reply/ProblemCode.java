@@ -17,6 +17,7 @@ public enum ProblemCode {
     NO_SUCH_INSTANCE(404, "No such instance"),
     NO_SUCH_HOST(404, "No such host"),
     NO_FALLBACK(404, "No fallback"),
+    NO_SIGN_IN(404, "No sign-in"),
     METHOD_NOT_ALLOWED(405, "Method Not Allowed"),
     NOT_ACCEPTABLE(406, "Not acceptable"),
     BODY_TOO_SLOW(408, "Body too slow"),

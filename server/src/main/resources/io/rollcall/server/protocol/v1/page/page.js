@@ -2,6 +2,7 @@
 // modules/parts has what views share.
 
 import { h, render } from "./modules/lib/preact.js";
+import { finishSignIn } from "./modules/data/signin.js";
 import { Page } from "./modules/views/shell.js";
 
-render(h(Page, null), /** @type {HTMLElement} */ (document.getElementById("page")));
+render(h(Page, { signIn: finishSignIn() }), /** @type {HTMLElement} */ (document.getElementById("page")));

@@ -108,7 +108,7 @@ abstract class HeadlessBrowserTest {
     static void logIn(String name, String secret) {
         type("#login [name=name]", name);
         type("#login [name=secret]", secret);
-        click("#login button");
+        click("#login [type=submit]");
     }
 
     static void eventually(ThrowingRunnable assertion) {

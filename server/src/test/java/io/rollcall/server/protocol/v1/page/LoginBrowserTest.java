@@ -34,6 +34,7 @@ class LoginBrowserTest extends HeadlessBrowserTest {
         logIn("zoë", "wrong");
         see("#login .failure", "The name or the password is wrong.");
         see("#instances");
+        see("#login button", "Log in");
 
         logIn("zoë", AccessList.secret("zoë"));
 
@@ -84,7 +85,7 @@ class LoginBrowserTest extends HeadlessBrowserTest {
         list.remove("ops");
         secured.pass(Duration.ofSeconds(10));
 
-        see("#login .failure", "Your login has ended, or its password was removed. Log in again.");
+        see("#login .failure", "Your login has ended, or its access was removed. Log in again.");
 
         list.add("ops", "read");
         secured.time.passUntil(() -> secured.get("/page.json", "Authorization", AccessList.basic("ops"))

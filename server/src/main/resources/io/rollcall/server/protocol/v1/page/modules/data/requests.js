@@ -60,11 +60,15 @@ export async function send(path, options = {}) {
   throw new Refusal(response.status, problem?.detail ?? `the node answers ${response.status}`);
 }
 
+/** Keeps the token of a login for this tab. @param {Response} response */
+export async function keepToken(response) {
+  sessionStorage.setItem(TOKEN, (await response.json()).token);
+}
+
 /** Exchanges the secret for a token, which this tab keeps. @param {string} name @param {string} secret */
 export async function logIn(name, secret) {
   const basic = btoa(String.fromCharCode(...new TextEncoder().encode(`${name}:${secret}`)));
-  const response = await send("page/token", { headers: { Authorization: `Basic ${basic}` } });
-  sessionStorage.setItem(TOKEN, (await response.json()).token);
+  await keepToken(await send("page/token", { headers: { Authorization: `Basic ${basic}` } }));
 }
 
 /** Follows a clicked link with the token, which the browser would not send by itself. @param {Event} event */

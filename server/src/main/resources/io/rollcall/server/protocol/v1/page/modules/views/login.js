@@ -1,27 +1,37 @@
-// The login form.
+// The login form, with the button for a sign-in at the company's provider.
 
 import { h } from "../lib/preact.js";
 import { useLayoutEffect, useRef, useState } from "../lib/hooks.js";
 import { logIn, Refusal } from "../data/requests.js";
-import { sentence } from "../data/words.js";
+import { beginSignIn, offersSignIn, SignInFailure } from "../data/signin.js";
+import { printable, sentence } from "../data/words.js";
 
-const ENDED = "Your login has ended, or its password was removed. Log in again.";
+const ENDED = "Your login has ended, or its access was removed. Log in again.";
 
 /** @param {unknown} failure */
 function explain(failure) {
-  if (!(failure instanceof Refusal)) return "The node does not answer. Try again, or open another node.";
-  return failure.status === 401 ? "The name or the password is wrong." : sentence(failure.message);
+  const hasCause = failure instanceof Refusal || failure instanceof SignInFailure;
+  return hasCause ? sentence(printable(failure.message)) : "The node does not answer. Try again, or open another node.";
 }
 
-/** @param {{hasEnded: boolean, done: () => void}} props */
-export function Login({ hasEnded, done }) {
+/** @param {{hasEnded: boolean, signIn?: Promise<void>, done: () => void}} props */
+export function Login({ hasEnded, signIn, done }) {
   const [message, setMessage] = useState(hasEnded ? ENDED : "");
   const [isRunning, setRunning] = useState(false);
+  const [isSigningIn, setSigningIn] = useState(signIn !== undefined);
+  const [hasProvider, setHasProvider] = useState(false);
   const name = useRef(/** @type {HTMLInputElement | null} */ (null));
   const secret = useRef(/** @type {HTMLInputElement | null} */ (null));
+  /** @param {unknown} failure */
+  const failSignIn = (failure) => {
+    setMessage(explain(failure));
+    setSigningIn(false);
+  };
   useLayoutEffect(() => {
     document.title = "Log in · Rollcall";
     name.current?.focus();
+    offersSignIn().then(setHasProvider);
+    signIn?.then(done, failSignIn);
   }, []);
   /** @param {Event} event */
   const submit = async (event) => {
@@ -32,20 +42,26 @@ export function Login({ hasEnded, done }) {
       await logIn(name.current.value.trim(), secret.current.value);
       done();
     } catch (failure) {
-      setMessage(explain(failure));
+      const isWrong = failure instanceof Refusal && failure.status === 401;
+      setMessage(isWrong ? "The name or the password is wrong." : explain(failure));
       setRunning(false);
       secret.current.value = "";
       secret.current.focus();
     }
   };
+  if (isSigningIn) return h("main", { class: "login" }, h("p", { class: "quiet", role: "status" }, "Signing in…"));
   return h("main", { class: "login" }, h("form", { id: "login", class: "card", onSubmit: submit },
     h("img", { src: "icon.svg", alt: "" }),
     h("h1", null, "Log in to Rollcall"),
-    h("p", { class: "quiet" }, "This registry needs a name and a password."),
+    h("p", { class: "quiet" },
+      hasProvider ? "Use the account of your company." : "This registry needs a name and a password."),
+    message && h("p", { class: "failure", role: "alert" }, message),
+    hasProvider &&
+      h("button", { type: "button", class: "primary", onClick: () => beginSignIn().catch(failSignIn) }, "Sign in"),
+    hasProvider && h("p", { class: "quiet or" }, "or with a password of this registry"),
     h("label", null, "Name",
       h("input", { ref: name, name: "name", required: true, autocomplete: "username", autocapitalize: "none" })),
     h("label", null, "Password",
       h("input", { ref: secret, name: "secret", required: true, type: "password", autocomplete: "current-password" })),
-    message && h("p", { class: "failure", role: "alert" }, message),
-    h("button", { type: "submit", class: "primary", disabled: isRunning }, "Log in")));
+    h("button", { type: "submit", class: hasProvider ? undefined : "primary", disabled: isRunning }, "Log in")));
 }

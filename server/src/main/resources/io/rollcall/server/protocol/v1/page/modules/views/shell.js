@@ -6,7 +6,7 @@ import { heldAt } from "../data/actions.js";
 import { link, namespace, PUBLIC, ROOT, useAddress } from "../data/address.js";
 import { problemsOf } from "../data/health.js";
 import { keyOf, Registry } from "../data/registry.js";
-import { inNamespace, LOGIN_NEEDED, logOut, openWithToken, usePolled } from "../data/requests.js";
+import { inNamespace, LOGIN_NEEDED, logOut, openWithToken, Refusal, usePolled } from "../data/requests.js";
 import { rightsOf } from "../data/rights.js";
 import { useWatch } from "../data/watch.js";
 import { printable } from "../data/words.js";
@@ -52,10 +52,14 @@ const NODE_VIEWS = new Map([["changes", RecentChanges], ["cluster", ClusterView]
 const OUTCOME_MILLIS = 10_000;
 const EMPTY = new Registry();
 
-/** Shows the login form while the node asks for a login, and else the registry. */
-export function Page() {
+/**
+ * Shows the login form while the node asks for a login, and else the registry.
+ * @param {{signIn: Promise<void> | null}} props the sign-in from which the browser has just returned
+ */
+export function Page({ signIn }) {
   const address = useAddress();
-  const [login, setLogin] = useState(/** @type {{hasEnded: boolean} | null} */ (null));
+  const [login, setLogin] = useState(/** @type {{hasEnded: boolean, signIn?: Promise<void>} | null} */ (
+    signIn && { hasEnded: false, signIn }));
   useLayoutEffect(() => {
     const ask = () => {
       const hasEnded = logOut();
@@ -141,6 +145,11 @@ function Shell({ address, leave }) {
   const findings = usePolled(inNamespace("page/findings"));
   /** @type {Polled<Identity>} */
   const identity = usePolled(inNamespace("api/v1/identity"), 10_000);
+  // The node refuses this route only if no line of the access file matches the sign-in any more.
+  const hasNoRole = identity.failure instanceof Refusal && identity.failure.status === 403;
+  useEffect(() => {
+    if (hasNoRole) dispatchEvent(new Event(LOGIN_NEEDED));
+  }, [hasNoRole]);
   const now = useNow(page.value?.now);
   const nodes = summaries.value?.nodes ?? [];
   const applications = judged.value?.applications ?? [];
