@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.config.rules.Issuer;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests where the values of the chart arrive, and which combinations it refuses. */
 @Tag("system")
@@ -173,6 +175,42 @@ class ChartValuesTest {
                         "defaultZone=http://rollcall.registry.svc:8761/eureka/");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "issuers: {company: {url: 'https://sso.test', audience: a}}",
+                "issuers.company: 'https://sso.test audience=a'"
+            })
+    void the_own_cluster_joins_the_other_issuers(String others, @TempDir Path folder) throws IOException {
+        Chart chart =
+                Chart.render("settings: {" + others + "}", "kubernetesIssuer.enabled=true,kubernetesIssuer.grace=1h");
+        Path file = Files.writeString(
+                folder.resolve("rollcall.yaml"),
+                chart.first("ConfigMap").at("/data/rollcall.yaml").asText());
+
+        List<Issuer> issuers = Features.resolve(Optional.of(file), Map.of(), Map.of("access.file", "access"))
+                .get(Keys.ISSUERS);
+
+        assertThat(issuers).extracting(Issuer::name).containsExactly("company", "kube");
+        assertThat(issuers.get(1).grace()).hasHours(1);
+        assertThat(chart.pod().path("automountServiceAccountToken").asBoolean()).isTrue();
+    }
+
+    @Test
+    void the_ca_of_clients_is_mounted_where_the_setting_looks() throws IOException {
+        String value = "tls.clientCaSecret=workloads";
+        JsonNode source = yaml("{name: workloads, items: [{key: ca.crt, path: client-trusted.pem}]}");
+        Map.of("", Chart.production(value), "../settings/", Chart.render("", value))
+                .forEach((folder, chart) -> {
+                    assertThat(chart.pod().findValues("secret")).contains(source);
+                    assertThat(chart.first("ConfigMap")
+                                    .at("/data/rollcall.yaml")
+                                    .asText()
+                                    .lines())
+                            .contains("tls.client-trusted-file: " + folder + "client-trusted.pem");
+                });
+    }
+
     @Test
     void a_parent_chart_gets_the_alerts_of_the_release(@TempDir Path parent) throws IOException {
         Files.writeString(
@@ -216,6 +254,11 @@ class ChartValuesTest {
             trial=true,ingress.enabled=true,ingress.hosts[0].host=a | stays inside the cluster
             trial=true,certManager.enabled=true | uses no Secrets
             trial=true,replicas=5 | has one node
+            trial=true,kubernetesIssuer.enabled=true | has no logins
+            trial=true,tls.clientCaSecret=a | has no logins
+            kubernetesIssuer.enabled=true,settings.issuers=a | as a map
+            kubernetesIssuer.enabled=true,settings.issuers.kube.grace=1h | the chart sets issuers.kube
+            kubernetesIssuer.enabled=true,env.ROLLCALL_ISSUERS=a | would override kubernetesIssuer
             certManager.enabled=true | access.existingSecret must
             certManager.issuerRef.name=a | need certManager.enabled
             access.existingSecret=a | need tls.existingSecret

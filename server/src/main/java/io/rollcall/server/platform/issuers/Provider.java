@@ -48,6 +48,9 @@ public final class Provider {
                     : Optional.of(TrustedFile.open(issuer.trustedFile().get()));
             var unusedToken = readerToken();
             var unusedSecret = clientSecret();
+            if (issuer.keysFile().isPresent()) {
+                var unusedKeys = read("keys", issuer.keysFile().get());
+            }
         } catch (UnusableFileException | ProviderException unusable) {
             throw new InvalidConfigException("issuers: issuer " + issuer.name() + ": " + unusable.getMessage());
         }
