@@ -2,8 +2,8 @@ package io.rollcall.server.platform.issuers;
 
 import io.rollcall.client.wire.Sha256;
 import io.rollcall.server.platform.config.Config;
-import io.rollcall.server.platform.config.NodeFiles;
 import io.rollcall.server.platform.config.rules.Issuer;
+import io.rollcall.server.platform.files.DataDirectory;
 import io.rollcall.server.platform.files.PrivateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +27,7 @@ final class SavedKeys {
     SavedKeys(Config config, Issuer issuer) {
         this.issuer = issuer;
         byte[] hash = Sha256.newDigest().digest(issuer.url().getBytes(StandardCharsets.UTF_8));
-        file = NodeFiles.path(config, "keys-" + HexFormat.of().formatHex(hash, 0, 16));
+        file = config.nodeFile("keys-" + HexFormat.of().formatHex(hash, 0, 16));
     }
 
     SigningKeys read() {
@@ -46,7 +46,7 @@ final class SavedKeys {
         String json = keys.toJson();
         try {
             if (!json.equals(saved) || !Files.exists(file)) {
-                NodeFiles.createDirectoryOf(file);
+                DataDirectory.createFor(file);
                 PrivateFile.replace(file, json);
                 saved = json;
             }

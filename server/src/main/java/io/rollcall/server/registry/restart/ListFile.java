@@ -3,7 +3,7 @@ package io.rollcall.server.registry.restart;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.replica.state.SavedInstance;
 import io.rollcall.server.platform.config.Config;
-import io.rollcall.server.platform.config.NodeFiles;
+import io.rollcall.server.platform.files.DataDirectory;
 import io.rollcall.server.platform.files.PrivateFile;
 import io.rollcall.server.registry.restart.ListFormat.Entry;
 import io.rollcall.server.registry.restart.ListFormat.Header;
@@ -81,9 +81,9 @@ public final class ListFile {
 
     /** @param kind the end of the file's name */
     ListFile(Config config, String kind, InstantSource wall) {
-        this.path = NodeFiles.path(config, kind);
-        this.part = NodeFiles.path(config, kind + ".part");
-        this.incomplete = NodeFiles.path(config, kind + ".incomplete");
+        this.path = config.nodeFile(kind);
+        this.part = config.nodeFile(kind + ".part");
+        this.incomplete = config.nodeFile(kind + ".incomplete");
         this.wall = wall;
     }
 
@@ -203,7 +203,7 @@ public final class ListFile {
 
     void markIncomplete() throws IOException {
         if (isComplete()) {
-            NodeFiles.createDirectoryOf(incomplete);
+            DataDirectory.createFor(incomplete);
             Files.createFile(incomplete);
         }
     }
@@ -223,7 +223,7 @@ public final class ListFile {
         replacedLength = -1;
         length = 0;
         checksum.reset();
-        NodeFiles.createDirectoryOf(path);
+        DataDirectory.createFor(path);
         Files.deleteIfExists(part);
         try {
             // Metadata can contain what only some callers may read.

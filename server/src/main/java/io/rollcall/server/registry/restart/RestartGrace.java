@@ -2,7 +2,7 @@ package io.rollcall.server.registry.restart;
 
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
-import io.rollcall.server.platform.config.NodeFiles;
+import io.rollcall.server.platform.files.DataDirectory;
 import io.rollcall.server.platform.files.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ public final class RestartGrace {
     public RestartGrace protect(String feature, String protocol) {
         hasReaders = true;
         if (!duration.isZero()) {
-            Path marker = NodeFiles.path(config, feature);
+            Path marker = config.nodeFile(feature);
             if (names(marker, protocol)) {
                 hasMarker = true;
             } else {
@@ -101,7 +101,7 @@ public final class RestartGrace {
     public void writeMarkers() {
         missingMarkers.forEach((marker, protocol) -> {
             try {
-                NodeFiles.createDirectoryOf(marker);
+                DataDirectory.createFor(marker);
                 Files.writeString(marker, protocol + "\n");
             } catch (IOException failed) {
                 log.warn(

@@ -93,7 +93,8 @@ class IssuerKeysTest {
                         new TestIssuer.Response(200, "<html>"), "not a JWK set",
                         new TestIssuer.Response(200, "null"), "not a JWK set",
                         new TestIssuer.Response(200, "{\"keys\":[]}"), "no signing key",
-                        new TestIssuer.Response(200, kube.issuer.keySet() + " ".repeat(Provider.MAX_BYTES)), "larger")
+                        new TestIssuer.Response(200, kube.issuer.keySet() + " ".repeat(Provider.MAX_BYTES)),
+                                "more than 1048576 bytes")
                 .forEach((response, words) -> {
                     kube.issuer.route("/keys", request -> response);
                     kube.time.pass(MINUTE);

@@ -88,7 +88,7 @@ class IssuerSettingTest {
                 "ROLLCALL_ISSUER",
                 "ROLLCALL_ISSUER_URL",
                 "ROLLCALL_ISSUERS_KUBE",
-                "ROLLCALL_USERS"
+                "ROLLCALL_ISSUES"
             })
     void a_variable_of_another_program_stops_no_start(String variable) {
         Config config = Features.resolve(Optional.empty(), Map.of(variable, "https://sso.test"), Map.of());
