@@ -61,7 +61,7 @@ class ServiceAccountTest {
 
     /** Returns the chart's setting, with the address and the files of this test in place of a pod's. */
     private static String issuersOfChart(String api, Path folder) throws IOException {
-        String yaml = Chart.render("", "kubernetesIssuer.enabled=true,kubernetesIssuer.url=" + api)
+        String yaml = Chart.render(Chart.GUIDE.text("service-accounts"), "kubernetesIssuer.url=" + api)
                 .first("ConfigMap")
                 .at("/data/rollcall.yaml")
                 .asText()

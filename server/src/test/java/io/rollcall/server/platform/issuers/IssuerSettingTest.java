@@ -3,6 +3,7 @@ package io.rollcall.server.platform.issuers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.server.conformance.guides.Guide;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
@@ -50,6 +51,14 @@ class IssuerSettingTest {
                                 .replace("DIR", folder.toString())));
         assertThat(issuers.get(0).signIn().orElseThrow().scopes())
                 .containsExactly("openid", "email", "api://rollcall/all");
+    }
+
+    @Test
+    void the_example_of_the_manual_is_valid(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("rollcall.yaml"), new Guide("docs/identity.md").text("issuers"));
+        assertThat(Features.resolve(Optional.of(file), Map.of(), Map.of("access.file", "access"))
+                        .get(Keys.ISSUERS))
+                .hasSize(1);
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.rollcall.server.cluster.EurekaReport;
 import io.rollcall.server.node.VirtualCluster;
+import io.rollcall.server.platform.issuers.Issuers;
 import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.protocol.eureka.servers.EurekaMetrics;
 import io.rollcall.testkit.InstanceBody;
@@ -104,10 +105,11 @@ class DeployedQueriesTest {
             cluster.node("a").getJson("/api/v1/watch?since=" + since).expect(200);
             cluster.time.passUntilAsserted(() -> {
                 Map<String, Set<String>> scraped = ScrapedCluster.labels(cluster);
-                // These metrics have samples only beside a Eureka server, or in an outage.
+                // These metrics have samples only beside a Eureka server, with issuers, or in an outage.
                 var node = cluster.node("a").node;
                 MetricPage.of(List.of(
                                 new EurekaMetrics(EurekaReport.NONE),
+                                page -> Issuers.metrics(node.issuers(), page),
                                 new VerdictMetrics(node.verdicts(), node.reader())))
                         .metrics()
                         .forEach(metric -> scraped.put(metric.name(), Set.copyOf(metric.labels())));
