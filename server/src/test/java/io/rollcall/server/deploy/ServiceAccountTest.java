@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.Features;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.process.Shell;
 import io.rollcall.testkit.HttpAnswer;
@@ -11,6 +12,7 @@ import io.rollcall.testkit.LongRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +49,9 @@ class ServiceAccountTest {
             String byDiscovery = ofChart.replaceFirst("keys=\\S+", "");
 
             for (String issuers : List.of(ofChart, byDiscovery)) {
-                try (LocalNode node = new LocalNode("issuers=" + issuers, "access.file=" + folder.resolve("access"))) {
+                try (LocalNode node = LocalNode.with("issuers=" + issuers, "access.file=" + folder.resolve("access"))
+                        .on(new VirtualTime(Instant.now()))
+                        .start()) {
                     register(node, token, "shop", "ORDERS").expect(204);
                     register(node, token, "shop", "PAYMENT")
                             .expectProblem(403, "kube:system:serviceaccount:shop:orders");

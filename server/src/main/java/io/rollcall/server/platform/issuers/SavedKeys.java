@@ -3,7 +3,7 @@ package io.rollcall.server.platform.issuers;
 import io.rollcall.client.wire.Sha256;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.rules.Issuer;
-import io.rollcall.server.platform.files.DataDirectory;
+import io.rollcall.server.platform.files.DataFolder;
 import io.rollcall.server.platform.files.PrivateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +46,7 @@ final class SavedKeys {
         String json = keys.toJson();
         try {
             if (!json.equals(saved) || !Files.exists(file)) {
-                DataDirectory.createFor(file);
+                DataFolder.createFor(file);
                 PrivateFile.replace(file, json);
                 saved = json;
             }

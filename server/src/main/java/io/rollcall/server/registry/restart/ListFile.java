@@ -3,7 +3,7 @@ package io.rollcall.server.registry.restart;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.replica.state.SavedInstance;
 import io.rollcall.server.platform.config.Config;
-import io.rollcall.server.platform.files.DataDirectory;
+import io.rollcall.server.platform.files.DataFolder;
 import io.rollcall.server.platform.files.PrivateFile;
 import io.rollcall.server.registry.restart.ListFormat.Entry;
 import io.rollcall.server.registry.restart.ListFormat.Header;
@@ -203,7 +203,7 @@ public final class ListFile {
 
     void markIncomplete() throws IOException {
         if (isComplete()) {
-            DataDirectory.createFor(incomplete);
+            DataFolder.createFor(incomplete);
             Files.createFile(incomplete);
         }
     }
@@ -223,7 +223,7 @@ public final class ListFile {
         replacedLength = -1;
         length = 0;
         checksum.reset();
-        DataDirectory.createFor(path);
+        DataFolder.createFor(path);
         Files.deleteIfExists(part);
         try {
             // Metadata can contain what only some callers may read.

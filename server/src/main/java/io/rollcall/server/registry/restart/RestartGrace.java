@@ -2,7 +2,7 @@ package io.rollcall.server.registry.restart;
 
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
-import io.rollcall.server.platform.files.DataDirectory;
+import io.rollcall.server.platform.files.DataFolder;
 import io.rollcall.server.platform.files.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,7 +101,7 @@ public final class RestartGrace {
     public void writeMarkers() {
         missingMarkers.forEach((marker, protocol) -> {
             try {
-                DataDirectory.createFor(marker);
+                DataFolder.createFor(marker);
                 Files.writeString(marker, protocol + "\n");
             } catch (IOException failed) {
                 log.warn(

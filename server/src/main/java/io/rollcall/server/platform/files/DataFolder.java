@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /** The directory of the setting {@code data-dir}. */
-public final class DataDirectory {
-    private DataDirectory() {}
+public final class DataFolder {
+    private DataFolder() {}
 
     /** Creates the directory of a file with the same mode as the Raft store would. */
     public static void createFor(Path file) throws IOException {
