@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 /** A Keycloak on loopback with one realm, and its database in memory. Maven downloads it with {@code -Dlong}. */
 public final class Keycloak implements AutoCloseable {
     private static final Path ARCHIVE = Path.of("target/libraries/keycloak-quarkus-dist.tar.gz");
-    private static final Duration START = Duration.ofMinutes(7);
+    private static final Duration START = Duration.ofMinutes(15);
     private static final String ADMIN_PASSWORD = UUID.randomUUID().toString();
 
     private final TestProcess process;

@@ -6,6 +6,7 @@ import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.platform.config.CommandVariable;
+import io.rollcall.server.platform.discovery.UnderscoredUrl;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -96,11 +97,14 @@ public record NodeAccess(
     }
 
     /** Adds the scheme that people leave out. Credentials are sent in plain text only if the URL itself says http. */
-    private String withScheme(String what, String url) {
+    String withScheme(String what, String url) {
         if (url.contains("://") || url.contains("@")) {
             return url;
         }
-        boolean hasLogin = address(what, "https://" + url).login().isPresent();
+        // A host with an underscore has no valid https URL, so it cannot have a saved login for one.
+        boolean hasLogin = credentials.isPresent()
+                || (UnderscoredUrl.of("http://" + url).isEmpty()
+                        && address(what, "https://" + url).login().isPresent());
         return (hasLogin || trusted.isPresent() || identity.isPresent() ? "https://" : "http://") + url;
     }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.access.proof.Proof;
 import io.rollcall.server.platform.config.Config;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +13,8 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +56,22 @@ class LoginTokensTest {
         assertThat(node.owner(NACOS, token, file(next, LINE))).isEqualTo(LINE);
         assertThat(node.owner(NACOS, token, file(promoted))).isEqualTo(promoted);
         assertThat(node.owner(NACOS, token, file(next))).isNull();
+    }
+
+    @Test
+    void only_the_unchanged_token_of_a_sign_in_gives_its_proof_and_only_in_its_cluster() {
+        Proof proof = new Proof("company", "", Map.of("a.b", List.of("~", "zoë", ""), "c", List.of("d")), now);
+        String signIn = node.issueSignIn(proof);
+
+        assertThat(ofCluster("two", "one").proof(signIn)).contains(proof);
+        assertThat(ofCluster("two").proof(signIn)).isEmpty();
+        assertThat(node.proof(token)).isEmpty();
+        for (int i = 0; i < signIn.length(); i++) {
+            String start = signIn.substring(0, i);
+            assertThat(node.proof(start)).isEmpty();
+            assertThat(node.proof(start + (char) (signIn.charAt(i) ^ 1) + signIn.substring(i + 1)))
+                    .isEmpty();
+        }
     }
 
     @Test

@@ -21,7 +21,7 @@ import java.util.concurrent.Semaphore;
 
 /** Turns a provider's code into the proof of a person. Failures are {@link ProblemException}s. Thread-safe. */
 final class CodeExchange {
-    /** Anybody can send a code, and each one causes a request to the provider. */
+    /** A caller needs no login to send a code, and each code causes a request to the provider. */
     private static final int MOST_RUNNING = 4;
 
     private final Semaphore running = new Semaphore(MOST_RUNNING);
