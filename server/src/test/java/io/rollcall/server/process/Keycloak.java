@@ -67,17 +67,17 @@ public final class Keycloak implements AutoCloseable {
         return http.url() + "/realms/" + realm;
     }
 
-    /** Does what "Partial import" in Keycloak's console does. */
-    public void importPartially(String json) {
+    /** Does what "Import client" in Keycloak's console does. */
+    public void importClient(String json) {
         http.send(
                         "POST",
-                        "/admin/realms/" + realm + "/partialImport",
+                        "/admin/realms/" + realm + "/clients",
                         json,
                         "Content-Type",
                         "application/json",
                         "Authorization",
                         admin())
-                .expect(200);
+                .expect(201);
     }
 
     public String secret(String client) {

@@ -79,6 +79,8 @@ class KeycloakBrowserTest extends HeadlessBrowserTest {
             assertThat(secured.isAlive()).as(secured.output()).isTrue();
 
             String bearer = "Bearer " + workloadToken(keycloak);
+            assertThat(http.get("/api/v1/identity", "Authorization", bearer).text())
+                    .contains("company:service-account-orders");
             http.putJson(
                             "/ns/shop/api/v1/instances/ORDERS/o-1",
                             InstanceBody.up("ORDERS", "o-1"),
@@ -96,13 +98,14 @@ class KeycloakBrowserTest extends HeadlessBrowserTest {
             }
             assertThat(RunningLogin.command(folder, "why", "ORDERS", "o-1", "--at", root + "ns/shop")
                             .out())
-                    .contains("company:alice", "company:service-account-orders");
+                    .contains("company:alice");
             assertThat(secured.output()).containsPattern("drain.* by 'company:alice'");
         }
     }
 
     private TestProcess followManual(Keycloak keycloak) throws IOException {
-        keycloak.importPartially(block("Keycloak", "clients"));
+        keycloak.importClient(block("Keycloak", "redirectUris"));
+        keycloak.importClient(block("Keycloak", "serviceAccountsEnabled"));
         PrivateFile.create(folder.resolve("client-secret"), keycloak.secret("rollcall"));
         PrivateFile.create(
                 folder.resolve("access"), block("Sign-in", "company:groups") + block("Keycloak", "company:client_id"));
