@@ -13,15 +13,14 @@ import io.rollcall.replication.wire.PeerRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,7 +84,14 @@ public final class PeerLinks {
     }
 
     public List<PeerLink> matching(Predicate<PeerLink> condition) {
-        return links.values().stream().filter(condition).toList();
+        List<PeerLink> matching = new ArrayList<>(links.size());
+        for (PeerLink link : links.values()) {
+            if (condition.test(link)) {
+                matching.add(link);
+            }
+        }
+
+        return matching;
     }
 
     public PeerLink random(List<PeerLink> some) {
@@ -112,8 +118,7 @@ public final class PeerLinks {
 
     List<PeerLink> forSummary() {
         long now = loop.nanos();
-        List<PeerLink> all =
-                new ArrayList<>(matching(link -> link.isPeer() || link.isDue(now - RETRY_EXCLUDED.toNanos())));
+        List<PeerLink> all = matching(link -> link.isPeer() || link.isDue(now - RETRY_EXCLUDED.toNanos()));
         if (all.size() <= SUMMARIES_TO_ALL) {
             return all;
         }
@@ -141,22 +146,29 @@ public final class PeerLinks {
         return new LinkedNodes(
                 nodesOf(PeerLink::isPeer),
                 nodesOf(PeerLink::isAnswering),
-                links.values().stream().allMatch(link -> link.node() != null));
+                matching(link -> link.node() == null).isEmpty());
     }
 
     private Set<NodeId> nodesOf(Predicate<PeerLink> condition) {
-        return links.values().stream()
-                .filter(condition)
-                .map(PeerLink::node)
-                .filter(Objects::nonNull)
-                .collect(Collectors.toUnmodifiableSet());
+        Set<NodeId> nodes = new HashSet<>();
+        for (PeerLink link : links.values()) {
+            NodeId node = link.node();
+            if (node != null && condition.test(link)) {
+                nodes.add(node);
+            }
+        }
+
+        return nodes;
     }
 
     public List<ClusterView.Peer> view() {
         long now = loop.nanos();
-        return links.values().stream()
-                .map(link -> link.view(mergedThere.getOrDefault(link.name(), 0L), life(link), now))
-                .toList();
+        List<ClusterView.Peer> view = new ArrayList<>(links.size());
+        for (PeerLink link : links.values()) {
+            view.add(link.view(mergedThere.getOrDefault(link.name(), 0L), life(link), now));
+        }
+
+        return List.copyOf(view);
     }
 
     private ClusterView.Life life(PeerLink link) {
@@ -178,8 +190,7 @@ public final class PeerLinks {
         Long last = lastRequests.get(name);
         // In a large cluster, two nodes exchange messages less often.
         long seldom = links.size() > SUMMARIES_TO_ALL ? links.size() / SUMMARIES_TO_SOME : 1;
-        return last != null
-                && loop.nanos() - last <= SILENT_AFTER.multipliedBy(seldom).toNanos();
+        return last != null && loop.nanos() - last <= SILENT_AFTER.toNanos() * seldom;
     }
 
     /** Sends a request. {@code whenDone} runs on the loop, with the answer of that kind, or null if there is none. */
@@ -269,8 +280,13 @@ public final class PeerLinks {
 
     /** Whether another link with a lower address leads to the same node and answers. */
     private boolean hasLowerAddress(NodeId node, PeerLink link) {
-        return links.headMap(link.address).values().stream()
-                .anyMatch(other -> other.isAnswering() && node.equals(other.node()));
+        for (PeerLink other : links.values()) {
+            if (other.address.compareTo(link.address) < 0 && other.isAnswering() && node.equals(other.node())) {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     void failed(PeerLink link, PeerRequest.Kind kind, String why) {

@@ -120,11 +120,13 @@ public sealed interface OutboxItem {
 
         /** Returns the last merged write of a writer, 0 if there is none. */
         public long seqOf(NodeId writer) {
-            return writers.stream()
-                    .filter(progress -> progress.writer().equals(writer))
-                    .mapToLong(Progress::seq)
-                    .findFirst()
-                    .orElse(0);
+            for (Progress progress : writers) {
+                if (progress.writer().equals(writer)) {
+                    return progress.seq();
+                }
+            }
+
+            return 0;
         }
 
         /** Progress of a writer; {@code beat} is the highest by which it vouched at the sender, 0 if none. */

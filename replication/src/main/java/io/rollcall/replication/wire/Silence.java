@@ -2,7 +2,6 @@ package io.rollcall.replication.wire;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,9 @@ public enum Silence {
     static <T> List<T> repeated(Collection<T> entries, Function<T, Silence> silence) {
         List<T> all = new ArrayList<>(entries.size());
         for (T entry : entries) {
-            all.addAll(Collections.nCopies(BY_REPEATS.indexOf(silence.apply(entry)) + 1, entry));
+            for (int left = BY_REPEATS.indexOf(silence.apply(entry)); left >= 0; left--) {
+                all.add(entry);
+            }
         }
         return all;
     }

@@ -18,8 +18,11 @@ public record OutgoingRequest(String method, URI uri, Map<String, String> header
         }
         headers = Map.copyOf(headers);
         headers.forEach((name, value) -> {
-            if (value.chars().anyMatch(each -> each < ' ' || each > 0xff)) {
-                throw new IllegalArgumentException("the header " + name + " has a character that HTTP does not allow");
+            for (char each : value.toCharArray()) {
+                if (each < ' ' || each > 0xff) {
+                    throw new IllegalArgumentException(
+                            "the header " + name + " has a character that HTTP does not allow");
+                }
             }
         });
     }

@@ -17,12 +17,12 @@ import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerAnswer.Part.HomeAge;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.replication.wire.RecordName;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Merges the write streams of other nodes, which arrive as pushes and as parts of pulls. */
@@ -71,20 +71,30 @@ public record PeerStreams(
     }
 
     public Vector lacking(Vector progress) {
-        TreeMap<NodeId, Long> lacking = new TreeMap<>(progress.reached());
-        lacking.entrySet()
-                .removeIf(each -> each.getValue() <= state.table().reached(each.getKey())
-                        || coverage.isRetired(each.getKey())
-                        || each.getKey().equals(state.table().self()));
-        return new Vector(lacking);
+        TreeMap<NodeId, Long> lacking = new TreeMap<>();
+        progress.reached().forEach((writer, seq) -> {
+            if (seq > state.table().reached(writer)
+                    && !coverage.isRetired(writer)
+                    && !writer.equals(state.table().self())) {
+                lacking.put(writer, seq);
+            }
+        });
+        return lacking.isEmpty() ? Vector.EMPTY : new Vector(lacking);
     }
 
     private List<InstanceKey> unknownContents(PeerRequest.Batch batch) {
-        return batch.items().stream()
-                .flatMap(item -> item instanceof OutboxItem.Push push ? push.writes().stream() : Stream.empty())
-                .filter(write -> write instanceof OutboxItem.Write.ByHash named && contentOf(named) == null)
-                .map(OutboxItem.Write::key)
-                .toList();
+        List<InstanceKey> unknown = new ArrayList<>();
+        for (OutboxItem item : batch.items()) {
+            if (item instanceof OutboxItem.Push push) {
+                for (OutboxItem.Write write : push.writes()) {
+                    if (write instanceof OutboxItem.Write.ByHash named && contentOf(named) == null) {
+                        unknown.add(write.key());
+                    }
+                }
+            }
+        }
+
+        return unknown;
     }
 
     private @Nullable EncodedInstance contentOf(OutboxItem.Write.ByHash named) {

@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
 
@@ -150,8 +149,7 @@ public record Doctor(Config config, InstantSource wall, RandomGenerator random) 
         }
         List<Finding> found = new ArrayList<>();
         try (Environment environment = new SystemEnvironment()) {
-            Executor io = environment.threads("greetings-io", 1);
-            PeerHttpClient http = new PeerHttpClient(environment, io, environment.loop("greetings"), tls.outgoing());
+            PeerHttpClient http = new PeerHttpClient(environment, environment.loop("greetings"), tls.outgoing());
             PeerGreeting greeting = new PeerGreeting(http, secret.get(), config.get(Keys.NAME), random);
             found.addAll(new PeerCheck(config, List.copyOf(others), greeting).run());
         }

@@ -21,17 +21,21 @@ import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.platform.http.workers.Workers;
 import io.rollcall.server.platform.measurement.LimitHits;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.glassfish.grizzly.WriteHandler;
+import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.io.NIOOutputStream;
 import org.glassfish.grizzly.http.server.HttpHandler;
 import org.glassfish.grizzly.http.server.Request;
+import org.glassfish.grizzly.http.server.RequestExecutorProvider;
 import org.glassfish.grizzly.http.server.Response;
 import org.glassfish.grizzly.nio.NIOConnection;
 import org.glassfish.grizzly.utils.DelayedExecutor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the requests that the {@link FastLane} does not answer. It looks up the {@link Route}, reads the body within
@@ -53,6 +57,7 @@ final class RequestDispatcher extends HttpHandler {
     private final long bodyMillis;
     private final LongSupplier nanos;
     private final LimitHits refusals;
+    private final RequestExecutorProvider executors = this::executor;
     private final BodyMemory bodies;
     /** Peers have their own limit. If clients could use it up, this node would look dead to its peers. */
     private final BodyMemory peerBodies;
@@ -101,6 +106,21 @@ final class RequestDispatcher extends HttpHandler {
         if (running.getAndSet(false)) {
             jersey.end();
         }
+    }
+
+    @Override
+    public RequestExecutorProvider getRequestExecutorProvider() {
+        return executors;
+    }
+
+    /** A peer's complete message only needs to be queued, which costs less than waking a thread of Grizzly for that. */
+    private @Nullable Executor executor(Request request) {
+        HttpRequestPacket packet = request.getRequest();
+        boolean isComplete =
+                packet.getContentLength() > 0 && !packet.isExpectContent() && !StrictCodec.isInPieces(packet);
+        return isComplete && routes.of(packet).role() == Role.PEER && readsAnswers(request)
+                ? Runnable::run
+                : super.getRequestExecutorProvider().getExecutor(request);
     }
 
     @Override

@@ -11,10 +11,11 @@ import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -32,11 +33,10 @@ public final class HttpPeerTransport implements PeerTransport {
     private final Supplier<NodeId> self;
     private final RandomGenerator random;
     private final int maxAnswerBytes;
-    private final Map<PeerAddress, OutgoingSession> sessions = new ConcurrentHashMap<>();
+    private final Map<PeerAddress, Target> targets = new ConcurrentHashMap<>();
     private volatile Consumer<PeerAddress> unnumbered = peer -> {};
 
     /**
-     * @param http its executor compresses and signs messages; two threads are enough
      * @param self returns this node, whose incarnation may rise
      * @param random cryptographically secure
      */
@@ -60,6 +60,9 @@ public final class HttpPeerTransport implements PeerTransport {
         };
     }
 
+    /** The session with an address, and its URL for each kind of request. */
+    private record Target(OutgoingSession session, Map<PeerRequest.Kind, URI> urls) {}
+
     @SuppressWarnings("ArrayRecordComponent") // never modified or compared
     private record Message(
             PeerAddress peer,
@@ -79,15 +82,16 @@ public final class HttpPeerTransport implements PeerTransport {
 
     @Override
     public void send(PeerAddress to, PeerRequest.Kind kind, byte[] request, Consumer<PeerReply> whenDone) {
+        Target target;
         try {
-            URI uri = uri(to, path(kind));
-            Message message = new Message(to, session(to), uri, kind, request, whenDone);
-            http.executor().execute(() -> send(message, true));
-        } catch (RejectedExecutionException ending) {
-            whenDone.accept(new PeerReply.Failed("this node is ending, or has too much to send"));
+            target = target(to);
         } catch (IllegalArgumentException noAddress) {
             whenDone.accept(new PeerReply.Failed("not an address: " + noAddress.getMessage()));
+            return;
         }
+
+        URI url = Objects.requireNonNull(target.urls.get(kind));
+        send(new Message(to, target.session, url, kind, request, whenDone), true);
     }
 
     /** Calls the listener once for each session with a peer that sends no {@link PeerHeaders#RELEASE}. */
@@ -95,12 +99,21 @@ public final class HttpPeerTransport implements PeerTransport {
         unnumbered = listener;
     }
 
-    private OutgoingSession session(PeerAddress to) {
-        if (sessions.size() >= MAX_SESSIONS) {
-            sessions.clear();
+    private Target target(PeerAddress to) {
+        if (targets.size() >= MAX_SESSIONS) {
+            targets.clear();
         }
-        return sessions.computeIfAbsent(
-                to, first -> new OutgoingSession(uri(to, PeerHeaders.HELLO), http, secret, self, random));
+
+        return targets.computeIfAbsent(to, this::newTarget);
+    }
+
+    private Target newTarget(PeerAddress to) {
+        Map<PeerRequest.Kind, URI> urls = new EnumMap<>(PeerRequest.Kind.class);
+        for (PeerRequest.Kind kind : PeerRequest.Kind.values()) {
+            urls.put(kind, uri(to, path(kind)));
+        }
+
+        return new Target(new OutgoingSession(uri(to, PeerHeaders.HELLO), http, secret, self, random), urls);
     }
 
     /** @param mayRepeat whether to open a new session and repeat the message if the peer forgot the session */
@@ -115,13 +128,11 @@ public final class HttpPeerTransport implements PeerTransport {
     }
 
     private void send(Message message, OutgoingSession.Open open, boolean mayRepeat) {
-        PackedBody body = PackedBody.of(message.bytes);
         long number = open.number().incrementAndGet();
         if (number == 1 && !open.namesRelease()) {
             unnumbered.accept(message.peer);
         }
-        Map<String, String> headers = headers(message, open, number, body);
-        http.send(message.to, headers, body.bytes(), timeout(message.kind), maxAnswerBytes, result -> {
+        http.send(message.to, () -> signed(message, open, number), timeout(message.kind), maxAnswerBytes, result -> {
             if (mayRepeat && PeerErrors.isRefused(result, PeerRefusal.SESSION)) {
                 message.session.forget(open);
                 send(message, false);
@@ -131,7 +142,8 @@ public final class HttpPeerTransport implements PeerTransport {
         });
     }
 
-    private Map<String, String> headers(Message message, OutgoingSession.Open open, long number, PackedBody body) {
+    private PeerHttpClient.Post signed(Message message, OutgoingSession.Open open, long number) {
+        PackedBody body = PackedBody.of(message.bytes);
         NodeId sender = self.get();
         byte[] code = Proof.request(
                 open.key(), open.challenge(), number, path(message.kind), sender, body.encoding(), body.bytes());
@@ -145,7 +157,7 @@ public final class HttpPeerTransport implements PeerTransport {
         headers.put(PeerHeaders.NODE, sender.toString());
         headers.put(
                 PeerHeaders.AUTHORIZATION, PeerHeaders.credentials(open.id(), Long.toString(number), Proof.text(code)));
-        return headers;
+        return new PeerHttpClient.Post(headers, body.bytes());
     }
 
     private PeerReply reply(OutgoingSession.Open open, long number, PeerHttpClient.Result result) {

@@ -43,7 +43,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -126,9 +125,8 @@ final class Membership implements Feature.Part, Peers {
             return (to, kind, request, whenDone) ->
                     whenDone.accept(new PeerReply.Failed("this node has no --cluster-secret-file"));
         }
-        Executor io = environment.threads("peer-io", 2);
         HttpPeerTransport signed = new HttpPeerTransport(
-                new PeerHttpClient(environment, io, loop, tls.outgoing()),
+                new PeerHttpClient(environment, loop, tls.outgoing()),
                 secret,
                 replica::self,
                 environment.random(),

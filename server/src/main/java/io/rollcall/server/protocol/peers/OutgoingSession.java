@@ -99,8 +99,7 @@ final class OutgoingSession {
                 PeerHeaders.credentials(nonce, Proof.text(Proof.hello(signing, sender, nonce))));
         http.send(
                 hello,
-                headers,
-                new byte[0],
+                () -> new PeerHttpClient.Post(headers, new byte[0]),
                 HELLO_TIMEOUT,
                 MAX_ANSWER_BYTES,
                 result -> finishHello(state(result, signing, sender, nonce)));

@@ -133,17 +133,20 @@ public final class PeerGate {
 
     /** Authenticates a complete request, with the body as transferred, and marks its number as used. */
     public Verdict authenticate(Head head, byte[] body) {
-        Refused early = checkHead(head);
         String[] parts = PeerHeaders.parts(head.authorization, 3);
         NodeId sender = PeerHeaders.node(head.node);
-        if (early != null || parts == null || sender == null) {
-            return early == null ? refuse(PeerRefusal.NO_CREDENTIALS) : early;
+        if (parts == null || sender == null || !head.isPlainPost()) {
+            return refuse(PeerRefusal.NO_CREDENTIALS);
         }
         Session session = sessions.find(parts[0], nanos.getAsLong());
         if (session == null) {
             return refuse(PeerRefusal.SESSION);
         }
         long number = PeerHeaders.number(parts[1]);
+        if (!session.numbers().isFree(number)) {
+            return refuse(PeerRefusal.NUMBER);
+        }
+
         String encoding = head.encoding == null ? "" : head.encoding;
         byte[] code = Proof.request(session.key(), session.challenge(), number, head.path, sender, encoding, body);
         if (!Proof.matches(parts[2], code)

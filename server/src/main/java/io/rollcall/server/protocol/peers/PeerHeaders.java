@@ -36,6 +36,7 @@ public final class PeerHeaders {
     public static final String SMILE = "application/x-jackson-smile";
 
     private static final Pattern NODE_FORM = Pattern.compile("([A-Za-z0-9._-]{1,64})@(\\d{1,18})");
+    private static final Pattern NUMBER_FORM = Pattern.compile("[1-9]\\d{0,17}");
 
     private PeerHeaders() {}
 
@@ -67,6 +68,6 @@ public final class PeerHeaders {
 
     /** Returns 0, which no request may use, if the text is no valid number. */
     static long number(String text) {
-        return text.matches("[1-9]\\d{0,17}") ? Long.parseLong(text) : 0;
+        return NUMBER_FORM.matcher(text).matches() ? Long.parseLong(text) : 0;
     }
 }

@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.peers;
 
 import io.rollcall.client.wire.Sha256;
 import io.rollcall.replication.record.NodeId;
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -21,16 +22,27 @@ final class Proof {
 
     private static final Base64.Encoder TEXT = Base64.getUrlEncoder().withoutPadding();
 
-    private final Mac mac;
+    private static final String HMAC = "HmacSHA256";
+
+    /** The look-up of an algorithm costs more than the code of a short message. */
+    private static final ThreadLocal<Mac> MACS = ThreadLocal.withInitial(Proof::newMac);
+
+    private static final ThreadLocal<MessageDigest> DIGESTS = ThreadLocal.withInitial(Sha256::newDigest);
+
+    private final byte[] key;
+    private final ByteArrayOutputStream parts = new ByteArrayOutputStream(256);
 
     private Proof(byte[] key, String purpose) {
+        this.key = key;
+        with(purpose);
+    }
+
+    private static Mac newMac() {
         try {
-            mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key, "HmacSHA256"));
+            return Mac.getInstance(HMAC);
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("every Java has HmacSHA256", impossible);
         }
-        with(purpose);
     }
 
     static byte[] hello(byte[] secret, NodeId sender, String nonce) {
@@ -66,7 +78,7 @@ final class Proof {
                 .with(path)
                 .with(sender)
                 .with(encoding)
-                .with(Sha256.newDigest().digest(body))
+                .with(DIGESTS.get().digest(body))
                 .end();
     }
 
@@ -76,13 +88,13 @@ final class Proof {
                 .with(number)
                 .with(status)
                 .with(encoding)
-                .with(Sha256.newDigest().digest(body))
+                .with(DIGESTS.get().digest(body))
                 .end();
     }
 
     private Proof with(byte[] part) {
-        mac.update(ByteBuffer.allocate(4).putInt(part.length).flip());
-        mac.update(part);
+        parts.writeBytes(ByteBuffer.allocate(4).putInt(part.length).array());
+        parts.writeBytes(part);
         return this;
     }
 
@@ -99,7 +111,14 @@ final class Proof {
     }
 
     private byte[] end() {
-        return mac.doFinal();
+        Mac mac = MACS.get();
+        try {
+            mac.init(new SecretKeySpec(key, HMAC));
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("an HMAC takes any key", impossible);
+        }
+
+        return mac.doFinal(parts.toByteArray());
     }
 
     /** Draws an unpredictable text. */

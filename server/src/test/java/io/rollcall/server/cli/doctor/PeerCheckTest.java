@@ -54,7 +54,7 @@ class PeerCheckTest {
                 config("peers=" + address, "cluster-secret-file=" + secretFile),
                 List.of(new PeerAddress(address)),
                 new PeerGreeting(
-                        new PeerHttpClient(environment, loop::execute, loop, Optional.empty()),
+                        new PeerHttpClient(environment, loop, Optional.empty()),
                         ClusterSecret.of(secret),
                         "a",
                         new SecureRandom()));

@@ -45,9 +45,8 @@ public final class Sender implements AutoCloseable {
                 client(environment, loop), secret, () -> SELF, new SecureRandom(), MOST_ANSWER_BYTES);
     }
 
-    /** Returns a client that works on the loop, so that the clock waits until a request has its time-out. */
     static PeerHttpClient client(Environment environment, Loop loop) {
-        return new PeerHttpClient(environment, loop::execute, loop, Optional.empty());
+        return new PeerHttpClient(environment, loop, Optional.empty());
     }
 
     public static PeerAddress at(int port) {

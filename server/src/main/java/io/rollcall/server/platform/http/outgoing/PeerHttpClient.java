@@ -12,16 +12,20 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Sends requests to nodes and Eureka servers, with limits of time and size. Never blocks or throws. */
 public final class PeerHttpClient {
+    private static final Logger log = LoggerFactory.getLogger(PeerHttpClient.class);
+
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
     /** The shortest time limit that callers set. */
@@ -29,24 +33,17 @@ public final class PeerHttpClient {
 
     private final BlockingHttp http;
     private final RequestLanes lanes;
-    private final Executor executor;
     private final Loop loop;
 
     /**
      * Creates a client that ends with the environment.
      *
-     * @param executor for the work before and after a request; it never waits for the network
      * @param loop runs the timeouts
      */
-    public PeerHttpClient(Environment environment, Executor executor, Loop loop, Optional<SSLContext> tls) {
+    public PeerHttpClient(Environment environment, Loop loop, Optional<SSLContext> tls) {
         this.http = environment.http(loop, CONNECT_TIMEOUT, SHORTEST_TIMEOUT, tls);
         this.lanes = new RequestLanes(environment.threadPerTask("peer-request"));
-        this.executor = executor;
         this.loop = loop;
-    }
-
-    public Executor executor() {
-        return executor;
     }
 
     public sealed interface Result {}
@@ -69,32 +66,29 @@ public final class PeerHttpClient {
         T read(OpenAnswer answer) throws IOException, InterruptedException;
     }
 
+    /** The content of a POST request. */
+    @SuppressWarnings("ArrayRecordComponent") // never modified or compared
+    public record Post(Map<String, String> headers, byte[] body) {}
+
     /**
      * Sends a POST request.
      *
+     * @param content called on the thread of the request, so that encoding and signing do not delay the caller
      * @param timeout the time until the last byte of the answer
      * @param whenDone called once, on any thread
      */
-    public void send(
-            URI to,
-            Map<String, String> headers,
-            byte[] body,
-            Duration timeout,
-            int maxBytes,
-            Consumer<Result> whenDone) {
-        OutgoingRequest request;
-        try {
-            request = new OutgoingRequest("POST", to, headers, body);
-        } catch (IllegalArgumentException unsendable) {
-            whenDone.accept(new Failed(local(unsendable.getMessage())));
-            return;
-        }
-        send(
-                request,
-                new Timeouts(timeout, timeout),
-                answer -> answer(answer.whole(maxBytes)),
-                whenDone,
-                failure -> whenDone.accept(new Failed(failure)));
+    public void send(URI to, Supplier<Post> content, Duration timeout, int maxBytes, Consumer<Result> whenDone) {
+        Supplier<OutgoingRequest> request = () -> {
+            Post post = content.get();
+            return new OutgoingRequest("POST", to, post.headers, post.body);
+        };
+        new Call<>(
+                        to,
+                        request,
+                        answer -> answer(answer.whole(maxBytes)),
+                        whenDone,
+                        failure -> whenDone.accept(new Failed(failure)))
+                .start(new Timeouts(timeout, timeout));
     }
 
     /** Sends a request, and calls one of the two consumers once, on any thread. */
@@ -104,7 +98,7 @@ public final class PeerHttpClient {
             Reading<T> reading,
             Consumer<T> whenRead,
             Consumer<HttpFailure> whenFailed) {
-        new Call<>(request, reading, whenRead, whenFailed).start(timeouts);
+        new Call<>(request.uri(), () -> request, reading, whenRead, whenFailed).start(timeouts);
     }
 
     private static Answer answer(WholeAnswer whole) {
@@ -119,7 +113,8 @@ public final class PeerHttpClient {
     }
 
     private final class Call<T> {
-        private final OutgoingRequest request;
+        private final URI to;
+        private final Supplier<OutgoingRequest> request;
         private final Reading<T> reading;
         private final Consumer<T> whenRead;
         private final Consumer<HttpFailure> whenFailed;
@@ -128,7 +123,13 @@ public final class PeerHttpClient {
         private volatile Loop.Timer timer = () -> {};
         private volatile boolean hasHead;
 
-        Call(OutgoingRequest request, Reading<T> reading, Consumer<T> whenRead, Consumer<HttpFailure> whenFailed) {
+        Call(
+                URI to,
+                Supplier<OutgoingRequest> request,
+                Reading<T> reading,
+                Consumer<T> whenRead,
+                Consumer<HttpFailure> whenFailed) {
+            this.to = to;
             this.request = request;
             this.reading = reading;
             this.whenRead = whenRead;
@@ -144,7 +145,7 @@ public final class PeerHttpClient {
                 }
             });
             try {
-                lanes.add(request.uri(), task);
+                lanes.add(to, task);
             } catch (RejectedExecutionException stopped) {
                 if (end()) {
                     whenFailed.accept(local("this node stops"));
@@ -153,16 +154,26 @@ public final class PeerHttpClient {
         }
 
         private void run() {
-            Runnable report = exchange();
-            executor.execute(() -> {
+            try {
+                Runnable report = exchange();
                 if (end()) {
                     report.run();
                 }
-            });
+            } catch (RuntimeException | Error fault) {
+                // The task would hide the fault.
+                log.error("a request to {} failed on a fault of this server; please report it", to.getHost(), fault);
+            }
         }
 
         private Runnable exchange() {
-            try (OpenAnswer answer = http.open(request)) {
+            OutgoingRequest prepared;
+            try {
+                prepared = request.get();
+            } catch (IllegalArgumentException unsendable) {
+                return () -> whenFailed.accept(local(unsendable.getMessage()));
+            }
+
+            try (OpenAnswer answer = http.open(prepared)) {
                 hasHead = true;
                 T result = reading.read(answer);
                 return () -> whenRead.accept(result);
@@ -173,7 +184,7 @@ public final class PeerHttpClient {
 
         private void expire(Duration timeout) {
             if (end()) {
-                boolean wasWaiting = lanes.withdraw(request.uri(), task);
+                boolean wasWaiting = lanes.withdraw(to, task);
                 task.cancel(true);
                 whenFailed.accept(
                         wasWaiting

@@ -13,6 +13,8 @@ public final class DateHeader {
                     "EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
             .withZone(ZoneOffset.UTC);
 
+    private static final int SECONDS_FROM_END = "ss GMT".length();
+
     private final InstantSource wall;
     private volatile Formatted last = new Formatted(Long.MIN_VALUE, new byte[0]);
 
@@ -28,10 +30,22 @@ public final class DateHeader {
         long second = wall.millis() / 1_000;
         Formatted date = last;
         if (date.second != second) {
-            date = new Formatted(
-                    second, FORMAT.format(Instant.ofEpochSecond(second)).getBytes(StandardCharsets.US_ASCII));
+            date = new Formatted(second, text(second, date));
             last = date;
         }
         return date.text;
+    }
+
+    /** Formats only once a minute, because an idle node would otherwise format for most answers. */
+    private static byte[] text(long second, Formatted before) {
+        if (Math.floorDiv(second, 60) != Math.floorDiv(before.second, 60)) {
+            return FORMAT.format(Instant.ofEpochSecond(second)).getBytes(StandardCharsets.US_ASCII);
+        }
+
+        byte[] text = before.text.clone();
+        int ofMinute = Math.floorMod(second, 60);
+        text[text.length - SECONDS_FROM_END] = (byte) ('0' + ofMinute / 10);
+        text[text.length - SECONDS_FROM_END + 1] = (byte) ('0' + ofMinute % 10);
+        return text;
     }
 }

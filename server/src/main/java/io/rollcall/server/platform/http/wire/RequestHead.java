@@ -119,11 +119,17 @@ public final class RequestHead {
         if (end == host.length()) {
             return true;
         }
-        String port = host.substring(end + 1);
-        return host.charAt(end) == ':'
-                && port.length() <= 5
-                && port.chars().allMatch(c -> c >= '0' && c <= '9')
-                && (port.isEmpty() || Integer.parseInt(port) <= 65_535);
+        return host.charAt(end) == ':' && isPort(host.substring(end + 1));
+    }
+
+    private static boolean isPort(String port) {
+        for (int i = 0; i < port.length(); i++) {
+            if (port.charAt(i) < '0' || port.charAt(i) > '9') {
+                return false;
+            }
+        }
+
+        return port.isEmpty() || (port.length() <= 5 && Integer.parseInt(port) <= 65_535);
     }
 
     private static int endOfName(String host) {

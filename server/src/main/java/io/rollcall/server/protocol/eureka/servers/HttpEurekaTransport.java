@@ -49,7 +49,7 @@ final class HttpEurekaTransport implements EurekaTransport {
             Optional<String> credentials,
             String ownAddress) {
         this.io = environment.threads("eureka-io", 2);
-        this.client = new PeerHttpClient(environment, io, loop, tls);
+        this.client = new PeerHttpClient(environment, loop, tls);
         this.download = new RegistryDownload(client);
         this.entity = entity;
         this.credentials = credentials;
@@ -64,7 +64,7 @@ final class HttpEurekaTransport implements EurekaTransport {
                 Map<String, String> headers = headers(to);
                 headers.put("Content-Type", "application/json");
                 URI uri = URI.create(to.address() + "peerreplication/batch/");
-                client.send(uri, headers, body, WITHIN, MAX_ANSWER_BYTES, result -> {
+                client.send(uri, () -> new PeerHttpClient.Post(headers, body), WITHIN, MAX_ANSWER_BYTES, result -> {
                     long received = result instanceof PeerHttpClient.Answer answer
                             ? answer.body().bytes().length
                             : 0;

@@ -50,11 +50,10 @@ class PeerHttpClientTest {
 
     private PeerHttpClient.Result post(int port, Duration within) {
         CompletableFuture<PeerHttpClient.Result> result = new CompletableFuture<>();
-        new PeerHttpClient(environment, executor, loop, Optional.empty())
+        new PeerHttpClient(environment, loop, Optional.empty())
                 .send(
                         URI.create("http://127.0.0.1:" + port + "/"),
-                        Map.of(),
-                        new byte[0],
+                        () -> new PeerHttpClient.Post(Map.of(), new byte[0]),
                         within,
                         1_000,
                         result::complete);
@@ -126,5 +125,19 @@ class PeerHttpClientTest {
             });
             assertThat(causeAt(ending.getLocalPort(), AMPLE)).isEqualTo(HttpFailure.Cause.OTHER);
         }
+    }
+
+    @Test
+    void content_that_cannot_be_sent_fails_the_request() {
+        CompletableFuture<PeerHttpClient.Result> result = new CompletableFuture<>();
+        new PeerHttpClient(environment, loop, Optional.empty())
+                .send(
+                        URI.create("http://127.0.0.1:" + Ports.refusing()),
+                        () -> new PeerHttpClient.Post(Map.of("Name", "a\nb"), new byte[0]),
+                        AMPLE,
+                        1_000,
+                        result::complete);
+
+        assertThat(((PeerHttpClient.Failed) result.join()).failure().cause()).isEqualTo(HttpFailure.Cause.LOCAL);
     }
 }

@@ -21,4 +21,14 @@ class DateHeaderTest {
 
         assertThat(date.now()).asString(StandardCharsets.US_ASCII).isEqualTo("Tue, 01 Sep 2026 12:00:00 GMT");
     }
+
+    @Test
+    void it_follows_each_second_of_a_minute() {
+        for (int i = 0; i < 130; i++) {
+            now = now.plusSeconds(1);
+            assertThat(date.now())
+                    .asString(StandardCharsets.US_ASCII)
+                    .isEqualTo("Tue, 01 Sep 2026 %s GMT", now.toString().substring(11, 19));
+        }
+    }
 }
