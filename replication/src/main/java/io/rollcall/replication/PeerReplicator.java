@@ -20,6 +20,7 @@ import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerAnswer.Forwarded.Result;
 import io.rollcall.replication.wire.PeerRequest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -276,9 +277,11 @@ public final class PeerReplicator {
 
     public ClusterView view() {
         String why = notReadyBecause();
-        List<KnownNode> nodes = replica.peering().nodes().stream()
-                .sorted((a, b) -> Boolean.compare(b.id().equals(replica.self()), a.id().equals(replica.self())))
-                .toList();
+        List<KnownNode> nodes = new ArrayList<>();
+        for (KnownNode node : replica.peering().nodes()) {
+            nodes.add(node.id().equals(replica.self()) ? 0 : nodes.size(), node);
+        }
+
         return new ClusterView(
                 replica.self(),
                 why.isEmpty(),
@@ -302,8 +305,11 @@ public final class PeerReplicator {
             return "the first sync has not ended";
         }
         Duration silence = PeerLinks.SILENT_AFTER;
-        List<ClusterView.Link> states =
-                peers.stream().map(ClusterView.Peer::link).toList();
+        List<ClusterView.Link> states = new ArrayList<>();
+        for (ClusterView.Peer peer : peers) {
+            states.add(peer.link());
+        }
+
         boolean unreachable = states.contains(ClusterView.Link.ONE_WAY) && !states.contains(ClusterView.Link.UP);
         return unreachable && loop.nanos() - synchronizer.endedAt() > silence.toNanos()
                 ? "peers answer this node, but nothing came from them for " + silence.toSeconds() + " s"

@@ -52,8 +52,17 @@ public final class Evictor {
         this.sparing = sparing;
     }
 
+    /** The earliest time at which a tick has work. */
+    public long dueAt() {
+        return namespaces.isEmpty() ? book.dueAt() : 0;
+    }
+
     /** Ends the expired leases, unless there are too many, and returns their instances. */
     public List<InstanceKey> tick(long now, long wallMillis) {
+        if (now < dueAt()) {
+            return List.of();
+        }
+
         if (book.size() > MANY
                 && now - lastLook < PAUSE.toNanos()
                 && namespaces.values().stream().noneMatch(NamespaceEvictor::isReleased)) {

@@ -206,6 +206,15 @@ public final class LeaseBook {
         return leases.get(lease.key()) == lease;
     }
 
+    /** The earliest time at which a lease must be examined. */
+    long dueAt() {
+        if (!changedOverdue.isEmpty()) {
+            return 0;
+        }
+
+        return wheel.isEmpty() ? Long.MAX_VALUE : wheel.firstKey() * SLOT_NANOS;
+    }
+
     /** Removes the expired leases from the wheel. They return to it through {@link #takeNoLongerDue}. */
     List<Lease> takeDue(long now) {
         List<Lease> due = new ArrayList<>();

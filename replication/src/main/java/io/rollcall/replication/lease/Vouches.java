@@ -2,6 +2,7 @@ package io.rollcall.replication.lease;
 
 import io.rollcall.replication.record.NodeId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -155,10 +156,25 @@ public final class Vouches {
     }
 
     public List<NodeId> silent(long now, Duration limit) {
-        return homes.entrySet().stream()
-                .filter(home -> now - home.getValue().vouchedAt > limit.toNanos())
-                .map(Map.Entry::getKey)
-                .toList();
+        List<NodeId> silent = new ArrayList<>();
+        homes.forEach((id, home) -> {
+            if (now - home.vouchedAt > limit.toNanos()) {
+                silent.add(id);
+            }
+        });
+        return silent;
+    }
+
+    /** The earliest last vouch of the homes that have vouched since {@code since}; {@code now} if there is none. */
+    public long oldestVouch(long since, long now) {
+        long oldest = now;
+        for (Home home : homes.values()) {
+            if (home.vouchedAt >= since) {
+                oldest = Math.min(oldest, home.vouchedAt);
+            }
+        }
+
+        return oldest;
     }
 
     public List<NodeId> known() {

@@ -7,13 +7,16 @@ import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.record.NodeId;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /** Removes the expired records of a {@link Replica}, unless self-preservation holds them. Thread-safe. */
 public final class Expiry {
+    /** The longest time between two ticks. They detect a pause of the process, and remove old records. */
+    public static final Duration LONGEST_SLEEP = Duration.ofSeconds(1);
+
     private final Replica replica;
     private final ReplicaParts parts;
 
@@ -22,7 +25,7 @@ public final class Expiry {
         this.parts = parts;
     }
 
-    /** Does what is due; call it several times a second. Returns how long the process was paused since, or zero. */
+    /** Does what is due. Returns how long the process was paused since the last tick, or zero. */
     public Duration tick() {
         synchronized (replica) {
             Duration paused = parts.state.clock().tick();
@@ -31,6 +34,21 @@ public final class Expiry {
                 removeExpired();
             }
             return paused;
+        }
+    }
+
+    /**
+     * The time until the next tick is needed, at most {@link #LONGEST_SLEEP}. No lease is shorter than that, so a
+     * registration does not have to end the sleep.
+     */
+    public Duration untilDue() {
+        synchronized (replica) {
+            long now = parts.state.now();
+            long due =
+                    Math.min(parts.preservation.dueAt(), Math.min(parts.visibility.dueAt(), parts.remembered.dueAt()));
+            return due <= now || parts.expiry.isGrowing()
+                    ? Duration.ZERO
+                    : Duration.ofNanos(Math.min(due - now, LONGEST_SLEEP.toNanos()));
         }
     }
 
@@ -95,8 +113,12 @@ public final class Expiry {
 
     /** The silent homes whose instances stay listed, each with the running time of its last vouch. Takes no lock. */
     public Map<NodeId, Long> silences() {
-        return parts.silentHomes.held().stream()
-                .collect(Collectors.toMap(home -> home, parts.state.vouches()::vouchedAt));
+        Map<NodeId, Long> silences = new HashMap<>();
+        for (NodeId home : parts.silentHomes.held()) {
+            silences.put(home, parts.state.vouches().vouchedAt(home));
+        }
+
+        return silences;
     }
 
     /** Reports each change of a listed instance or of its home. The follower runs under the lock, so it must only note the key. */

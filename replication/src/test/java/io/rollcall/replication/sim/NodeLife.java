@@ -87,7 +87,9 @@ public final class NodeLife {
 
     private void tick() {
         replica.expiry().tick();
-        kernel.after(tickInterval.toNanos() + machine.lateness(), machine, () -> run(this::tick));
+        long sleep =
+                Math.max(tickInterval.toNanos(), replica.expiry().untilDue().toNanos());
+        kernel.after(sleep + machine.lateness(), machine, () -> run(this::tick));
     }
 
     private void changed(LiveInstance instance) {

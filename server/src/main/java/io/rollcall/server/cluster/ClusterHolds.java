@@ -3,7 +3,9 @@ package io.rollcall.server.cluster;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.lease.HeldKeys;
+import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.cluster.KnownNode;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Config;
@@ -87,16 +89,32 @@ public final class ClusterHolds {
     }
 
     /** Ends the sleep if there is work. One thread must call this once a second. */
-    public void wake() {
+    public void wake(ClusterView view) {
         Sleep current = sleep;
-        if (current != null && hasWork(current.tracker)) {
+        if (current != null && (hasWork(current.tracker) || isAnyPreserved(view))) {
             sleep = null;
             current.loop.execute(() -> tick(current.tracker, current.loop));
         }
     }
 
     private boolean hasWork(HoldTracker tracker) {
-        return tracker.hasWork() || followersHaveWork.stream().anyMatch(BooleanSupplier::getAsBoolean);
+        for (BooleanSupplier follower : followersHaveWork) {
+            if (follower.getAsBoolean()) {
+                return true;
+            }
+        }
+
+        return tracker.hasWork();
+    }
+
+    private static boolean isAnyPreserved(ClusterView view) {
+        for (KnownNode node : view.nodes()) {
+            if (node.preserved()) {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     public void start(Peers peers, Environment environment) {

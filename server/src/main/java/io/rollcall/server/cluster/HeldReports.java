@@ -85,12 +85,9 @@ final class HeldReports {
         return all;
     }
 
-    /** False if an update would neither ask nor change a report. */
+    /** False if an update would neither ask nor change a report, unless a summary says that a node holds instances. */
     boolean hasWork() {
-        return updates <= FIRST_UPDATES
-                || isAsking
-                || !others.isEmpty()
-                || peers.view().nodes().stream().anyMatch(KnownNode::preserved);
+        return updates <= FIRST_UPDATES || isAsking || !others.isEmpty();
     }
 
     private boolean isHeard(KnownNode node) {

@@ -3,10 +3,10 @@ package io.rollcall.server.cluster;
 import io.rollcall.client.model.Standing;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.peer.PeerLinks;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,10 +51,11 @@ public final class OwnStanding {
                 ? Standing.CUT_OFF
                 : staleBecause.isEmpty() ? Standing.CURRENT : Standing.OLD_ENTRIES;
         checks++;
+        List<Standing> latest = new ArrayList<>(results);
+        latest.remove(0);
+        latest.add(found);
         // The replicator has already waited before it says that no peer calls this node.
-        results = view.replicatorReady()
-                ? Stream.concat(results.stream().skip(1), Stream.of(found)).toList()
-                : Collections.nCopies(KEPT_CHECKS, Standing.CUT_OFF);
+        results = view.replicatorReady() ? latest : Collections.nCopies(KEPT_CHECKS, Standing.CUT_OFF);
         if (announced() != before) {
             whenChanged.accept(announced());
             logChange();

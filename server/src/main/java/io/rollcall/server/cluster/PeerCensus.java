@@ -2,6 +2,7 @@ package io.rollcall.server.cluster;
 
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.peer.PeerReply;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -53,9 +54,13 @@ record PeerCensus(Map<String, Contact> nodes) {
     }
 
     List<String> with(Contact contact) {
-        return nodes.keySet().stream()
-                .filter(name -> nodes.get(name) == contact)
-                .toList();
+        List<String> names = new ArrayList<>();
+        nodes.forEach((name, best) -> {
+            if (best == contact) {
+                names.add(name);
+            }
+        });
+        return names;
     }
 
     /** Whether this node and those with at least this contact are fewer than the other nodes that may be alive. */
@@ -65,8 +70,13 @@ record PeerCensus(Map<String, Contact> nodes) {
     }
 
     private long withAtLeast(Contact least) {
-        return nodes.values().stream()
-                .filter(contact -> contact.compareTo(least) <= 0)
-                .count();
+        long count = 0;
+        for (Contact contact : nodes.values()) {
+            if (contact.compareTo(least) <= 0) {
+                count++;
+            }
+        }
+
+        return count;
     }
 }

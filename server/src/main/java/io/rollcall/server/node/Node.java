@@ -42,7 +42,6 @@ import io.rollcall.server.registry.watch.DeliveryTracker;
 import io.rollcall.server.registry.watch.WatchHub;
 import java.io.IOException;
 import java.net.BindException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -56,14 +55,9 @@ import org.slf4j.LoggerFactory;
 public final class Node implements NodeContext, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Node.class);
 
-    /** Interval between clock ticks. A lease ends at most slightly more than this after it expires. */
-    private static final Duration TICK = Duration.ofMillis(200);
-
-    private static final int TICKS_A_SECOND = 5;
-
     private final Config config;
     private final Environment environment;
-    private final Loop clock;
+    private final NodeClock clock;
     private final RegistryCore core;
     private final DeliveryTracker deliveries;
     private final DrainPeers drainPeers;
@@ -89,7 +83,6 @@ public final class Node implements NodeContext, AutoCloseable {
     private final Readiness readiness;
     private final HttpServer server;
     private final AtomicBoolean closed = new AtomicBoolean();
-    private long ticks;
 
     /**
      * Creates a node that does not listen yet. It opens the features that are on; one of them must have the peers.
@@ -101,7 +94,7 @@ public final class Node implements NodeContext, AutoCloseable {
         this.config = config;
         this.environment = environment;
         this.features = Features.on(features, config);
-        clock = environment.loop("registry-clock");
+        Loop clockLoop = environment.loop("registry-clock");
         Loop entryLoop = environment.loop("persistent-entries");
         Loop watchLoop = environment.loop("watches");
         core = RegistryCore.create(
@@ -117,6 +110,7 @@ public final class Node implements NodeContext, AutoCloseable {
                         environment.heapBytes()),
                 this::trusts,
                 this::mayBeRead);
+        clock = new NodeClock(clockLoop, core.replica().expiry(), this::check);
         standing = new OwnStanding(core.watches()::announce);
         receipts = new ReceiptRelay(core.watches().receipts(), this::peers, watchLoop);
         drainPeers = new DrainPeers(this::peers, environment::nanos);
@@ -172,7 +166,7 @@ public final class Node implements NodeContext, AutoCloseable {
         drainPeers.answerWith(deliveries);
         receipts.answerPeers();
         restart = new Restart(this, parts, this::hasCopiedAll);
-        referral = new Referral(this, persistence, entryLoop);
+        referral = new Referral(this, persistence, clockLoop);
         readiness = new Readiness(parts, persistence, restart, referral, holds, shortage, environment.wall());
         List<Object> endpoints = new ArrayList<>(List.of(new ProblemMapper()));
         parts.forEach(part -> endpoints.addAll(part.routes()));
@@ -189,9 +183,7 @@ public final class Node implements NodeContext, AutoCloseable {
         try {
             listen();
             persistence.start(peers, port());
-            // The first tick sets the start time, so that the start does not count as a pause of the process.
-            core.replica().expiry().tick();
-            clock.after(TICK, this::tick);
+            clock.start();
             startVerdicts();
             holds.start(peers(), environment);
             restart.start();
@@ -205,7 +197,6 @@ public final class Node implements NodeContext, AutoCloseable {
             close();
             throw failed;
         }
-        recompressor.start();
         tls.watch(environment.loop("certificates"));
         // This check may wait for DNS.
         certificates.start(environment.loop("certificate-warnings"));
@@ -243,39 +234,29 @@ public final class Node implements NodeContext, AutoCloseable {
     /** Logs from now on what only the operator of a server needs: when the node is ready, and what its store lacks. */
     public void logForOperator() {
         persistence.warnOfFirstWrite();
-        readiness.watch(clock);
+        readiness.watch();
     }
 
-    private void tick() {
-        try {
-            Duration stoodStill = core.replica().expiry().tick();
-            if (!stoodStill.isZero()) {
-                log.warn(
-                        "this process stood still for {} ms, and extended all leases by that time. If this happens often,"
-                                + " give it more memory (-Xmx) or CPU time",
-                        stoodStill.toMillis());
-            }
-            if (++ticks % TICKS_A_SECOND == 0) {
-                core.publisher().expireChanges();
-                core.watches().callers().trim();
-                core.reader().trim();
-                shortage.check();
-                checkPeers();
-                holds.wake();
-            }
-        } finally {
-            clock.after(TICK, this::tick);
-        }
-    }
+    /** Runs once a second. The checks share one wake-up, one status of the store and one view of the cluster. */
+    private void check() {
+        core.publisher().expireChanges();
+        core.watches().callers().trim();
+        core.reader().trim();
+        shortage.check();
 
-    private void checkPeers() {
+        Persistence.Condition entries = persistence.condition();
+        ClusterView view = peers.view();
         if (!config.get(Keys.PEERS).isEmpty()) {
-            ClusterView view = peers.view();
             drainPeers.check(view);
             if (isSynchronized()) {
-                standing.check(view, persistence.staleBecause());
+                standing.check(view, entries.staleBecause());
             }
         }
+
+        holds.wake(view);
+        referral.check(entries);
+        readiness.check(entries);
+        recompressor.check();
     }
 
     private boolean trusts(Sender sender) {

@@ -104,26 +104,39 @@ final class Persistence implements AutoCloseable {
         return started != null;
     }
 
-    /** Whether the list of this node may lack persistent entries, or have wrong ones. */
-    boolean lacksEntries() {
-        return !notReadyBecause().isEmpty();
+    /**
+     * The state of the persistent entries at one moment.
+     *
+     * @param notReadyBecause why clients should use another node; empty if there is no reason
+     * @param staleBecause why the entries may be old; empty if they are up to date
+     * @param hasNoLog whether this member has no log and reaches no leader. It cannot tell by itself whether its group
+     *     has entries
+     */
+    record Condition(String notReadyBecause, String staleBecause, boolean hasNoLog) {
+        /** Whether the list of this node may lack persistent entries, or have wrong ones. */
+        boolean lacksEntries() {
+            return !notReadyBecause.isEmpty();
+        }
+
+        boolean mayLackEntries() {
+            return lacksEntries() || hasNoLog;
+        }
     }
 
-    /** Whether this member has no log and reaches no leader. It cannot tell by itself whether its group has entries. */
-    boolean hasNoLog() {
-        Started parts = started;
-        return parts != null
-                && !parts.catchUp.isComplete()
-                && parts.store.status().appliedIndex() < 0;
-    }
-
-    /** Reason why clients should use another node; empty if there is none. */
-    String notReadyBecause() {
+    Condition condition() {
         Started parts = started;
         if (parts == null) {
-            return "";
+            return new Condition("", "", false);
         }
+
         StoreStatus status = parts.store.status();
+        return new Condition(
+                notReadyBecause(parts, status),
+                status.group().staleBecause(),
+                !parts.catchUp.isComplete() && status.appliedIndex() < 0);
+    }
+
+    private static String notReadyBecause(Started parts, StoreStatus status) {
         if (status.group().diverged()) {
             // The reason in the status names paths and addresses.
             return "persistent entries: those of this member are not those of its group";
@@ -140,12 +153,6 @@ final class Persistence implements AutoCloseable {
                     case ASLEEP, STARTING, RUNNING, CLOSED -> false;
                 };
         return lacksThem ? "persistent entries: " + status.why() : "";
-    }
-
-    /** Why the persistent entries of this node may be old; empty if they are up to date. */
-    String staleBecause() {
-        Started parts = started;
-        return parts == null ? "" : parts.store.status().group().staleBecause();
     }
 
     @Override

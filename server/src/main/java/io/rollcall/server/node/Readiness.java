@@ -1,11 +1,9 @@
 package io.rollcall.server.node;
 
-import io.rollcall.client.loop.Loop;
 import io.rollcall.server.cluster.ClusterHolds;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.http.NotReadyReason.Cause;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -23,8 +21,6 @@ import org.slf4j.LoggerFactory;
 final class Readiness {
     private static final Logger log = LoggerFactory.getLogger(Readiness.class);
 
-    private static final Duration INTERVAL = Duration.ofSeconds(1);
-
     private final List<Feature.Part> parts;
     private final Persistence persistence;
 
@@ -41,7 +37,8 @@ final class Readiness {
 
     private volatile boolean started;
     private volatile boolean stopping;
-    /** Belongs to the loop. */
+    private volatile boolean watched;
+    /** Belongs to the thread that calls {@link #check}. */
     private boolean wasReady;
 
     Readiness(
@@ -70,16 +67,19 @@ final class Readiness {
     }
 
     /** Logs from now on when clients may use this node, and when and why they no longer should. */
-    void watch(Loop loop) {
-        loop.after(INTERVAL, () -> {
-            watch(loop);
-            logChange();
-            reservations(); // So that a time is right also if nobody asks.
-        });
+    void watch() {
+        watched = true;
     }
 
-    private void logChange() {
-        List<NotReadyReason> reasons = reasons();
+    /** One thread must call this once a second. */
+    void check(Persistence.Condition entries) {
+        if (watched) {
+            logChange(reasons(entries));
+            reservations(entries); // So that a time is right also if nobody asks.
+        }
+    }
+
+    private void logChange(List<NotReadyReason> reasons) {
         if (reasons.isEmpty() == wasReady || stopping) {
             return;
         }
@@ -97,6 +97,10 @@ final class Readiness {
 
     /** All reasons, the most important first; empty if clients may use this node. */
     synchronized List<NotReadyReason> reasons() {
+        return reasons(persistence.condition());
+    }
+
+    private synchronized List<NotReadyReason> reasons(Persistence.Condition entries) {
         List<NotReadyReason> reasons = new ArrayList<>();
         if (stopping) {
             add(reasons, Cause.STOPPING, "this node is stopping", "the other nodes; this one ends by itself");
@@ -104,7 +108,7 @@ final class Readiness {
             add(reasons, Cause.STARTING, "this node is starting", "its log, if that lasts");
         }
         add(reasons, Cause.HEAP, shortage.notReadyBecause(), "-Xmx of this node and of its peers");
-        add(reasons, Cause.PERSISTENT_ENTRIES, lackOfEntries(), "GET /api/v1/raft: do most members run?");
+        add(reasons, Cause.PERSISTENT_ENTRIES, lackOfEntries(entries), "GET /api/v1/raft: do most members run?");
         parts.forEach(part -> reasons.addAll(part.notReadyBecause()));
         if (reasons.isEmpty() && !holds.mayBeRead()) {
             add(reasons, Cause.STARTING, "this node asks its peers which instances are held", "its log, if that lasts");
@@ -116,14 +120,19 @@ final class Readiness {
                     "this node is finding out whether to serve its last list",
                     "its log, if that lasts");
         }
+        if (reasons.isEmpty()) {
+            noticed.clear();
+            return reasons;
+        }
+
         reasons.sort(Comparator.comparing(NotReadyReason::cause));
         noticed.keySet().retainAll(reasons.stream().map(NotReadyReason::cause).toList());
         reasons.replaceAll(reason -> reason.since(noticed.computeIfAbsent(reason.cause(), isNew -> now())));
         return reasons;
     }
 
-    private String lackOfEntries() {
-        String why = persistence.notReadyBecause();
+    private String lackOfEntries(Persistence.Condition entries) {
+        String why = entries.notReadyBecause();
         return why.isEmpty() && referral.refusesLists()
                 ? "persistent entries: another node has them, and this one reaches no leader to copy them from"
                 : why;
@@ -131,7 +140,11 @@ final class Readiness {
 
     /** Defects that leave this node ready. */
     synchronized List<NotReadyReason> reservations() {
-        String stale = persistence.staleBecause();
+        return reservations(persistence.condition());
+    }
+
+    private synchronized List<NotReadyReason> reservations(Persistence.Condition entries) {
+        String stale = entries.staleBecause();
         if (stale.isEmpty()) {
             staleSince = null;
             return List.of();

@@ -41,6 +41,9 @@ final class Referral {
     /** Belongs to the loop. */
     private boolean wasRefusing;
 
+    /** Belongs to the loop. */
+    private boolean isAsking;
+
     Referral(NodeContext node, Persistence persistence, Loop loop) {
         this.node = node;
         this.persistence = persistence;
@@ -56,26 +59,38 @@ final class Referral {
     }
 
     void start() {
+        loop.execute(() -> check(persistence.condition()));
+    }
+
+    /** Runs the two rounds of a second. The loop must call this once a second. */
+    void check(Persistence.Condition entries) {
         if (persistence.hasStore() && !node.config().get(Keys.PEERS).isEmpty()) {
-            loop.execute(this::round);
+            loop.after(INTERVAL, () -> round(persistence.condition()));
+            round(entries);
         }
     }
 
     /** A starting member asks too, so that it has the answer when its wait for the entries ends. */
-    private void round() {
-        if (mayLackEntries()) {
+    private void round(Persistence.Condition entries) {
+        if (isAsking) {
+            return;
+        }
+
+        if (entries.mayLackEntries()) {
+            isAsking = true;
             node.peers()
                     .questions()
                     .ask(QUESTION, PeerQuestion.None.NONE, loop::execute, offers -> answered(readyPeer(offers)));
-        } else {
+        } else if (hasBetterPeer) {
             answered(Optional.empty());
         }
     }
 
     private Optional<String> readyPeer(PeerAnswers<Offer> offers) {
         // A member without a log has the right list as long as its group has no entries.
-        Set<Offer> better =
-                persistence.lacksEntries() ? Set.of(Offer.ENTRIES, Offer.NO_ENTRIES) : Set.of(Offer.ENTRIES);
+        Set<Offer> better = persistence.condition().lacksEntries()
+                ? Set.of(Offer.ENTRIES, Offer.NO_ENTRIES)
+                : Set.of(Offer.ENTRIES);
         return offers.byNode().entrySet().stream()
                 .filter(peer -> better.contains(peer.getValue()))
                 .map(Map.Entry::getKey)
@@ -83,7 +98,7 @@ final class Referral {
     }
 
     private void answered(Optional<String> peer) {
-        loop.after(INTERVAL, this::round);
+        isAsking = false;
         hasBetterPeer = peer.isPresent();
         boolean isRefusing = node.isSynchronized() && refusesLists();
         if (isRefusing) {
@@ -108,6 +123,6 @@ final class Referral {
     }
 
     private boolean mayLackEntries() {
-        return persistence.lacksEntries() || persistence.hasNoLog();
+        return persistence.condition().mayLackEntries();
     }
 }

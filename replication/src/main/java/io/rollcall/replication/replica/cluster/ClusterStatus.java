@@ -108,7 +108,13 @@ public final class ClusterStatus {
     public boolean isPreservedElsewhere(NodeId home) {
         long now = state.now();
         preservedBy.keySet().removeIf(sender -> !vouches.isAlive(sender, now, Duration.ofMinutes(1)));
-        return preservedBy.values().stream().anyMatch(preserved -> preserved.contains(home));
+        for (List<NodeId> preserved : preservedBy.values()) {
+            if (preserved.contains(home)) {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     void merged(NodeId writer, long seq) {

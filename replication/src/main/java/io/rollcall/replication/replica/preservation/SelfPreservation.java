@@ -76,6 +76,11 @@ public final class SelfPreservation {
         this.table = state.table();
     }
 
+    /** The earliest time at which {@link #evict} has work. */
+    public long dueAt() {
+        return evictor.dueAt();
+    }
+
     public void evict() {
         boolean active = evictor.protection().active();
         List<InstanceKey> expired = evictor.tick(state.now(), state.wallMillis());
@@ -137,6 +142,11 @@ public final class SelfPreservation {
         lastTick = now;
         countSilent();
         preserved.clear();
+        if (state.live().allHidden().isEmpty()) {
+            released.clear();
+            return;
+        }
+
         long due = now - state.settings().orphanTtl().toNanos();
         // In the order in which they were hidden.
         TreeMap<NodeId, List<LiveInstances.Hidden>> dueSoon = state.live().allHidden().values().stream()

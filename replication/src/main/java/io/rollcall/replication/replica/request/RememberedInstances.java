@@ -248,4 +248,9 @@ public final class RememberedInstances {
             }
         }
     }
+
+    /** When the next remembered instance expires. */
+    public long dueAt() {
+        return leases.isEmpty() ? Long.MAX_VALUE : leases.element().dueAt();
+    }
 }

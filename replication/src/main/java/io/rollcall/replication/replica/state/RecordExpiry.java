@@ -26,6 +26,8 @@ public final class RecordExpiry {
     /** Overrides without a live instance, in the order in which they lost it. */
     private final LinkedHashMap<InstanceKey, Aging> leftOverrides = new LinkedHashMap<>();
 
+    private long lastTombstoneAt;
+
     private record Aging(RegistryRecord record, long since) {}
 
     public RecordExpiry(ReplicaState state) {
@@ -64,7 +66,8 @@ public final class RecordExpiry {
     private void startRetention(RegistryRecord tombstone) {
         RecordName name = RecordName.of(tombstone);
         tombstones.remove(name);
-        tombstones.put(name, new Aging(tombstone, state.now()));
+        lastTombstoneAt = state.now();
+        tombstones.put(name, new Aging(tombstone, lastTombstoneAt));
     }
 
     void endRetention(InstanceKey key) {
@@ -111,6 +114,11 @@ public final class RecordExpiry {
     /** The heap that long tombstones need beyond their records. Any thread may call it. */
     public long bytes() {
         return longTombstones.bytes();
+    }
+
+    /** Whether tombstones have just been added, so that more may soon exceed their limits. */
+    public boolean isGrowing() {
+        return state.now() - lastTombstoneAt < TimeUnit.SECONDS.toNanos(1);
     }
 
     public void collectTombstones(GrowthLimits limits) {

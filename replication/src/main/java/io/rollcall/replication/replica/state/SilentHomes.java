@@ -133,10 +133,13 @@ public final class SilentHomes {
     }
 
     public List<NodeId> held() {
-        return found.entrySet().stream()
-                .filter(each -> each.getValue().silence == Silence.HELD)
-                .map(Map.Entry::getKey)
-                .toList();
+        List<NodeId> held = new ArrayList<>();
+        found.forEach((home, known) -> {
+            if (known.silence == Silence.HELD) {
+                held.add(home);
+            }
+        });
+        return held;
     }
 
     /**
@@ -199,6 +202,15 @@ public final class SilentHomes {
             changed = true;
             logEnd(home, why);
         }
+    }
+
+    /** When the next silence may begin. That time has passed while any silence may still begin or end. */
+    long dueAt() {
+        long now = state.now();
+        return changed || !found.isEmpty()
+                ? now
+                : vouches.oldestVouch(now - limitNanos, now)
+                        + state.settings().homeDeadAfter().toNanos();
     }
 
     /** Begins and ends silences. Returns whether any silence began or ended since the last tick. */

@@ -68,6 +68,11 @@ public final class VisibilityScan {
         nextScan = Long.MIN_VALUE;
     }
 
+    /** The earliest time at which a tick may hide an instance, or begin or end a silence. */
+    public long dueAt() {
+        return scan == null ? Math.min(nextScan, silentHomes.dueAt()) : 0;
+    }
+
     public void tick() {
         if (silentHomes.tick()) {
             scanSoon();

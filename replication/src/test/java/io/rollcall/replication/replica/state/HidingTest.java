@@ -112,4 +112,14 @@ class HidingTest {
         assertThat(state(ONE).homes()).isZero();
         assertThat(state(ONE).hidden()).isZero();
     }
+
+    @Test
+    void the_clock_may_sleep_only_until_a_home_falls_silent() {
+        live(5, ONE, OTHER);
+        assertThat(node.replica.expiry().untilDue()).isEqualTo(Duration.ofSeconds(1));
+
+        live(2, OTHER);
+        node.pass(Duration.ofMillis(700));
+        assertThat(node.replica.expiry().untilDue()).isEqualTo(Duration.ofMillis(300));
+    }
 }

@@ -215,6 +215,12 @@ public final class EurekaLists {
         }
     }
 
+    /** False if {@link #recompress} has nothing to do. */
+    boolean canRecompress() {
+        Rendered cached = answers.getIfPresent(FULL);
+        return cached != null && !cached.recompressed && cached.isOf(applications());
+    }
+
     /** How long it took to render the answers that no cache had. */
     public Map<Rendering.Format, TimeHistogram> renderTimes() {
         return Collections.unmodifiableMap(renderTimes);

@@ -13,14 +13,13 @@ public final class IdleRecompressor implements AutoCloseable {
     /** Time without a change after which the next change is probably as far away. */
     static final Duration QUIET = Duration.ofSeconds(5);
 
-    private static final Duration LOOK = Duration.ofSeconds(1);
-
     private final EurekaLists lists;
     private final Loop loop;
     /** Weak, because an old view could double the memory of a registry that changes completely. */
     private WeakReference<ApplicationIndex> seen = new WeakReference<>(null);
 
     private long seenSince;
+    private volatile boolean isRunning;
     private volatile boolean closed;
 
     public IdleRecompressor(EurekaLists lists, Loop loop) {
@@ -28,22 +27,27 @@ public final class IdleRecompressor implements AutoCloseable {
         this.loop = loop;
     }
 
-    public void start() {
-        loop.after(LOOK, this::look);
-    }
-
-    private void look() {
-        if (closed) {
+    /** Wakes the loop if there is work. One thread must call this once a second. */
+    public void check() {
+        if (closed || isRunning) {
             return;
         }
         ApplicationIndex shown = lists.applications();
         if (shown != seen.get()) {
             seen = new WeakReference<>(shown);
             seenSince = loop.nanos();
-        } else if (loop.nanos() - seenSince >= QUIET.toNanos()) {
-            lists.recompress(() -> !closed && lists.applications() == shown);
+        } else if (loop.nanos() - seenSince >= QUIET.toNanos() && lists.canRecompress()) {
+            isRunning = true;
+            loop.execute(() -> recompress(shown));
         }
-        loop.after(LOOK, this::look);
+    }
+
+    private void recompress(ApplicationIndex shown) {
+        try {
+            lists.recompress(() -> !closed && lists.applications() == shown);
+        } finally {
+            isRunning = false;
+        }
     }
 
     /** Stops the compression. Cached answers stay valid. Any thread may call this. */

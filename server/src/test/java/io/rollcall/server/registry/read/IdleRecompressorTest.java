@@ -42,7 +42,7 @@ class IdleRecompressorTest {
 
     private void fill() {
         ViewFixtures.fill(publisher, 4, 600);
-        quiet.start();
+        loop.every(Duration.ofSeconds(1), quiet::check);
     }
 
     private void change() {

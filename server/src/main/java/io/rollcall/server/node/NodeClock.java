@@ -1,0 +1,71 @@
+package io.rollcall.server.node;
+
+import io.rollcall.client.loop.Loop;
+import io.rollcall.replication.replica.Expiry;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Ticks a node's {@link Expiry}, and runs the node's checks once a second. It skips the ticks at which nothing is due. */
+final class NodeClock {
+    private static final Logger log = LoggerFactory.getLogger(Node.class);
+
+    /** A lease ends at most slightly more than this after it expires. */
+    private static final long TICK_MILLIS = 200;
+
+    private static final int TICKS_A_SECOND = 5;
+
+    private final Loop loop;
+    private final Expiry expiry;
+    private final Runnable checks;
+
+    /** The number of the scheduled tick. Belongs to the loop after the start. */
+    private long ticks;
+
+    NodeClock(Loop loop, Expiry expiry, Runnable checks) {
+        this.loop = loop;
+        this.expiry = expiry;
+        this.checks = checks;
+    }
+
+    void start() {
+        // The first tick sets the start time, so that the start does not count as a pause of the process.
+        expiry.tick();
+        sleep(1);
+    }
+
+    private void sleep(long count) {
+        ticks += count;
+        loop.after(Duration.ofMillis(count * TICK_MILLIS), () -> tick(count - 1));
+    }
+
+    private void tick(long skipped) {
+        long untilNext = 1;
+        try {
+            long begin = loop.nanos();
+            Duration stoodStill = expiry.tick();
+            if (!stoodStill.isZero()) {
+                // After a long sleep, even a brief delay counts as a pause.
+                log.atLevel(stoodStill.toMillis() < skipped * TICK_MILLIS ? Level.INFO : Level.WARN)
+                        .log(
+                                "this process stood still for {} ms, and extended all leases by that time. If this happens often,"
+                                        + " give it more memory (-Xmx) or CPU time",
+                                stoodStill.toMillis());
+            }
+
+            if (ticks % TICKS_A_SECOND == 0) {
+                checks.run();
+            }
+
+            // A slow process skips no tick: each long sleep could count as a pause, and then no lease would end.
+            if (stoodStill.isZero() && Duration.ofNanos(loop.nanos() - begin).toMillis() < TICK_MILLIS) {
+                untilNext = Math.min(
+                        Math.max(1, expiry.untilDue().toMillis() / TICK_MILLIS),
+                        TICKS_A_SECOND - ticks % TICKS_A_SECOND);
+            }
+        } finally {
+            sleep(untilNext);
+        }
+    }
+}
