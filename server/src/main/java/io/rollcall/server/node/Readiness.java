@@ -75,7 +75,7 @@ final class Readiness {
     void check(Persistence.Condition entries) {
         if (watched) {
             logChange(reasons(entries));
-            reservations(entries); // So that a time is right also if nobody asks.
+            reservations(entries); // Notes when the entries became stale.
         }
     }
 

@@ -18,8 +18,8 @@ public record OutgoingRequest(String method, URI uri, Map<String, String> header
         }
         headers = Map.copyOf(headers);
         headers.forEach((name, value) -> {
-            for (char each : value.toCharArray()) {
-                if (each < ' ' || each > 0xff) {
+            for (int i = 0; i < value.length(); i++) {
+                if (value.charAt(i) < ' ' || value.charAt(i) > 0xff) {
                     throw new IllegalArgumentException(
                             "the header " + name + " has a character that HTTP does not allow");
                 }
