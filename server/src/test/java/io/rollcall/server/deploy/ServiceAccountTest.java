@@ -8,6 +8,7 @@ import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.process.Shell;
 import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.LongRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,8 +79,7 @@ class ServiceAccountTest {
     }
 
     private static HttpAnswer register(LocalNode node, String token, String namespace, String app) {
-        String body = "{\"instance\":{\"instanceId\":\"one\",\"app\":\"" + app
-                + "\",\"hostName\":\"localhost\",\"ipAddr\":\"127.0.0.1\",\"dataCenterInfo\":{\"name\":\"MyOwn\"}}}";
+        String body = InstanceBody.up(app, "one").toString();
         return node.send(
                 "POST",
                 "/ns/" + namespace + "/eureka/apps/" + app,
