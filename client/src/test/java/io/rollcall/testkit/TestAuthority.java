@@ -68,13 +68,11 @@ public final class TestAuthority {
      * @param days days from now to its end; less than 0 for one that has ended
      */
     public TestIdentity issue(String name, String hosts, int days) {
+        return issue(name, hosts, Duration.ofDays(days));
+    }
+
+    public TestIdentity issue(String name, String hosts, Duration left) {
         return TestIdentity.issue(
-                folder,
-                TestIdentity.party(name),
-                signer,
-                hosts,
-                Duration.ofDays(10),
-                Duration.ofDays(days),
-                own.first());
+                folder, TestIdentity.party(name), signer, hosts, Duration.ofDays(10), left, own.first());
     }
 }

@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.access;
 
+import io.rollcall.client.loop.Loop;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.proof.Proof;
@@ -44,16 +45,14 @@ public record AccessControl(
         Set<String> sources = new HashSet<>(verifier == null ? Set.of() : verifier.sources());
         config.get(Keys.TLS_CLIENT_TRUSTED_FILE).ifPresent(authorities -> sources.add(Proof.CERTIFICATE));
         AccessFile first = read(file, sources);
-        ProofLogins proofs = new ProofLogins(first, verifier, environment.wall(), environment::nanos, budget);
+        Loop loop = environment.loop("access-file");
+        ProofLogins proofs = new ProofLogins(first, verifier, environment.wall(), loop, budget);
         LoginTokens tokens = new LoginTokens(config, environment.wall(), environment.random());
         Credentials credentials = new Credentials(first, environment.loop("passwords"), tokens, proofs);
         return new AccessControl(
                 credentials,
                 new AccessFileReloads(
-                        file,
-                        first,
-                        environment.loop("access-file"),
-                        next -> credentials.replace(next.requireSources(file, sources))),
+                        file, first, loop, next -> credentials.replace(next.requireSources(file, sources))),
                 new VipRules(config.get(Keys.ACCESS_STRICT_VIPS), credentials, isRegistered),
                 new AuditLog(environment::nanos),
                 new UnsecuredCallers(environment::nanos),

@@ -76,12 +76,12 @@ public final class AccessFile {
             Identity unused = Identity.parse(name, condition.fillWithStars(role));
         }
 
-        /** All that this line can give to anybody. */
+        /** The rights that this line can give, for all values together. */
         Identity widest() {
             return Identity.parse(name, condition.fillWithStars(role));
         }
 
-        /** What this line gives for one value of its claim. */
+        /** The grant of this line for one value of its claim. */
         Optional<RoleGrant> grant(String value) {
             try {
                 return condition.fill(role, value).map(RoleGrant::parse);
@@ -174,14 +174,15 @@ public final class AccessFile {
             throw new IllegalArgumentException("a line has a name, a role and a password, with spaces between");
         }
         String role = String.join(" ", columns.subList(1, last)).replaceAll(" ?([=,]) ?", "$1");
+        if (columns.subList(2, last).stream().anyMatch(Condition::hasForm)) {
+            throw new IllegalArgumentException("a line has one condition, at its end; write %20 for a space in it");
+        }
         // The last column comes first, so that no message repeats a secret that stands in the column of the role.
         if (Condition.hasForm(columns.get(last))) {
 
             return new Rule(columns.get(0), role, Condition.parse(columns.get(last)));
         }
-        if (columns.subList(2, last).stream().anyMatch(Condition::hasForm)) {
-            throw new IllegalArgumentException("a line ends with its condition; write %20 for a space in it");
-        }
+
         Secret secret = Secret.parse(columns.get(last));
         return new Entry(Identity.parse(columns.get(0), role), secret);
     }

@@ -3,8 +3,9 @@ package io.rollcall.server.platform.access;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Policy;
+import io.rollcall.client.loop.Loop;
 import io.rollcall.server.platform.access.proof.Proof;
-import io.rollcall.server.platform.access.proof.Standing;
+import io.rollcall.server.platform.access.proof.ProofStanding;
 import io.rollcall.server.platform.access.proof.TokenVerifier;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
@@ -14,7 +15,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,16 +26,21 @@ public final class ProofLogins {
     private static final int LONGEST_TOKEN = 16_384;
 
     private static final Duration FORGET_UNUSED = Duration.ofMinutes(5);
+    private static final Duration TRIM_INTERVAL = Duration.ofSeconds(10);
 
-    /** The room for tokens while other shares use the whole budget. */
-    private static final long MIN_BYTES = 1 << 20;
+    /** The part of the heap for tokens while other shares use the whole budget. */
+    private static final int MIN_HEAP_PERCENT = 2;
 
     private final @Nullable TokenVerifier verifier;
     private final InstantSource wall;
+    private final Loop loop;
     private final HeapBudget budget;
     private final Cache<HeaderHash, Held> tokens;
     private volatile long tokenBytes;
     private volatile ProofRules rules;
+
+    /** Guarded by this. The timer runs only while tokens are remembered. */
+    private boolean hasTimer;
 
     /** A proof that the node keeps for later requests, with its last verdict. Thread-safe. */
     public static final class Held {
@@ -46,16 +51,12 @@ public final class ProofLogins {
         private static final int TEXT_BYTES = 48;
 
         private final Proof proof;
-        private final Standing.Check check;
+        private final ProofStanding.Check check;
         private volatile @Nullable Decision last;
 
-        public Held(Proof proof, Standing.Check check) {
+        public Held(Proof proof, ProofStanding.Check check) {
             this.proof = proof;
             this.check = check;
-        }
-
-        public Proof proof() {
-            return proof;
         }
 
         /** The approximate heap of the proof and its last verdict. */
@@ -81,24 +82,20 @@ public final class ProofLogins {
         }
     }
 
-    private record Decision(ProofRules rules, Standing.Valid standing, Verdict verdict, int heapBytes) {}
+    private record Decision(ProofRules rules, ProofStanding.Valid standing, Verdict verdict, int heapBytes) {}
 
     /** @param verifier null on a node without issuers */
-    ProofLogins(
-            AccessFile file,
-            @Nullable TokenVerifier verifier,
-            InstantSource wall,
-            LongSupplier nanos,
-            HeapBudget budget) {
+    ProofLogins(AccessFile file, @Nullable TokenVerifier verifier, InstantSource wall, Loop loop, HeapBudget budget) {
         this.verifier = verifier;
         this.wall = wall;
+        this.loop = loop;
         this.budget = budget;
         rules = new ProofRules(file);
         tokens = Caffeine.newBuilder()
-                .maximumWeight(MIN_BYTES)
+                .maximumWeight(maxBytes(budget))
                 .weigher((HeaderHash hash, Held held) -> held.heapBytes())
                 .expireAfterAccess(FORGET_UNUSED)
-                .ticker(nanos::getAsLong)
+                .ticker(loop::nanos)
                 .executor(Runnable::run)
                 .build();
         budget.report(Share.TOKENS, () -> tokenBytes);
@@ -117,9 +114,9 @@ public final class ProofLogins {
 
     /** Decides what a proof may do now. */
     public Verdict check(Held held) {
-        Standing standing = held.check.at(wall.instant());
-        if (!(standing instanceof Standing.Valid valid)) {
-            return Verdict.RefusedProof.invalid(((Standing.Invalid) standing).cause());
+        ProofStanding standing = held.check.at(wall.instant());
+        if (!(standing instanceof ProofStanding.Valid valid)) {
+            return Verdict.RefusedProof.invalid(((ProofStanding.Invalid) standing).cause());
         }
         ProofRules now = rules;
         Decision last = held.last;
@@ -138,8 +135,8 @@ public final class ProofLogins {
         return check(new Held(
                 proof,
                 now -> now.isBefore(proof.end())
-                        ? Standing.Valid.FULLY
-                        : new Standing.Invalid("the sign-in expired at " + proof.end() + "; sign in again")));
+                        ? ProofStanding.Valid.FULLY
+                        : new ProofStanding.Invalid("the sign-in expired at " + proof.end() + "; sign in again")));
     }
 
     /** Returns a proof with only the values that match a line now. */
@@ -188,11 +185,30 @@ public final class ProofLogins {
         Held held = new Held(proof, verified.check());
         Verdict verdict = check(held);
         if (!verdict.isInvalidProof()) {
-            Policy.Eviction<HeaderHash, Held> size = tokens.policy().eviction().orElseThrow();
-            size.setMaximum(Math.max(MIN_BYTES, budget.capacity(Share.TOKENS)));
             tokens.put(hash, held);
-            tokenBytes = size.weightedSize().orElseThrow();
+            trim();
         }
         return verdict;
+    }
+
+    /** Drops unused tokens, and gives way to the other shares of the budget. */
+    private synchronized void trim() {
+        Policy.Eviction<HeaderHash, Held> size = tokens.policy().eviction().orElseThrow();
+        size.setMaximum(maxBytes(budget));
+        tokens.cleanUp();
+        tokenBytes = size.weightedSize().orElseThrow();
+        if (tokenBytes > 0 && !hasTimer) {
+            hasTimer = true;
+            loop.execute(() -> loop.after(TRIM_INTERVAL, this::trimByTimer));
+        }
+    }
+
+    private synchronized void trimByTimer() {
+        hasTimer = false;
+        trim();
+    }
+
+    private static long maxBytes(HeapBudget budget) {
+        return Math.max(budget.heapBytes() / 100 * MIN_HEAP_PERCENT, budget.capacity(Share.TOKENS));
     }
 }

@@ -2,7 +2,7 @@ package io.rollcall.server.platform.access;
 
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.server.platform.access.proof.Proof;
-import io.rollcall.server.platform.access.proof.Standing;
+import io.rollcall.server.platform.access.proof.ProofStanding;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,7 +51,7 @@ final class ProofRules {
     }
 
     /** The owner of a proof with the grants of all matching lines; empty if none matches. */
-    Optional<Identity> identity(Proof proof, Standing.Valid standing) {
+    Optional<Identity> identity(Proof proof, ProofStanding.Valid standing) {
         Set<RoleGrant> grants = new LinkedHashSet<>();
         String name = proof.name();
         for (AccessFile.Rule rule : of(proof.source())) {
@@ -63,7 +63,7 @@ final class ProofRules {
                 }
             }
         }
-        if (standing == Standing.Valid.IN_GRACE) {
+        if (standing == ProofStanding.Valid.IN_GRACE) {
             grants.removeIf(grant -> grant.role() != Role.READ && grant.role() != Role.REGISTER);
         }
         return grants.isEmpty()
@@ -72,8 +72,8 @@ final class ProofRules {
     }
 
     /** Explains why a proof has no {@link #identity}. It names the values seen, but not those that lines expect. */
-    Verdict.RefusedProof refusal(Proof proof, Standing.Valid standing) {
-        if (standing == Standing.Valid.IN_GRACE) {
+    Verdict.RefusedProof refusal(Proof proof, ProofStanding.Valid standing) {
+        if (standing == ProofStanding.Valid.IN_GRACE) {
             return Verdict.RefusedProof.invalid(
                     "the token has expired, and grace applies only to the roles read and register");
         }

@@ -1,6 +1,6 @@
 package io.rollcall.server.platform.issuers;
 
-import io.rollcall.server.platform.access.proof.Standing;
+import io.rollcall.server.platform.access.proof.ProofStanding;
 import java.time.Instant;
 
 /**
@@ -9,17 +9,17 @@ import java.time.Instant;
  * @param thumbprint identifies the key that has signed the token
  * @param end includes the leeway
  */
-record TokenLife(IssuerKeys source, String thumbprint, Instant end) implements Standing.Check {
+record TokenLife(IssuerKeys source, String thumbprint, Instant end) implements ProofStanding.Check {
     @Override
-    public Standing at(Instant now) {
+    public ProofStanding at(Instant now) {
         if (!source.keys().contains(thumbprint)) {
-            return new Standing.Invalid("issuer " + source.issuer().name() + " has withdrawn the token's key");
+            return new ProofStanding.Invalid("issuer " + source.issuer().name() + " has withdrawn the token's key");
         }
         if (now.isBefore(end)) {
-            return Standing.Valid.FULLY;
+            return ProofStanding.Valid.FULLY;
         }
         return now.isBefore(end.plus(source.issuer().grace())) && source.mayHaveBeenDown()
-                ? Standing.Valid.IN_GRACE
-                : new Standing.Invalid("the token expired at " + end.minus(TokenRules.LEEWAY));
+                ? ProofStanding.Valid.IN_GRACE
+                : new ProofStanding.Invalid("the token expired at " + end.minus(TokenRules.LEEWAY));
     }
 }

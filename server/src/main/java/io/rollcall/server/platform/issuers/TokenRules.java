@@ -5,7 +5,7 @@ import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.rollcall.client.wire.Excerpt;
-import io.rollcall.server.platform.access.proof.Standing;
+import io.rollcall.server.platform.access.proof.ProofStanding;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
@@ -95,7 +95,7 @@ final class TokenRules {
             return invalid("the token is not valid before " + start + "; compare the clocks of node and issuer");
         }
         Instant end = claims.getExpirationTime().toInstant().plus(LEEWAY);
-        if (new TokenLife(source, key.thumbprint(), end).at(now) instanceof Standing.Invalid ended) {
+        if (new TokenLife(source, key.thumbprint(), end).at(now) instanceof ProofStanding.Invalid ended) {
             return invalid(ended.cause());
         }
         return new Decision(

@@ -148,7 +148,8 @@ public final class CallerTable {
         }
 
         private long bytes() {
-            return READ_BYTES + 2L * name.length() + namespace.name().length() + Claim.bytes(claim);
+            int characters = name.length() + (identity == null ? 0 : identity.length());
+            return READ_BYTES + 2L * characters + namespace.name().length() + Claim.bytes(claim);
         }
     }
 

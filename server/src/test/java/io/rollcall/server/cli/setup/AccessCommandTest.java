@@ -8,6 +8,7 @@ import io.rollcall.server.cli.console.PasswordPrompt;
 import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.access.Secret;
 import io.rollcall.server.platform.files.UpdateLock;
+import io.rollcall.testkit.JsonText;
 import io.rollcall.testkit.TestProcess;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -156,5 +157,39 @@ class AccessCommandTest {
         access(arguments.split(" ", -1)).expectFailure(2, message);
 
         assertThat(file()).hasContent("# nobody yet\n");
+    }
+
+    @Test
+    void a_condition_is_added_once_listed_and_removed_only_with_its_name() {
+        for (int i = 0; i < 2; i++) {
+            access("add", "pods", "read").expect(0);
+            assertThat(access(
+                                    "add",
+                                    "pods",
+                                    "register={app}, B",
+                                    "--namespace",
+                                    "{ns}",
+                                    "--when",
+                                    "kube:sub={ns}:{app}")
+                            .expect(0)
+                            .out())
+                    .isEmpty();
+        }
+        access("remove", "pods", "--old").expect(0);
+
+        assertThat(access("list").out()).hasLineCount(2).contains("register@{ns}={app},B kube:sub={ns}:{app}");
+        assertThat(JsonText.read(access("list", "--json").out()).findValuesAsText("condition"))
+                .containsExactly("kube:sub={ns}:{app}");
+        assertThat(access("remove", "pods").expect(0).err()).contains("1 of 1 passwords", "1 condition of pods");
+        assertThat(access("list").out()).isEmpty();
+    }
+
+    @Test
+    void a_wrong_condition_writes_no_file() {
+        access("add", "a", "read", "--when", "sso:groups=All Staff").expect(2);
+        access("add", "a", "register={app}", "--when", "sso:sub=x").expect(2);
+        access("add", "a", "register=A\nB", "--when", "sso:sub=x").expect(2);
+        access("add", "a", "read", "--when", "sso:sub=x", "--password").expect(2);
+        assertThat(file()).doesNotExist();
     }
 }

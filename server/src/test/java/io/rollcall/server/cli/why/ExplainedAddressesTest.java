@@ -14,6 +14,8 @@ import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.server.platform.http.TestProofs;
+import io.rollcall.testkit.RawRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -214,6 +216,21 @@ class ExplainedAddressesTest {
             assertThat(why(borrowing))
                     .startsWith("SHOP s is hidden, and callers get the instances of shared instead. It is down");
             assertThat(CommandRun.at(borrowing, "why", "SHOP", "t").out()).startsWith("SHOP t is listed");
+        }
+    }
+
+    @Test
+    void an_operator_sees_no_source_in_a_namespace_that_it_only_reads(@TempDir Path folder) throws Exception {
+        try (TestProofs proofs = new TestProofs(folder).permit("alice", "read").permit("alice", "operate@dev");
+                LocalNode secured = proofs.node("access.anonymous=all").start()) {
+            register(secured, "10.0.3.7", shop("s", "localhost", "127.0.0.1"));
+            var alice = proofs.client(secured, TestProofs.Kind.SIGN_IN, "alice");
+
+            for (String path : List.of("/ns/dev/api/v1/addresses", "/ns/dev/page/findings")) {
+                assertThat(secured.get(path).text()).contains("10.0.3.7");
+                assertThat(alice.apply(RawRequest.of("GET", path)).expect(200).text())
+                        .doesNotContain("10.0.3.7");
+            }
         }
     }
 }

@@ -42,7 +42,7 @@ class CredentialsTest {
             FILE,
             loop,
             new LoginTokens(Config.of(Map.of()), () -> Instant.EPOCH, new SplittableRandom(1)),
-            new ProofLogins(FILE, null, () -> Instant.EPOCH, () -> 0, new HeapBudget(64 << 20)));
+            new ProofLogins(FILE, null, () -> Instant.EPOCH, new ManualLoop(), new HeapBudget(64 << 20)));
 
     private static AccessFile.Entry entry(String name, Secret secret) {
         return new AccessFile.Entry(Identity.parse(name, "read"), secret);

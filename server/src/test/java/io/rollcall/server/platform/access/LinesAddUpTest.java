@@ -6,7 +6,7 @@ import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.proof.Proof;
-import io.rollcall.server.platform.access.proof.Standing;
+import io.rollcall.server.platform.access.proof.ProofStanding;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.testkit.ManualLoop;
@@ -34,7 +34,8 @@ class LinesAddUpTest {
                     AccessFile.EMPTY,
                     new ManualLoop(),
                     new LoginTokens(Config.of(Map.of()), () -> Instant.EPOCH, new SplittableRandom(1)),
-                    new ProofLogins(AccessFile.EMPTY, null, () -> Instant.EPOCH, () -> 0, new HeapBudget(64 << 20))),
+                    new ProofLogins(
+                            AccessFile.EMPTY, null, () -> Instant.EPOCH, new ManualLoop(), new HeapBudget(64 << 20))),
             app -> false);
 
     private static String any(SplittableRandom random, String... choices) {
@@ -55,7 +56,7 @@ class LinesAddUpTest {
         return "line " + role + " " + any(random, "sso", "sso", "sso", "other") + ":groups={ns}/{app}";
     }
 
-    private Set<String> permitted(List<String> lines, Proof proof, Standing.Valid standing) {
+    private Set<String> permitted(List<String> lines, Proof proof, ProofStanding.Valid standing) {
         return new ProofRules(AccessFile.parse(Path.of("access"), lines))
                 .identity(proof, standing)
                 .map(this::permitted)
@@ -90,7 +91,7 @@ class LinesAddUpTest {
 
     @ParameterizedTest
     @EnumSource
-    void several_lines_permit_all_that_one_permits_and_nothing_else(Standing.Valid standing) {
+    void several_lines_permit_all_that_one_permits_and_nothing_else(ProofStanding.Valid standing) {
         for (int seed = 0; seed < 200; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             List<String> lines = Stream.generate(() -> line(random))

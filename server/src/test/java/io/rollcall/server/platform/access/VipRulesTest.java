@@ -34,7 +34,7 @@ class VipRulesTest {
                         file,
                         new ManualLoop(),
                         tokens,
-                        new ProofLogins(file, null, () -> Instant.EPOCH, () -> 0, new HeapBudget(64 << 20))),
+                        new ProofLogins(file, null, () -> Instant.EPOCH, new ManualLoop(), new HeapBudget(64 << 20))),
                 List.of(new StoredName("STOCK"), new StoredName("ORDERS-EU"))::contains);
     }
 

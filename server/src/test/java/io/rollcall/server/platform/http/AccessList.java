@@ -5,6 +5,7 @@ import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.access.GeneratedSecret;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Secret;
+import io.rollcall.server.platform.access.proof.Condition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -66,6 +67,12 @@ public final class AccessList {
 
     private AccessList add(String name, String role, Secret secret) {
         file = file.with(new AccessFile.Entry(Identity.parse(name, role), secret));
+        write();
+        return this;
+    }
+
+    public AccessList when(String name, String role, String condition) {
+        file = file.with(new AccessFile.Rule(name, role, Condition.parse(condition)));
         write();
         return this;
     }

@@ -3,17 +3,21 @@ package io.rollcall.server.platform.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.RawRequest;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends a request of each route as each kind of caller. */
@@ -116,18 +120,43 @@ class RouteAccessTest {
     private static final List<String> CALLERS =
             List.of("anonymous", "read", "own", "other", "operate", "eureka", "admin");
 
+    private static final Map<String, String> ROLES = Map.of(
+            "read",
+            "read",
+            "own",
+            "register=CART,ORD*S",
+            "other",
+            "register=PAYMENT,ORDER",
+            "operate",
+            "operate",
+            "eureka",
+            "eureka",
+            "admin",
+            "admin");
+
     /** What each of the {@link #CALLERS} gets. "ok" stands for the answer of a node without access file. */
     private static final Map<String, String> ANSWERS = Map.of(
-            "anyone", "ok ok ok ok ok ok ok",
-            "read", "401 ok ok ok ok ok ok",
-            "login", "401 200 200 200 200 200 200",
-            "register", "401 403 ok 403 ok 403 ok",
-            "renewals", "401 403 ok ok ok 403 ok",
-            "operate", "401 403 403 403 ok 403 ok",
-            "eureka", "401 403 403 403 403 ok 403",
-            "admin", "401 403 403 403 403 403 ok",
+            "anyone",
+            "ok ok ok ok ok ok ok",
+            "read",
+            "401 ok ok ok ok ok ok",
+            "login",
+            "401 200 200 200 200 200 200",
+            "login by proof",
+            "401 400 400 400 400 400 400",
+            "register",
+            "401 403 ok 403 ok 403 ok",
+            "renewals",
+            "401 403 ok ok ok 403 ok",
+            "operate",
+            "401 403 403 403 ok 403 ok",
+            "eureka",
+            "401 403 403 403 403 ok 403",
+            "admin",
+            "401 403 403 403 403 403 ok",
             // These routes ask for the cluster secret instead.
-            "peer", "ok ok ok ok ok ok ok");
+            "peer",
+            "ok ok ok ok ok ok ok");
 
     private static AccessList access;
 
@@ -171,26 +200,18 @@ class RouteAccessTest {
                     : InstanceBody.of(LocalNode.instance("ORDERS", "o-1")).json();
         }
 
-        int status(LocalNode node, String method, String caller, String header) {
+        RawRequest raw(String method, String header) {
             boolean hasBody = route.matches("POST .*(\\{app}|/batch|/renewals)|PUT /api/v1/instances/\\{app}/\\{id}");
             return RawRequest.json(method, target(), hasBody ? body() : "")
                     .header("Accept", "application/json")
-                    .header(caller.equals("anonymous") ? "X-None" : "Authorization", AccessList.basic(caller))
-                    .header(header, "true")
-                    .sendTo(node)
-                    .status();
+                    .header(header, "true");
         }
     }
 
     @BeforeAll
     static void writeAccessFile(@TempDir Path folder) {
-        access = new AccessList(folder)
-                .add("read", "read")
-                .add("own", "register=CART,ORD*S")
-                .add("other", "register=PAYMENT,ORDER")
-                .add("operate", "operate")
-                .add("eureka", "eureka")
-                .add("admin", "admin");
+        access = new AccessList(folder);
+        ROLES.forEach(access::add);
         shared = access.node();
     }
 
@@ -231,10 +252,45 @@ class RouteAccessTest {
         }
     }
 
+    /** The strong role in another namespace must change no answer. */
+    @ParameterizedTest
+    @EnumSource
+    void each_kind_of_proof_has_the_rights_of_a_password(TestProofs.Kind proof, @TempDir Path folder) throws Exception {
+        try (TestProofs proofs = new TestProofs(folder)) {
+            ROLES.forEach((name, role) -> proofs.permit(name, role).permit(name, "operate@elsewhere"));
+            try (LocalNode secured = proofs.node().start();
+                    LocalNode open = new LocalNode()) {
+                Map<String, Function<RawRequest, HttpAnswer>> clients = new HashMap<>();
+                for (String name : ROLES.keySet()) {
+                    clients.put(name, proofs.client(secured, proof, name));
+                }
+                for (Request request : REQUESTS) {
+                    String kind = request.kind.equals("login") ? "login by proof" : request.kind;
+                    assertAnswers(secured, open, request.raw(request.method(), "X-None"), kind, clients);
+                }
+                assertThat(secured.plainRenewals()).isPositive().isEqualTo(open.plainRenewals());
+            }
+        }
+    }
+
     private static void assertAnswers(
             LocalNode secured, LocalNode open, Request request, String method, String header, String kind) {
+        Map<String, Function<RawRequest, HttpAnswer>> clients = new HashMap<>();
+        for (String name : ROLES.keySet()) {
+            clients.put(name, raw -> raw.header("Authorization", AccessList.basic(name))
+                    .sendTo(secured));
+        }
+        assertAnswers(secured, open, request.raw(method, header), kind, clients);
+    }
+
+    private static void assertAnswers(
+            LocalNode secured,
+            LocalNode open,
+            RawRequest request,
+            String kind,
+            Map<String, Function<RawRequest, HttpAnswer>> clients) {
         String[] answers = ANSWERS.getOrDefault(kind, "").split(" ", -1);
-        boolean isRead = request.method().equals("GET");
+        boolean isRead = request.toString().matches("(?s)(GET|HEAD) .*");
         int ok = 0;
         for (int i = 0; i < CALLERS.size(); i++) {
             String caller = CALLERS.get(i);
@@ -245,11 +301,13 @@ class RouteAccessTest {
             boolean isAllowed = answers[i].equals("ok");
             // Both nodes get each allowed change. A read changes nothing, so one answer serves for all callers.
             if (isAllowed && (ok == 0 || !isRead)) {
-                ok = request.status(open, method, caller, header);
+                ok = request.sendTo(open).status();
             }
             long renewals = secured.renewals();
-            assertThat(request.status(secured, method, caller, header))
-                    .as("%s %s as %s", method, request, caller)
+            assertThat(clients.getOrDefault(caller, raw -> raw.sendTo(secured))
+                            .apply(request)
+                            .status())
+                    .as("%s as %s", request, caller)
                     .isEqualTo(isAllowed ? ok : Integer.parseInt(answers[i]));
             if (!isAllowed) {
                 assertThat(secured.renewals()).isEqualTo(renewals);

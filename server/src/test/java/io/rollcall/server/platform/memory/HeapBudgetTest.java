@@ -39,11 +39,11 @@ class HeapBudgetTest {
         assertThat(budget.capacity(Share.COPIES)).isLessThan(MIB);
     }
 
-    /** Copies and callers have no guaranteed part, so that a node without them loses no room. */
+    /** Copies, tokens and callers have no guaranteed part, so that a node without them loses no room. */
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"COPIES", "CALLERS"})
+            names = {"COPIES", "TOKENS", "CALLERS"})
     void a_share_has_room_when_all_others_have_taken_too_much(Share share) {
         for (Share other : Share.values()) {
             budget.take(other, other == share ? 0 : budget.limitBytes());

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -14,6 +15,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.rollcall.server.protocol.nacos.grpc.Payload;
 import io.rollcall.testkit.Eventually;
@@ -36,6 +38,9 @@ public final class GrpcClient implements AutoCloseable {
     String app = "unknown";
     String namespace = "";
 
+    /** Sent with each call. */
+    final Metadata headers = new Metadata();
+
     private final ManagedChannel channel;
     private final BlockingQueue<Payload> received = new LinkedBlockingQueue<>();
     private @Nullable StreamObserver<byte[]> stream;
@@ -44,6 +49,7 @@ public final class GrpcClient implements AutoCloseable {
     public GrpcClient(int nacosPort, @Nullable SslContext tls) {
         NettyChannelBuilder builder = NettyChannelBuilder.forAddress(Ports.loopback(nacosPort + 1_000))
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Eventually.PATIENCE.toMillis())
+                .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
                 .directExecutor()
                 .disableRetry();
         channel = (tls == null ? builder.usePlaintext() : builder.sslContext(tls)).build();

@@ -10,7 +10,7 @@ public interface TokenVerifier {
     sealed interface Result {}
 
     /** The check decides on each use, also the first, whether the token has expired or has lost its key */
-    record Verified(Proof proof, Standing.Check check) implements Result {}
+    record Verified(Proof proof, ProofStanding.Check check) implements Result {}
 
     record Invalid(String cause) implements Result {}
 

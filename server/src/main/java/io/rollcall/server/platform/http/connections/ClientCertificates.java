@@ -4,7 +4,7 @@ import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.server.platform.access.ProofLogins;
 import io.rollcall.server.platform.access.proof.Proof;
-import io.rollcall.server.platform.access.proof.Standing;
+import io.rollcall.server.platform.access.proof.ProofStanding;
 import java.net.URI;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateException;
@@ -104,8 +104,8 @@ public final class ClientCertificates {
 
     private ProofLogins.Held proof(X509Certificate[] chain) {
         ChainCheck check = new ChainCheck(chain);
-        Standing first = check.trust.standing;
-        if (first instanceof Standing.Invalid invalid) {
+        ProofStanding first = check.trust.standing;
+        if (first instanceof ProofStanding.Invalid invalid) {
             return refused(invalid);
         }
         try {
@@ -115,7 +115,7 @@ public final class ClientCertificates {
         }
     }
 
-    private static ProofLogins.Held refused(Standing.Invalid why) {
+    private static ProofLogins.Held refused(ProofStanding.Invalid why) {
         return new ProofLogins.Held(new Proof(Proof.CERTIFICATE, "", Map.of(), Instant.EPOCH), now -> why);
     }
 
@@ -138,17 +138,17 @@ public final class ClientCertificates {
                 .toList();
     }
 
-    private static Standing.Invalid invalid(X509Certificate[] chain, String problem) {
-        return new Standing.Invalid("the client certificate '"
+    private static ProofStanding.Invalid invalid(X509Certificate[] chain, String problem) {
+        return new ProofStanding.Invalid("the client certificate '"
                 + Excerpt.of(chain[0].getSubjectX500Principal().getName(), LONGEST_NAME) + "' from '"
                 + Excerpt.of(chain[0].getIssuerX500Principal().getName(), LONGEST_NAME) + "' " + problem);
     }
 
     /** The result of checking a chain against one version of the CAs. */
-    private record Trust(X509TrustManager version, Standing standing) {}
+    private record Trust(X509TrustManager version, ProofStanding standing) {}
 
     /** Checks the signatures again only after the CAs have changed. */
-    private final class ChainCheck implements Standing.Check {
+    private final class ChainCheck implements ProofStanding.Check {
         private final X509Certificate[] chain;
         private final Instant end;
         private volatile Trust trust;
@@ -163,7 +163,7 @@ public final class ClientCertificates {
         }
 
         @Override
-        public Standing at(Instant now) {
+        public ProofStanding at(Instant now) {
             if (now.isAfter(end)) {
                 return expired();
             }
@@ -175,7 +175,7 @@ public final class ClientCertificates {
             return known.standing;
         }
 
-        private Standing expired() {
+        private ProofStanding expired() {
             return invalid(chain, "expired at " + end);
         }
 
@@ -184,7 +184,7 @@ public final class ClientCertificates {
             try {
                 chain[0].checkValidity();
                 version.checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
-                return new Trust(version, Standing.Valid.FULLY);
+                return new Trust(version, ProofStanding.Valid.FULLY);
             } catch (CertificateExpiredException ended) {
                 return new Trust(version, expired());
             } catch (CertificateNotYetValidException early) {

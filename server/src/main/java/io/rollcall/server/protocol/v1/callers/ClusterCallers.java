@@ -74,7 +74,7 @@ final class ClusterCallers {
                 .toList();
         List<String> allGaps = new ArrayList<>(gaps);
         if (shown.size() < callers.size()) {
-            allGaps.add("Callers in namespaces that you may not read: " + (callers.size() - shown.size()) + ".");
+            allGaps.add("Callers in namespaces that you do not operate: " + (callers.size() - shown.size()) + ".");
         }
         Map<String, Integer> wholeList = new TreeMap<>();
         readers.forEach((protocol, all) -> wholeList.put(protocol, all.size()));

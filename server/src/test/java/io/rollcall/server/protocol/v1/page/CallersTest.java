@@ -201,7 +201,7 @@ class CallersTest {
             assertThat(node.get(CALLERS, "Authorization", AccessList.basic("alice"))
                             .text())
                     .doesNotContain("cart", "SHOP")
-                    .contains("Callers in namespaces that you may not read: 1.");
+                    .contains("Callers in namespaces that you do not operate: 1.");
         }
     }
 

@@ -1,0 +1,161 @@
+package io.rollcall.server.protocol.nacos;
+
+import static io.rollcall.server.protocol.nacos.GrpcClient.assertRefused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grpc.Metadata;
+import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
+import io.rollcall.server.platform.http.TestProofs;
+import io.rollcall.server.platform.memory.Share;
+import io.rollcall.testkit.HttpConnection;
+import io.rollcall.testkit.TestIdentity;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Certificates and JWTs at both ports. */
+class NacosProofsTest {
+    private static final String MOVE = "ConnectResetRequest";
+
+    @AutoClose
+    private final TestProofs proofs;
+
+    @AutoClose
+    private final NacosNode node;
+
+    NacosProofsTest(@TempDir Path folder) {
+        proofs = new TestProofs(folder).permit("{app}", "register={app}");
+        node = new NacosNode(proofs.node("nacos.port=0"));
+    }
+
+    private GrpcClient connect(TestIdentity holder) throws IOException {
+        return new GrpcClient(
+                        node.port(),
+                        GrpcSslContexts.forClient()
+                                .trustManager(proofs.nodes.certificate().toFile())
+                                .keyManager(
+                                        holder.certificate().toFile(),
+                                        holder.key().toFile())
+                                .build())
+                .setUp();
+    }
+
+    /** With the leeway, the token counts for 62 s. */
+    private String token(String name) {
+        return proofs.issuer.token(name, Duration.ofSeconds(2));
+    }
+
+    private GrpcClient registered() {
+        GrpcClient client = node.connect();
+        client.token = token("orders");
+        client.register("orders", 1, "");
+        return client;
+    }
+
+    @Test
+    void a_certificate_counts_unless_there_is_a_token_or_a_proxy() throws IOException {
+        long before = node.local.budget.used(Share.CONNECTIONS);
+        try (GrpcClient client = connect(proofs.workloads.issue("orders"))) {
+            client.register("orders", 1, "");
+            assertRefused(client.tryRegister("cart", 1, ""), 403, "'certificate:orders' may write ORDERS");
+            client.deregister("orders", 1, "");
+
+            client.token = "wrong";
+            assertRefused(client.tryRegister("orders", 1, ""), 403, "not known");
+            client.token = "";
+            client.headers.put(Metadata.Key.of("X-Forwarded-For", Metadata.ASCII_STRING_MARSHALLER), "10.0.0.1");
+            assertRefused(client.tryRegister("orders", 1, ""), 403, "needs a login");
+        }
+        node.awaitConnections(0);
+        assertThat(node.local.budget.used(Share.CONNECTIONS)).isEqualTo(before);
+    }
+
+    @Test
+    void the_http_port_takes_both_proofs_and_closes_after_an_invalid_certificate() throws Exception {
+        byte[] list = HttpConnection.get("/nacos/v1/ns/service/list");
+        node.get("/ns/service/list", "Authorization", "Bearer " + token("orders"))
+                .expect(200);
+        try (HttpConnection valid = new HttpConnection(node.port(), proofs.tls(proofs.workloads.issue("orders")));
+                HttpConnection foreign = new HttpConnection(node.port(), proofs.tls(proofs.nodes.issue("cart")))) {
+            valid.ask(list).expect(200);
+            assertThat(foreign.ask(list).expect(403).header("Connection")).isEqualTo("close");
+            assertThat(foreign.rest()).isEmpty();
+        }
+    }
+
+    @Test
+    void a_client_with_an_expired_certificate_is_asked_to_connect_again() throws IOException {
+        try (GrpcClient client = connect(proofs.workloads.issue("orders", "dns:host", -1))) {
+            assertRefused(client.tryRegister("orders", 1, ""), 403, "expired at");
+            node.pass(5, client);
+            client.next(MOVE);
+        }
+    }
+
+    @Test
+    void renewed_tokens_keep_the_connection() {
+        GrpcClient client = registered();
+        for (int i = 0; i < 6; i++) {
+            node.pass(30, client);
+            client.token = token("orders");
+            client.query("orders", "");
+        }
+        assertThat(client.unread()).doesNotContain(MOVE);
+        assertThat(node.ids("ORDERS")).hasSize(1);
+    }
+
+    @Test
+    void the_instances_of_an_idle_client_stay_while_it_moves_with_a_new_token() {
+        GrpcClient idle = registered();
+        node.pass(65, idle);
+        idle.next(MOVE);
+
+        node.disconnect(List.of(idle));
+        node.pass(15);
+        assertThat(node.ids("ORDERS")).hasSize(1);
+        node.pass(50, registered());
+        assertThat(node.ids("ORDERS")).hasSize(1);
+    }
+
+    @Test
+    void the_token_of_another_name_does_not_prolong_a_connection() {
+        GrpcClient client = registered();
+        client.token = proofs.issuer.token("cart", Duration.ofHours(1));
+        client.query("orders", "");
+
+        node.pass(90, client);
+        assertThat(client.roundTrip()).isTrue();
+        node.pass(5, client);
+        node.awaitConnections(0);
+        proofs.time.passUntil(() -> node.ids("ORDERS").isEmpty());
+    }
+
+    @Test
+    void a_new_line_keeps_the_connection_and_a_removed_one_ends_it() {
+        GrpcClient client = registered();
+        proofs.permit("orders", "read@dev");
+        node.pass(10, client);
+        assertThat(client.unread()).isEmpty();
+
+        proofs.access.remove("{app}");
+        node.pass(5);
+        node.awaitConnections(0);
+        node.pass(5);
+        assertThat(node.ids("ORDERS")).isEmpty();
+    }
+
+    @Test
+    void one_connection_keeps_few_identities() {
+        GrpcClient client = registered();
+        for (String name : List.of("a", "b", "c")) {
+            client.token = token(name);
+            client.query("orders", "");
+        }
+        client.token = token("d");
+        assertRefused(client.tryRegister("d", 1, ""), 403, "at most 4 identities");
+    }
+}
