@@ -145,7 +145,7 @@ public final class HttpPeerTransport implements PeerTransport {
     private PeerHttpClient.Post signed(Message message, OutgoingSession.Open open, long number) {
         PackedBody body = PackedBody.of(message.bytes);
         NodeId sender = self.get();
-        byte[] code = Proof.request(
+        byte[] code = PeerProof.request(
                 open.key(), open.challenge(), number, path(message.kind), sender, body.encoding(), body.bytes());
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("Content-Type", PeerHeaders.SMILE);
@@ -156,7 +156,8 @@ public final class HttpPeerTransport implements PeerTransport {
         headers.put("x-netflix-discovery-replication", "true");
         headers.put(PeerHeaders.NODE, sender.toString());
         headers.put(
-                PeerHeaders.AUTHORIZATION, PeerHeaders.credentials(open.id(), Long.toString(number), Proof.text(code)));
+                PeerHeaders.AUTHORIZATION,
+                PeerHeaders.credentials(open.id(), Long.toString(number), PeerProof.text(code)));
         return new PeerHttpClient.Post(headers, body.bytes());
     }
 
@@ -167,8 +168,8 @@ public final class HttpPeerTransport implements PeerTransport {
         PeerHttpClient.Answer answer = (PeerHttpClient.Answer) result;
         PackedBody body = answer.body();
         byte[] code =
-                Proof.answer(open.key(), open.challenge(), number, answer.status(), body.encoding(), body.bytes());
-        boolean signed = Proof.matches(answer.header(PeerHeaders.AUTHENTICATION_INFO), code);
+                PeerProof.answer(open.key(), open.challenge(), number, answer.status(), body.encoding(), body.bytes());
+        boolean signed = PeerProof.matches(answer.header(PeerHeaders.AUTHENTICATION_INFO), code);
         if (answer.status() != 200) {
             return PeerErrors.reply(answer, signed ? PeerErrors.excerpt(body.bytes()) : "");
         }

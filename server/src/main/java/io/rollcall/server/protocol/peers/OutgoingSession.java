@@ -91,12 +91,12 @@ final class OutgoingSession {
     private void sayHello() {
         byte[] signing = secret.toSignWith();
         NodeId sender = self.get();
-        String nonce = Proof.nonce(random);
+        String nonce = PeerProof.nonce(random);
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put(PeerHeaders.NODE, sender.toString());
         headers.put(
                 PeerHeaders.AUTHORIZATION,
-                PeerHeaders.credentials(nonce, Proof.text(Proof.hello(signing, sender, nonce))));
+                PeerHeaders.credentials(nonce, PeerProof.text(PeerProof.hello(signing, sender, nonce))));
         http.send(
                 hello,
                 () -> new PeerHttpClient.Post(headers, new byte[0]),
@@ -115,13 +115,14 @@ final class OutgoingSession {
         }
         String given = answer.header(PeerHeaders.AUTHENTICATION_INFO);
         String[] parts = given == null || given.length() > 200 ? new String[0] : given.split("\\.", -1);
-        if (parts.length != 3 || !Proof.matches(parts[2], Proof.welcome(signing, sender, nonce, parts[0], parts[1]))) {
+        if (parts.length != 3
+                || !PeerProof.matches(parts[2], PeerProof.welcome(signing, sender, nonce, parts[0], parts[1]))) {
             return new Closed(PeerErrors.NOT_A_PEER);
         }
         if (answer.header(PeerHeaders.VALUES) == null) {
             return new Closed(OLDER_RELEASE);
         }
-        byte[] key = Proof.sessionKey(signing, sender, nonce, parts[0], parts[1]);
+        byte[] key = PeerProof.sessionKey(signing, sender, nonce, parts[0], parts[1]);
         return new Open(parts[0], parts[1], key, new AtomicLong(), answer.header(PeerHeaders.RELEASE) != null);
     }
 

@@ -56,7 +56,7 @@ public final class PeerGate {
         }
 
         public String sign(int status, String encoding, byte[] body) {
-            return Proof.text(Proof.answer(session.key(), session.challenge(), number, status, encoding, body));
+            return PeerProof.text(PeerProof.answer(session.key(), session.challenge(), number, status, encoding, body));
         }
     }
 
@@ -96,7 +96,7 @@ public final class PeerGate {
         }
         String nonce = parts[0];
         for (byte[] known : secret.all()) {
-            if (Proof.matches(parts[1], Proof.hello(known, peer, nonce))) {
+            if (PeerProof.matches(parts[1], PeerProof.hello(known, peer, nonce))) {
                 return welcome(known, peer, nonce);
             }
         }
@@ -111,13 +111,13 @@ public final class PeerGate {
         if (!allowsHello()) {
             return refuse(PeerRefusal.TOO_MANY_HELLOS);
         }
-        String id = Proof.nonce(random);
-        String challenge = Proof.nonce(random);
-        byte[] key = Proof.sessionKey(known, peer, nonce, id, challenge);
+        String id = PeerProof.nonce(random);
+        String challenge = PeerProof.nonce(random);
+        byte[] key = PeerProof.sessionKey(known, peer, nonce, id, challenge);
         sessions.add(new Session(id, peer, nonce, challenge, key, new NumberWindow()), nanos.getAsLong());
         opened.increment();
         return new Welcome(
-                String.join(".", id, challenge, Proof.text(Proof.welcome(known, peer, nonce, id, challenge))));
+                String.join(".", id, challenge, PeerProof.text(PeerProof.welcome(known, peer, nonce, id, challenge))));
     }
 
     /** Only correctly signed hellos count, so that strangers cannot use up the allowance of peers. */
@@ -148,8 +148,8 @@ public final class PeerGate {
         }
 
         String encoding = head.encoding == null ? "" : head.encoding;
-        byte[] code = Proof.request(session.key(), session.challenge(), number, head.path, sender, encoding, body);
-        if (!Proof.matches(parts[2], code)
+        byte[] code = PeerProof.request(session.key(), session.challenge(), number, head.path, sender, encoding, body);
+        if (!PeerProof.matches(parts[2], code)
                 || !sender.name().equals(session.peer().name())) {
             return refuse(PeerRefusal.SIGNATURE);
         }

@@ -25,22 +25,22 @@ class LegibleAnswersTest {
             HttpAnswer hello = post(
                     receiver,
                     PeerHeaders.HELLO,
-                    PeerHeaders.credentials("n1", Proof.text(Proof.hello(utf8(Sender.SECRET), ASKING, "n1"))),
+                    PeerHeaders.credentials("n1", PeerProof.text(PeerProof.hello(utf8(Sender.SECRET), ASKING, "n1"))),
                     new byte[0]);
             String[] session = header(hello).split("\\.", -1);
-            byte[] key = Proof.sessionKey(utf8(Sender.SECRET), ASKING, "n1", session[0], session[1]);
+            byte[] key = PeerProof.sessionKey(utf8(Sender.SECRET), ASKING, "n1", session[0], session[1]);
             byte[] question = PeerCodec.encode(ASKING, new PeerRequest.Digest(new DigestKey(1, 2), 41));
-            byte[] code = Proof.request(key, session[1], 1, PATH, ASKING, "", question);
+            byte[] code = PeerProof.request(key, session[1], 1, PATH, ASKING, "", question);
 
             HttpAnswer answer =
-                    post(receiver, PATH, PeerHeaders.credentials(session[0], "1", Proof.text(code)), question);
+                    post(receiver, PATH, PeerHeaders.credentials(session[0], "1", PeerProof.text(code)), question);
 
             answer.expect(200);
             assertThat(answer.header("Content-Type")).isEqualTo("application/json");
             JsonNode json = answer.json();
             assertThat(json.toString()).contains("\"2a\"").contains("\"b@1\"");
-            byte[] expected = Proof.answer(key, session[1], 1, 200, "", answer.body());
-            assertThat(Proof.matches(header(answer), expected)).isTrue();
+            byte[] expected = PeerProof.answer(key, session[1], 1, 200, "", answer.body());
+            assertThat(PeerProof.matches(header(answer), expected)).isTrue();
         }
     }
 

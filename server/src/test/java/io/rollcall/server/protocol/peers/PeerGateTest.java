@@ -38,7 +38,9 @@ class PeerGateTest {
     }
 
     private static PeerGate.Head helloUnder(String secret, String nonce) {
-        return head(PeerHeaders.HELLO, PeerHeaders.credentials(nonce, Proof.text(Proof.hello(utf8(secret), B, nonce))));
+        return head(
+                PeerHeaders.HELLO,
+                PeerHeaders.credentials(nonce, PeerProof.text(PeerProof.hello(utf8(secret), B, nonce))));
     }
 
     private String[] welcomed(String secret, String nonce) {
@@ -49,12 +51,13 @@ class PeerGateTest {
 
     private Session open(String nonce) {
         String[] welcome = welcomed(SECRET, nonce);
-        return new Session(welcome[0], welcome[1], Proof.sessionKey(utf8(SECRET), B, nonce, welcome[0], welcome[1]));
+        return new Session(
+                welcome[0], welcome[1], PeerProof.sessionKey(utf8(SECRET), B, nonce, welcome[0], welcome[1]));
     }
 
     private static PeerGate.Head request(Session session, long number, byte[] body) {
-        byte[] code = Proof.request(session.key, session.challenge, number, BATCH, B, "", body);
-        return head(BATCH, PeerHeaders.credentials(session.id, Long.toString(number), Proof.text(code)));
+        byte[] code = PeerProof.request(session.key, session.challenge, number, BATCH, B, "", body);
+        return head(BATCH, PeerHeaders.credentials(session.id, Long.toString(number), PeerProof.text(code)));
     }
 
     private void assertRefused(PeerRefusal why, PeerGate.@Nullable Verdict verdict) {
@@ -79,11 +82,11 @@ class PeerGateTest {
     void only_a_node_with_the_secret_can_answer_a_hello() {
         String[] welcome = welcomed(SECRET, "n1");
 
-        assertThat(Proof.matches(welcome[2], Proof.welcome(utf8(SECRET), B, "n1", welcome[0], welcome[1])))
+        assertThat(PeerProof.matches(welcome[2], PeerProof.welcome(utf8(SECRET), B, "n1", welcome[0], welcome[1])))
                 .isTrue();
-        assertThat(Proof.matches(welcome[2], Proof.welcome(utf8(OTHER), B, "n1", welcome[0], welcome[1])))
+        assertThat(PeerProof.matches(welcome[2], PeerProof.welcome(utf8(OTHER), B, "n1", welcome[0], welcome[1])))
                 .isFalse();
-        assertThat(Proof.matches(welcome[2], Proof.welcome(utf8(SECRET), B, "n2", welcome[0], welcome[1])))
+        assertThat(PeerProof.matches(welcome[2], PeerProof.welcome(utf8(SECRET), B, "n2", welcome[0], welcome[1])))
                 .as("the welcome to another hello")
                 .isFalse();
     }
@@ -100,9 +103,9 @@ class PeerGateTest {
         for (String secret : List.of(SECRET, OTHER)) {
             PeerGate.Verdict verdict = both.hello(helloUnder(secret, "for" + secret.length()));
             String[] welcome = ((PeerGate.Welcome) verdict).credentials().split("\\.", -1);
-            assertThat(Proof.matches(
+            assertThat(PeerProof.matches(
                             welcome[2],
-                            Proof.welcome(utf8(secret), B, "for" + secret.length(), welcome[0], welcome[1])))
+                            PeerProof.welcome(utf8(secret), B, "for" + secret.length(), welcome[0], welcome[1])))
                     .isTrue();
         }
     }
@@ -249,8 +252,8 @@ class PeerGateTest {
     void a_node_may_take_a_new_incarnation_within_its_session() {
         Session session = open("n1");
         NodeId risen = new NodeId("b", 99);
-        byte[] code = Proof.request(session.key, session.challenge, 1, BATCH, risen, "", BODY);
-        String credentials = PeerHeaders.credentials(session.id, "1", Proof.text(code));
+        byte[] code = PeerProof.request(session.key, session.challenge, 1, BATCH, risen, "", BODY);
+        String credentials = PeerHeaders.credentials(session.id, "1", PeerProof.text(code));
 
         assertThat(gate.authenticate(head(BATCH, credentials, risen.toString()), BODY))
                 .isInstanceOf(PeerGate.Passed.class);
@@ -263,15 +266,15 @@ class PeerGateTest {
         byte[] said = utf8("answer");
         String code = passed.sign(200, "", said);
 
-        assertThat(Proof.matches(code, Proof.answer(session.key, session.challenge, 7, 200, "", said)))
+        assertThat(PeerProof.matches(code, PeerProof.answer(session.key, session.challenge, 7, 200, "", said)))
                 .isTrue();
         assertThat(List.of(
-                        Proof.answer(session.key, session.challenge, 8, 200, "", said),
-                        Proof.answer(session.key, session.challenge, 7, 500, "", said),
-                        Proof.answer(session.key, session.challenge, 7, 200, "gzip", said),
-                        Proof.answer(session.key, session.challenge, 7, 200, "", BODY)))
-                .noneMatch(other -> Proof.matches(code, other));
-        assertThat(Proof.matches(code, Proof.request(session.key, session.challenge, 7, BATCH, B, "", said)))
+                        PeerProof.answer(session.key, session.challenge, 8, 200, "", said),
+                        PeerProof.answer(session.key, session.challenge, 7, 500, "", said),
+                        PeerProof.answer(session.key, session.challenge, 7, 200, "gzip", said),
+                        PeerProof.answer(session.key, session.challenge, 7, 200, "", BODY)))
+                .noneMatch(other -> PeerProof.matches(code, other));
+        assertThat(PeerProof.matches(code, PeerProof.request(session.key, session.challenge, 7, BATCH, B, "", said)))
                 .as("a request is no answer")
                 .isFalse();
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Authentication codes that prove knowledge of the cluster's secret. Each is an HMAC over all parts of a message with
  * their lengths. It begins with its purpose, so that no code is valid for another one.
  */
-final class Proof {
+final class PeerProof {
     private static final int NONCE_BYTES = 16;
 
     private static final Base64.Encoder TEXT = Base64.getUrlEncoder().withoutPadding();
@@ -25,14 +25,14 @@ final class Proof {
     private static final String HMAC = "HmacSHA256";
 
     /** The look-up of an algorithm costs more than the code of a short message. */
-    private static final ThreadLocal<Mac> MACS = ThreadLocal.withInitial(Proof::newMac);
+    private static final ThreadLocal<Mac> MACS = ThreadLocal.withInitial(PeerProof::newMac);
 
     private static final ThreadLocal<MessageDigest> DIGESTS = ThreadLocal.withInitial(Sha256::newDigest);
 
     private final byte[] key;
     private final ByteArrayOutputStream parts = new ByteArrayOutputStream(256);
 
-    private Proof(byte[] key, String purpose) {
+    private PeerProof(byte[] key, String purpose) {
         this.key = key;
         with(purpose);
     }
@@ -46,7 +46,7 @@ final class Proof {
     }
 
     static byte[] hello(byte[] secret, NodeId sender, String nonce) {
-        return new Proof(secret, "rollcall hello").with(sender).with(nonce).end();
+        return new PeerProof(secret, "rollcall hello").with(sender).with(nonce).end();
     }
 
     /** Proves that the receiver of the hello knows the secret, and answers this hello. */
@@ -61,7 +61,7 @@ final class Proof {
 
     private static byte[] session(
             String purpose, byte[] secret, NodeId sender, String nonce, String session, String challenge) {
-        return new Proof(secret, purpose)
+        return new PeerProof(secret, purpose)
                 .with(sender)
                 .with(nonce)
                 .with(session)
@@ -71,7 +71,7 @@ final class Proof {
 
     static byte[] request(
             byte[] key, String challenge, long number, String path, NodeId sender, String encoding, byte[] body) {
-        return new Proof(key, "rollcall request")
+        return new PeerProof(key, "rollcall request")
                 .with(challenge)
                 .with(number)
                 .with("POST")
@@ -83,7 +83,7 @@ final class Proof {
     }
 
     static byte[] answer(byte[] key, String challenge, long number, int status, String encoding, byte[] body) {
-        return new Proof(key, "rollcall answer")
+        return new PeerProof(key, "rollcall answer")
                 .with(challenge)
                 .with(number)
                 .with(status)
@@ -92,21 +92,21 @@ final class Proof {
                 .end();
     }
 
-    private Proof with(byte[] part) {
+    private PeerProof with(byte[] part) {
         parts.writeBytes(ByteBuffer.allocate(4).putInt(part.length).array());
         parts.writeBytes(part);
         return this;
     }
 
-    private Proof with(String part) {
+    private PeerProof with(String part) {
         return with(part.getBytes(StandardCharsets.UTF_8));
     }
 
-    private Proof with(long part) {
+    private PeerProof with(long part) {
         return with(ByteBuffer.allocate(8).putLong(part).array());
     }
 
-    private Proof with(NodeId node) {
+    private PeerProof with(NodeId node) {
         return with(node.name()).with(node.incarnation());
     }
 
