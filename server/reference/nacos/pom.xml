@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
   The real Nacos clients, which the system tests start in processes of their own: the class path of a Spring Cloud
-  Alibaba application with the client 3.0.3, the jars that replace that client by older ones, and Dubbo.
+  Alibaba application with the client 3.0.3, the jars that replace that client by other versions, and Dubbo.
 
   Like the module above it, it has its own parent and no code, so that none of its jars reaches Rollcall or its other tests.
 -->
@@ -22,6 +22,7 @@
     <spring.alibaba.version>2025.0.0.0</spring.alibaba.version>
     <nacos1.version>1.4.8</nacos1.version>
     <nacos2.version>2.5.1</nacos2.version>
+    <nacos3.version>3.2.1</nacos3.version>
   </properties>
 
   <dependencyManagement>
@@ -145,7 +146,7 @@
             </configuration>
           </execution>
           <execution>
-            <id>older-clients</id>
+            <id>other-clients</id>
             <phase>package</phase>
             <goals>
               <goal>copy</goal>
@@ -187,6 +188,26 @@
                   <groupId>com.alibaba.nacos</groupId>
                   <artifactId>nacos-encryption-plugin</artifactId>
                   <version>${nacos2.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.alibaba.nacos</groupId>
+                  <artifactId>nacos-client</artifactId>
+                  <version>${nacos3.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.alibaba.nacos</groupId>
+                  <artifactId>nacos-client-basic</artifactId>
+                  <version>${nacos3.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.alibaba.nacos</groupId>
+                  <artifactId>nacos-auth-plugin</artifactId>
+                  <version>${nacos3.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.alibaba.nacos</groupId>
+                  <artifactId>nacos-encryption-plugin</artifactId>
+                  <version>${nacos3.version}</version>
                 </artifactItem>
               </artifactItems>
             </configuration>
