@@ -1,27 +1,21 @@
 package io.rollcall.benchmarks.load;
 
+import io.rollcall.benchmarks.Disk;
 import io.rollcall.benchmarks.Figures;
 import io.rollcall.benchmarks.Jvm;
 import io.rollcall.benchmarks.Server;
 import io.rollcall.benchmarks.Spread;
 import io.rollcall.benchmarks.Turns;
-import io.rollcall.server.platform.access.AccessFile;
-import io.rollcall.server.platform.access.GeneratedSecret;
-import io.rollcall.server.platform.access.Identity;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
-import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Stream;
 
 /**
  * Compares Rollcall with a {@link BareServer}. Each runs in its own process, and all get the same requests in turns.
@@ -76,34 +70,64 @@ final class Comparison implements AutoCloseable {
         }
     }
 
-    /** Compares a node without an access file with one that checks the credentials of each request. */
+    /** Compares a password with no login, and a token and a certificate each with a password on the same transport. */
     void ofCredentials() throws IOException, InterruptedException {
-        String secret = GeneratedSecret.generate(new SplittableRandom(1));
-        Path file = Files.createTempFile("access", "");
-        // The node reads it until it ends.
-        file.toFile().deleteOnExit();
-        AccessFile.EMPTY
-                .with(new AccessFile.Entry(
-                        Identity.parse("clients", "register=ORDERS-SERVICE-*"), GeneratedSecret.of(secret)))
-                .write(file);
-        rollcall("without", settings.jvm());
-        // Anonymous callers are admitted, so that the instances can be registered as at the other node.
-        rollcall("with", settings.jvm(), "--access.file", file.toString(), "--access.anonymous", "all");
+        Path folder = Files.createTempDirectory("logins");
+        try {
+            ofCredentials(new FleetLogins(folder));
+        } finally {
+            // The nodes read these files until they end.
+            close();
+            Disk.remove(folder);
+        }
+    }
+
+    private void ofCredentials(FleetLogins logins) throws IOException, InterruptedException {
         LoadRequest[] renewals = LoadRequest.renewals(settings.fleet());
-        String credentials =
-                Base64.getEncoder().encodeToString(("clients:" + secret).getBytes(StandardCharsets.US_ASCII));
-        LoadRequest[] known = Stream.of(renewals)
-                .map(renewal -> renewal.withHeader("Authorization: Basic " + credentials))
-                .toArray(LoadRequest[]::new);
-        List<List<Pressure.Cost>> costs = measure(
-                List.of(new Way(servers.get(0), Load.inTurns(renewals)), new Way(servers.get(1), Load.inTurns(known))));
+        LoadRequest[] passwords = logins.withPassword(renewals);
+        LoadRequest[] tokens = logins.renewalsWithTokens(settings.fleet());
+        Server open = ready();
+        Server plain = ready(logins.tokenNode());
+        Server tls = ready(logins.certificateNode());
+        for (Server server : servers) {
+            Load.send(
+                    server.port(),
+                    settings.connections(),
+                    logins.withPassword(LoadRequest.registrations(settings.fleet())));
+        }
+        // A node verifies the signature of a token only once.
+        Load.send(plain.port(), settings.connections(), tokens);
+        List<List<Pressure.Cost>> costs = measure(List.of(
+                new Way(open, Protocol.HTTP, Load.inTurns(renewals)),
+                new Way(plain, Protocol.HTTP, Load.inTurns(passwords)),
+                new Way(plain, Protocol.HTTP, Load.inTurns(tokens)),
+                new Way(tls, logins.https(), Load.inTurns(passwords)),
+                new Way(tls, logins.httpsWithCertificate(), Load.inTurns(renewals))));
         Figures.say(
-                "%d instances, %d connections; %s; medians (ranges)%n",
+                "%d instances, %d connections; %s; medians (ranges)",
                 settings.fleet().size(), settings.connections(), conditions());
-        Figures.say("| renewals | without credentials | with credentials | ratio |");
+        table("renewals over http | no login | password", costs.subList(0, 2));
+        table("renewals over http | password | token", costs.subList(1, 3));
+        table("renewals over https | password | certificate", costs.subList(3, 5));
+    }
+
+    private Server ready(String... more) throws IOException {
+        Server server = Server.rollcall(
+                "Rollcall",
+                Ports.free(),
+                settings.server(),
+                settings.jvm(),
+                ProcessBuilder.Redirect.INHERIT,
+                List.of(more));
+        servers.add(server);
+        return server.awaitAnswer("/health/ready");
+    }
+
+    private static void table(String headings, List<List<Pressure.Cost>> pair) {
+        Figures.say("%n| %s | ratio |", headings);
         Figures.say("|---|---|---|---|");
-        compare("CPU µs a request", costs, Pressure.Cost::cpuMicros);
-        compare("requests/s", costs, Pressure.Cost::perSecond);
+        compare("CPU µs a request", pair, Pressure.Cost::cpuMicros);
+        compare("requests/s", pair, Pressure.Cost::perSecond);
     }
 
     /** Compares two builds with the same kind of requests, to see what a change costs. */
@@ -160,12 +184,12 @@ final class Comparison implements AutoCloseable {
     }
 
     /** A server with its requests, which continue in the next window where they stopped. */
-    private record Way(Server server, Supplier<LoadRequest> requests) {}
+    private record Way(Server server, Protocol protocol, Supplier<LoadRequest> requests) {}
 
     /** Sends the same requests to each server. */
     private List<List<Pressure.Cost>> measure(LoadRequest... requests) throws IOException, InterruptedException {
         return measure(servers.stream()
-                .map(server -> new Way(server, Load.inTurns(requests)))
+                .map(server -> new Way(server, Protocol.HTTP, Load.inTurns(requests)))
                 .toList());
     }
 
@@ -178,6 +202,7 @@ final class Comparison implements AutoCloseable {
                         2 * rounds,
                         (way, round) -> Pressure.closed(
                                 way.server,
+                                way.protocol,
                                 settings.connections(),
                                 way.requests,
                                 round < rounds ? time.dividedBy(2) : time))
@@ -220,5 +245,6 @@ final class Comparison implements AutoCloseable {
     @Override
     public void close() {
         servers.forEach(Server::close);
+        servers.clear();
     }
 }

@@ -2,8 +2,11 @@ package io.rollcall.benchmarks.load;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ByteChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
 
 /** HTTP/1.1. Reads only the status and the length of an answer, and then skips its body. */
 final class HttpExchange extends Exchange {
@@ -12,6 +15,7 @@ final class HttpExchange extends Exchange {
     private static final byte[] LENGTH = "content-length:".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] CHUNKED = "transfer-encoding: chunked".getBytes(StandardCharsets.US_ASCII);
 
+    private final ByteChannel wire;
     private final ByteBuffer in = ByteBuffer.allocateDirect(256 * 1_024);
     private ByteBuffer out = ByteBuffer.allocate(0);
     private long bodyLeft = -1;
@@ -21,8 +25,9 @@ final class HttpExchange extends Exchange {
     private final Chunks chunks = new Chunks();
     private int status;
 
-    HttpExchange(int port) throws IOException {
+    HttpExchange(int port, Optional<SSLContext> tls) throws IOException {
         super(port);
+        wire = tls.isPresent() ? new TlsChannel(channel, tls.get()) : channel;
     }
 
     @Override
@@ -34,7 +39,7 @@ final class HttpExchange extends Exchange {
     }
 
     private void write() throws IOException {
-        channel.write(out);
+        wire.write(out);
         key().interestOps(out.hasRemaining() ? SelectionKey.OP_READ | SelectionKey.OP_WRITE : SelectionKey.OP_READ);
     }
 
@@ -45,7 +50,7 @@ final class HttpExchange extends Exchange {
             write();
         }
         while (ready.isReadable()) {
-            int read = channel.read(in);
+            int read = wire.read(in);
             if (read < 0) {
                 throw new IOException("the server closed the connection on " + request.name());
             }

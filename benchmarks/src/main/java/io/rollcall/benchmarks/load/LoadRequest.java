@@ -6,6 +6,7 @@ import io.rollcall.client.wire.EurekaJson;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -143,9 +144,13 @@ public record LoadRequest(String name, byte[] bytes, int expected, boolean count
 
     /** Renews each instance of a fleet, in a scattered order. */
     public static LoadRequest[] renewals(Fleet fleet) {
+        return scattered(fleet, LoadRequest::renew);
+    }
+
+    static LoadRequest[] scattered(Fleet fleet, Function<Instance, LoadRequest> renewal) {
         LoadRequest[] renewals = new LoadRequest[fleet.size()];
         for (int i = 0; i < renewals.length; i++) {
-            renewals[i] = renew(fleet.instance((int) (i * 7_919L % renewals.length)));
+            renewals[i] = renewal.apply(fleet.instance((int) (i * 7_919L % renewals.length)));
         }
         return renewals;
     }

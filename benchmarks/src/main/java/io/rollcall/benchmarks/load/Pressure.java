@@ -25,7 +25,12 @@ public final class Pressure {
     /** Runs a closed loop. */
     public static Cost closed(Server server, int connections, Supplier<LoadRequest> requests, Duration time)
             throws IOException {
-        try (Load load = new Load(server.port(), connections, requests)) {
+        return closed(server, Protocol.HTTP, connections, requests, time);
+    }
+
+    static Cost closed(Server server, Protocol protocol, int connections, Supplier<LoadRequest> requests, Duration time)
+            throws IOException {
+        try (Load load = new Load(List.of(server.port()), connections, protocol, requests)) {
             long before = server.cpuMillis();
             Load.Result result = load.throughput(time);
             return new Cost(result.perSecond(), (server.cpuMillis() - before) * 1_000.0 / result.requests());
