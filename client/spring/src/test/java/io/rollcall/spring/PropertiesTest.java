@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.rollcall.client.ClientSettings;
 import io.rollcall.client.LookUpScope;
 import io.rollcall.spring.eureka.EurekaSettings;
 import io.rollcall.spring.settings.Connection;
@@ -14,6 +15,7 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +50,21 @@ class PropertiesTest {
         assertThat(environment.getProperty("spring.cloud.loadbalancer.cache.enabled"))
                 .isEqualTo("false");
         assertThat(environment.getProperty("spring.cloud.loadbalancer.zone")).isNull();
+    }
+
+    @Test
+    void a_token_and_a_complete_certificate_reach_the_client() {
+        environment
+                .withProperty("spring.cloud.rollcall.servers", "https://registry/eureka/")
+                .withProperty("spring.cloud.rollcall.token-file", "/etc/shop/token")
+                .withProperty("spring.cloud.rollcall.key-file", "/etc/shop/tls.key");
+        assertThatThrownBy(() -> Connection.settings(properties()))
+                .hasMessageContaining("spring.cloud.rollcall.certificates-file");
+
+        environment.setProperty("spring.cloud.rollcall.certificates-file", "/etc/shop/tls.crt");
+        assertThat(Connection.settings(properties().withoutSecrets()).build().login())
+                .isEqualTo(new ClientSettings.Login(
+                        Path.of("/etc/shop/token"), Path.of("/etc/shop/tls.key"), Path.of("/etc/shop/tls.crt")));
     }
 
     private LookUpScope scope() {

@@ -19,6 +19,9 @@ public final class NacosPrograms {
     /** The version that Spring Cloud Alibaba brings. */
     public static final String NEWEST = "3.0.3";
 
+    /** A version that gets tokens from an OpenID provider. */
+    public static final String WITH_OIDC = "3.2.1";
+
     private static final Path BUILT = Path.of("reference", "nacos", "target");
     private static final String BUILD = "mvn -f server/reference/nacos package";
 
@@ -31,9 +34,9 @@ public final class NacosPrograms {
         if (version.equals(NEWEST)) {
             return all;
         }
-        try (Stream<Path> older = Files.list(Needs.file(BUILT.resolve("clients"), BUILD))) {
+        try (Stream<Path> others = Files.list(Needs.file(BUILT.resolve("clients"), BUILD))) {
             return Stream.concat(
-                            older.map(Path::toString).filter(jar -> jar.endsWith("-" + version + ".jar")),
+                            others.map(Path::toString).filter(jar -> jar.endsWith("-" + version + ".jar")),
                             Stream.of(all.split(File.pathSeparator, -1)).filter(jar -> !isPartOfNewest(Path.of(jar))))
                     .collect(Collectors.joining(File.pathSeparator));
         }
