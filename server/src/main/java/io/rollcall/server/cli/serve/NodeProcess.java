@@ -116,7 +116,7 @@ public final class NodeProcess {
             return "WARNING (--insecure): " + String.join("; ", gaps) + ".";
         }
         if (config.get(Keys.ACCESS_FILE).isPresent()) {
-            return "Every client needs a name and a password."
+            return "Every client needs a login."
                     + (config.isLoopback() ? " Only this machine can reach the node." : "");
         }
         String node =
