@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the sign-in of the page and of {@code rollcall login} against npm's {@code oidc-provider}. */
+@Tag("system")
 class SignInBrowserTest extends HeadlessBrowserTest {
     /** Has characters that Basic needs encoded. */
     private static final String SECRET = "a+secret:of/the%client";
