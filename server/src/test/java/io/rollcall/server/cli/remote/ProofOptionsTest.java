@@ -23,7 +23,7 @@ class ProofOptionsTest {
     private final TestAuthority authority;
 
     @AutoClose
-    private final TestIssuer issuer = new TestIssuer(InstantSource.system());
+    private final TestIssuer issuer = new TestIssuer(InstantSource.fixed(LocalNode.START));
 
     @AutoClose
     private final LocalNode node;
@@ -32,7 +32,7 @@ class ProofOptionsTest {
         this.folder = folder;
         authority = TestAuthority.create(folder, "authority");
         TestIdentity own = authority.issue("node");
-        node = LocalNode.inRealTime(
+        node = new LocalNode(
                 "access.file="
                         + Files.writeString(
                                 folder.resolve("access"),
