@@ -113,7 +113,9 @@ public final class ConnectionInstances {
         }
         services.computeIfAbsent(instance.app(), unused -> new HashMap<>(2)).put(instance.key(), owned);
         lost.remove(instance.key());
-        leases.follow(instance.key(), this);
+        if (before == null) {
+            leases.follow(instance.key(), this);
+        }
     }
 
     /**
@@ -165,6 +167,11 @@ public final class ConnectionInstances {
             });
         }
         return lost.isEmpty();
+    }
+
+    /** Whether the current thread is changing the registry for this connection. */
+    boolean isWriter() {
+        return Thread.holdsLock(this);
     }
 
     /** Compares an instance with the registry after a change. */

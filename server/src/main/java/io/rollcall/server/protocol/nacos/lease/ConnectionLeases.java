@@ -78,14 +78,24 @@ public final class ConnectionLeases {
         });
     }
 
-    /** Notes a change. It runs under the locks of the writer. */
+    /** Notes a change. It runs on the thread of the writer, and under its locks. */
     public void changed(InstanceKey key) {
-        if (followers.containsKey(key) && changed.add(key)) {
+        if (concernsAnotherConnection(key) && changed.add(key)) {
             loop.execute(() -> {
                 changed.remove(key);
                 followers.getOrDefault(key, Set.of()).forEach(connection -> connection.changed(key));
             });
         }
+    }
+
+    /** A connection knows its own changes. Reporting them would wake the loop for each registration. */
+    private boolean concernsAnotherConnection(InstanceKey key) {
+        for (ConnectionInstances connection : followers.getOrDefault(key, Set.of())) {
+            if (!connection.isWriter()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     synchronized void closed(ConnectionInstances instances) {
