@@ -7,8 +7,7 @@ import java.util.regex.Pattern;
 
 /** Writes a host with its port as URLs and most programs expect it, and tells addresses from names. */
 public final class HostAndPort {
-    private static final Pattern FOUR =
-            Pattern.compile("(BYTE\\.){3}BYTE".replace("BYTE", "(25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])"));
+
     /** Requires a colon, and no dot at the start: otherwise the JDK would resolve the text as a host name. */
     private static final Pattern SIX = Pattern.compile("(?=.*:)(?!\\.)[0-9A-Fa-f:.]{2,45}");
 
@@ -19,14 +18,36 @@ public final class HostAndPort {
      * ({@code 127.1}, {@code 0177.0.0.1}). An IPv4-mapped IPv6 address becomes the IPv4 address.
      */
     public static Optional<InetAddress> ipAddress(String text) {
-        if (!FOUR.matcher(text).matches() && !SIX.matcher(text).matches()) {
-            return Optional.empty();
-        }
         try {
-            return Optional.of(InetAddress.getByName(text));
+            if (text.indexOf(':') < 0) {
+                return ipv4(text);
+            }
+            return SIX.matcher(text).matches() ? Optional.of(InetAddress.getByName(text)) : Optional.empty();
         } catch (UnknownHostException noLiteral) {
             return Optional.empty();
         }
+    }
+
+    /** Parses four numbers from 0 to 255 without leading zeros. A pattern would slow down each registration. */
+    private static Optional<InetAddress> ipv4(String text) throws UnknownHostException {
+        byte[] bytes = new byte[4];
+        int part = 0;
+        int value = -1; // The part has no digit yet.
+        for (int i = 0; i < text.length() && value <= 255; i++) {
+            char next = text.charAt(i);
+            if (next == '.' && value >= 0 && part < 3) {
+                part++;
+                value = -1;
+            } else if (next >= '0' && next <= '9' && value != 0) {
+                value = 10 * Math.max(0, value) + (next - '0');
+                bytes[part] = (byte) value;
+            } else {
+                return Optional.empty();
+            }
+        }
+        return part == 3 && value >= 0 && value <= 255
+                ? Optional.of(InetAddress.getByAddress(bytes))
+                : Optional.empty();
     }
 
     /** Returns {@code host:port}. An IPv6 address gets brackets unless it has them: {@code [2001:db8::2]:8080}. */

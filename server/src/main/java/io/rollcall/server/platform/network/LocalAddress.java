@@ -30,6 +30,10 @@ public enum LocalAddress {
 
     /** Whether a registration from this source has left the area in which such an address is valid. */
     public boolean isLeftBy(String source) {
+        return IpLiteral.ofHost(source).map(this::isLeftBy).orElse(true);
+    }
+
+    public boolean isLeftBy(InetAddress source) {
         LocalAddress kind = of(source).orElse(null);
         return kind != this && !(this == LINK_LOCAL && kind == LOOPBACK);
     }

@@ -11,6 +11,7 @@ import java.net.InetAddress;
  * @param dirty the lastDirtyTimestamp of its last registration
  * @param lastMillis its last registration, or its last renewal after another registration had replaced that one
  * @param hasRival whether this node has seen another address under the same id
+ * @param isLocalElsewhere whether the stated address is a {@link LocalAddress} of another machine
  */
 public record RegistrationSource(
         InetAddress from,
@@ -19,19 +20,14 @@ public record RegistrationSource(
         long dirty,
         long firstMillis,
         long lastMillis,
-        boolean hasRival) {
+        boolean hasRival,
+        boolean isLocalElsewhere) {
     boolean states(Instance instance) {
         return hostName.equals(instance.hostName()) && ipAddr.equals(instance.ipAddr());
     }
 
     /** Whether {@code doctor} may have something to say about it. */
     boolean isNotable() {
-        return hasRival || isLocalElsewhere(ipAddr) || (!hostName.equals(ipAddr) && isLocalElsewhere(hostName));
-    }
-
-    private boolean isLocalElsewhere(String host) {
-        return LocalAddress.of(host)
-                .filter(kind -> kind.isLeftBy(from.getHostAddress()))
-                .isPresent();
+        return hasRival || isLocalElsewhere;
     }
 }

@@ -2,12 +2,14 @@ package io.rollcall.server.registry.history;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.server.platform.network.LocalAddress;
 import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -40,7 +42,18 @@ public final class RegistrationSources {
      *
      * @param hasRival whether it met another address that had registered at another node
      */
-    public synchronized void registered(Instance instance, InetAddress from, boolean hasRival) {
+    public void registered(Instance instance, InetAddress from, boolean hasRival) {
+        boolean isLocalElsewhere = isLocalElsewhere(instance.ipAddr(), from)
+                || (!instance.hostName().equals(instance.ipAddr()) && isLocalElsewhere(instance.hostName(), from));
+        add(instance, from, hasRival, isLocalElsewhere);
+    }
+
+    private static boolean isLocalElsewhere(String host, InetAddress from) {
+        Optional<LocalAddress> kind = LocalAddress.of(host);
+        return kind.isPresent() && kind.get().isLeftBy(from);
+    }
+
+    private synchronized void add(Instance instance, InetAddress from, boolean hasRival, boolean isLocalElsewhere) {
         long now = wall.millis();
         long first = now;
         boolean isContested = hasRival;
@@ -55,7 +68,14 @@ public final class RegistrationSources {
             }
         }
         RegistrationSource source = new RegistrationSource(
-                from, instance.hostName(), instance.ipAddr(), instance.lastDirtyTimestamp(), first, now, isContested);
+                from,
+                instance.hostName(),
+                instance.ipAddr(),
+                instance.lastDirtyTimestamp(),
+                first,
+                now,
+                isContested,
+                isLocalElsewhere);
         put(instance.key(), source, others);
     }
 
@@ -75,7 +95,8 @@ public final class RegistrationSources {
                         dirty,
                         known.firstMillis(),
                         wall.millis(),
-                        true);
+                        true,
+                        known.isLocalElsewhere());
                 put(key, renewed, others);
                 return;
             }
@@ -85,7 +106,9 @@ public final class RegistrationSources {
     private void put(InstanceKey key, RegistrationSource newest, List<RegistrationSource> others) {
         forget(key);
         List<RegistrationSource> sources = others.isEmpty() ? List.of(newest) : List.of(newest, others.get(0));
-        (sources.stream().anyMatch(RegistrationSource::isNotable) ? notable : ordinary).put(key, sources);
+        boolean isNotable =
+                newest.isNotable() || (!others.isEmpty() && others.get(0).isNotable());
+        (isNotable ? notable : ordinary).put(key, sources);
         bytes.addAndGet(bytes(key, sources));
         while (bytes() > maxBytes) {
             forget((ordinary.isEmpty() ? notable : ordinary).keySet().iterator().next());
