@@ -29,12 +29,16 @@ public final class DiskWatch {
     /** A disk that is only busy answers sooner. */
     static final Duration STALL = Duration.ofSeconds(5);
 
+    /** Only a metric shows the size of the files, and listing them costs more than the rest of a check. */
+    private static final Duration SIZE_INTERVAL = Duration.ofSeconds(10);
+
     private final Path directory;
     private final long leastBytes;
     private final RaftEnvironment.DiskSpace space;
     private final LongSupplier nanos;
     private volatile long usableBytes = -1;
     private volatile long usedBytes;
+    private long sizedAtNanos;
 
     /** When the running task began; empty if none runs. */
     private volatile OptionalLong waitsSinceNanos = OptionalLong.empty();
@@ -73,7 +77,10 @@ public final class DiskWatch {
         boolean before = disk().isNearlyFull();
         try {
             usableBytes = space.usableBytes(directory);
-            usedBytes = size(directory);
+            if (usedBytes == 0 || nanos.getAsLong() - sizedAtNanos >= SIZE_INTERVAL.toNanos()) {
+                usedBytes = size(directory);
+                sizedAtNanos = nanos.getAsLong();
+            }
         } catch (IOException unknown) {
             log.warn("the free space of {} cannot be read: {}", directory, unknown.toString());
             usableBytes = -1;

@@ -38,6 +38,7 @@ public final class Engine {
     private final GroupState group;
     private final EngineClient client;
     private final MemberWatch members;
+    private final VoteFile vote;
     /** Log index of the newest configuration when this member learned of its removal; empty if it was not removed. */
     private volatile OptionalLong removedAfter = OptionalLong.empty();
 
@@ -46,6 +47,7 @@ public final class Engine {
         this.tls = tls;
         this.server = server;
         this.machine = machine;
+        this.vote = new VoteFile(settings.groupDirectory());
         this.group = new GroupState(settings, server, groupId(settings));
         this.client = new EngineClient(server, groupId(settings));
         this.members = new MemberWatch(group, client, MemberRpc.of(server), machine.comparisons());
@@ -191,7 +193,7 @@ public final class Engine {
     /** After a failed write, the engine refuses every later one, even if the disk has space again. */
     public Optional<String> writeFailure() {
         try {
-            return machine.logFailure().isEmpty() && new VoteFile(settings.groupDirectory()).isTruncated()
+            return machine.logFailure().isEmpty() && vote.isTruncated()
                     ? Optional.of("its vote could not be written")
                     : machine.logFailure();
         } catch (IOException unreadable) {

@@ -84,11 +84,15 @@ public final class MemberWatch {
         committedBefore = committedIndex();
         watched.forEach(
                 (id, member) -> member.link.check(rpc.takeCall(id), member.reachable || follows(id), member.failure));
-        ask(nowNanos);
+        ask(nowNanos, committedBefore);
     }
 
     /** Asks the members that have answered the last question. */
     public void ask(long nowNanos) {
+        ask(nowNanos, committedIndex());
+    }
+
+    private void ask(long nowNanos, long committed) {
         List<RaftPeerId> others = group.members().stream()
                 .map(RaftPeer::getId)
                 .filter(id -> !client.isSelf(id))
@@ -99,7 +103,7 @@ public final class MemberWatch {
             member.isLate = !member.question.isDone();
             if (!member.isLate) {
                 member.askedAtNanos = nowNanos;
-                member.question = ask(id, member);
+                member.question = ask(id, member, committed);
             } else if (nowNanos - member.askedAtNanos >= SILENCE.toNanos()) {
                 member.reachable = false;
                 member.askedAtNanos = nowNanos;
@@ -117,8 +121,7 @@ public final class MemberWatch {
         return member != null && member.isLate;
     }
 
-    private CompletableFuture<?> ask(RaftPeerId id, Watched member) {
-        long committed = committedIndex();
+    private CompletableFuture<?> ask(RaftPeerId id, Watched member, long committed) {
         return client.groupInfoAsync(id).whenComplete((info, failed) -> {
             member.answer = info != null ? answer(info, committed) : withoutRole(member.answer);
             IOException failure = info != null ? null : MemberAnswers.failure(failed);

@@ -1,11 +1,13 @@
 package io.rollcall.raft.log;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The engine's file with the current term and this member's vote in it. The engine replaces the file atomically. If the
@@ -17,6 +19,9 @@ public final class VoteFile {
     private static final int MAX_BYTES = 4_096;
 
     private final Path file;
+
+    /** The last content that was complete. A member checks the file each second, and it rarely changes. */
+    private volatile @Nullable String complete;
 
     public VoteFile(Path group) {
         this.file = group.resolve("current").resolve("raft-meta");
@@ -31,10 +36,18 @@ public final class VoteFile {
         if (!Files.exists(file)) {
             return false;
         }
-        if (Files.size(file) > MAX_BYTES) {
+        String text;
+        try (InputStream in = Files.newInputStream(file)) {
+            text = new String(in.readNBytes(MAX_BYTES + 1), StandardCharsets.ISO_8859_1);
+        }
+        if (!text.equals(complete) && (text.length() > MAX_BYTES || isIncomplete(text))) {
             return true;
         }
-        String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        complete = text;
+        return false;
+    }
+
+    private static boolean isIncomplete(String text) throws IOException {
         Properties fields = new Properties();
         try {
             fields.load(new StringReader(text));

@@ -67,7 +67,7 @@ public record StoreStatus(
      *
      * @param usableBytes free space at the last check; negative if unknown
      * @param leastBytes writes are refused if less is free
-     * @param usedBytes size of the log and its snapshots at the last check
+     * @param usedBytes size of the log and its snapshots, up to 10 s ago
      * @param isStalled whether a read or write has been waiting for the disk for seconds
      */
     public record Disk(long usableBytes, long leastBytes, long usedBytes, boolean isStalled) {
