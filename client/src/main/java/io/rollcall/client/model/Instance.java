@@ -105,6 +105,9 @@ public record Instance(
     }
 
     public Instance withLease(LeaseTerms newLease) {
+        if (newLease.equals(lease)) {
+            return this;
+        }
         return copy(key, status, securePort, dataCenter, newLease, metadata, links, vips, labels, lastDirtyTimestamp);
     }
 

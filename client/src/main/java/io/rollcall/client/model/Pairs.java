@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A small map in one array. It needs about a quarter of the heap of a {@link LinkedHashMap}. Immutable. */
@@ -24,12 +25,13 @@ final class Pairs extends AbstractMap<String, String> implements Serializable {
     /** Each key is followed by its value. */
     private final String[] texts;
 
-    private Pairs(List<Entry<String, String>> entries) {
-        texts = new String[2 * entries.size()];
-        for (int i = 0; i < entries.size(); i++) {
-            texts[2 * i] = entries.get(i).getKey();
-            texts[2 * i + 1] = entries.get(i).getValue();
-        }
+    private Pairs(Map<String, String> given) {
+        List<String> copied = new ArrayList<>(2 * given.size());
+        given.forEach((key, value) -> {
+            copied.add(key);
+            copied.add(value);
+        });
+        texts = copied.toArray(new String[copied.size()]);
     }
 
     /** Returns an unmodifiable copy. It keeps the order of the entries, because answers show them in that order. */
@@ -37,8 +39,7 @@ final class Pairs extends AbstractMap<String, String> implements Serializable {
         if (given.isEmpty()) {
             return Map.of();
         }
-        return Collections.unmodifiableMap(
-                given.size() > MAX_PAIRS ? new LinkedHashMap<>(given) : new Pairs(new ArrayList<>(given.entrySet())));
+        return Collections.unmodifiableMap(given.size() > MAX_PAIRS ? new LinkedHashMap<>(given) : new Pairs(given));
     }
 
     private int indexOf(@Nullable Object key) {
@@ -64,6 +65,13 @@ final class Pairs extends AbstractMap<String, String> implements Serializable {
     @Override
     public int size() {
         return texts.length / 2;
+    }
+
+    @Override
+    public void forEach(BiConsumer<? super String, ? super String> action) {
+        for (int i = 0; i < texts.length; i += 2) {
+            action.accept(texts[i], texts[i + 1]);
+        }
     }
 
     @Override

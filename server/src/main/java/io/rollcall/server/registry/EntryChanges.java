@@ -91,6 +91,10 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
         InstanceState after = state.with(registeredBy(caller, incoming))
                 .with(state.status().registered(incoming.status(), claimed, true));
         String name = ReservedMetadata.OPERATOR_WEIGHT.key();
+        if (state.values().isEmpty()
+                && !register.incoming().instance().metadata().containsKey(name)) {
+            return after;
+        }
         boolean hasWeightOfOperator = state.values().stream()
                 .anyMatch(value -> value.name().equals(name) && !value.author().equals(EntryValues.REGISTRATION));
         ValueEdit weight = ValueRules.ofWeight(

@@ -37,14 +37,7 @@ class WrongAddressIT {
                 () -> server.get("/page/story?app=ORDERS&id=orders-1").text();
         String jar = Path.of(ServerJar.unpacked().toURI()).toString();
         try (TestProcess node = TestProcess.javaIn(
-                folder,
-                List.of(
-                        "-jar",
-                        jar,
-                        "serve",
-                        "--port=" + port,
-                        "--start.warm-up=0s",
-                        "--addresses.allow=public=172.17.0.2"))) {
+                folder, List.of("-jar", jar, "serve", "--port=" + port, "--addresses.allow=public=172.17.0.2"))) {
             Eventually.until(() -> server.trySend("GET", "/health/ready", "", Eventually.PATIENCE)
                     .isGood());
 

@@ -4,6 +4,7 @@ import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.wire.EncodedInstance;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public final class Marks {
 
     /** Removes metadata, and leaves the status alone. */
     public static Instance without(Instance instance, Set<String> names) {
-        if (names.stream().noneMatch(instance.metadata()::containsKey)) {
+        if (Collections.disjoint(instance.metadata().keySet(), names)) {
             return instance;
         }
         Map<String, String> metadata = new LinkedHashMap<>(instance.metadata());

@@ -164,6 +164,18 @@ public record Key<T>(
         return duration(setting.key(), setting.value(), setting.min(), setting.max(), setting.meaning());
     }
 
+    // Requests look up settings, and the generated hashCode would read all components through method handles.
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Key<?> that && name.equals(that.name);
+    }
+
+    @Override
+    public int hashCode() {
+        return name.hashCode();
+    }
+
     public String environmentName() {
         return environmentName(name);
     }

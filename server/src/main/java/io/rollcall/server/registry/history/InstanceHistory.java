@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -208,9 +209,10 @@ public final class InstanceHistory {
     private static List<InstanceEvent> with(List<InstanceEvent> before, InstanceEvent event) {
         List<InstanceEvent> now = new ArrayList<>(before);
         InstanceEvent added = event;
-        for (InstanceEvent each : before) {
+        for (Iterator<InstanceEvent> events = now.iterator(); events.hasNext(); ) {
+            InstanceEvent each = events.next();
             if (event.isRepetitionOf(each)) {
-                now.remove(each);
+                events.remove();
                 added = event.times(each.times() + 1);
             }
         }

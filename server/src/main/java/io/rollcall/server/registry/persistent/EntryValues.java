@@ -78,6 +78,9 @@ public final class EntryValues {
 
     /** Earlier releases change values without the mark, so the texts come from the metadata, and a weight needs no mark. */
     static InstanceState split(Instance stored) {
+        if (!stored.metadata().containsKey(MARK) && !stored.metadata().containsKey(Destination.OPERATOR_WEIGHT)) {
+            return InstanceState.of(stored);
+        }
         Map<String, Map<String, String>> named = read(stored.metadata().get(MARK));
         named.putIfAbsent(Destination.OPERATOR_WEIGHT, Map.of());
         List<OperatorValue> values = new ArrayList<>();

@@ -56,8 +56,10 @@ public final class InstanceMapping {
      */
     public static Instance toRegistry(ServiceName service, NacosInstance from) {
         Map<String, String> metadata = unreserved(from.metadata());
-        if (metadata.keySet().stream().anyMatch(String::isBlank)) {
-            throw new InvalidInstanceException("metadata has an entry without a name");
+        for (String name : metadata.keySet()) {
+            if (name.isBlank()) {
+                throw new InvalidInstanceException("metadata has an entry without a name");
+            }
         }
         if (from.weight() != 1) {
             metadata.put(WEIGHT, Double.toString(from.weight()));
@@ -213,7 +215,7 @@ public final class InstanceMapping {
 
     private static Map<String, String> unreserved(Map<String, String> metadata) {
         Map<String, String> copy = new LinkedHashMap<>(metadata);
-        ReservedMetadata.HIDDEN_FROM_NACOS.forEach(copy::remove);
+        copy.keySet().removeAll(ReservedMetadata.HIDDEN_FROM_NACOS);
         return copy;
     }
 }

@@ -56,7 +56,8 @@ public record NacosInstance(
     }
 
     static boolean isCluster(String name) {
-        return CLUSTER.matcher(name).matches() && WritableText.unwritable(name, 0) < 0;
+        return name.equals(DEFAULT_CLUSTER)
+                || (CLUSTER.matcher(name).matches() && WritableText.unwritable(name, 0) < 0);
     }
 
     public NacosInstance unhealthy() {
