@@ -47,9 +47,9 @@ public final class StartScript {
             environment.keySet().removeIf(name -> name.startsWith("ROLLCALL") || name.equals("XDG_CACHE_HOME"));
             environment.remove("HOME");
             environment.put("JAVA_HOME", folder.resolve("jdk").toString());
-            // The flags of the script depend on the collector and the heap. It would split other flags at spaces.
+            // The flags of the script depend on collector, heap and compilers. It would split other flags at spaces.
             List<String> choices = more.stream()
-                    .filter(flag -> flag.matches("-XX:\\+Use\\w*GC|-Xmx\\w+"))
+                    .filter(flag -> flag.matches("-XX:\\+Use\\w*GC|-Xmx\\w+|-XX:[+-]?Tier\\S+"))
                     .toList();
             environment.put("ROLLCALL_JAVA_OPTS", String.join(" ", choices));
             TestProcess process = TestProcess.start(program, line -> {});

@@ -5,8 +5,10 @@ import io.rollcall.benchmarks.Flags;
 import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.Hardware;
 import io.rollcall.benchmarks.Pace;
+import io.rollcall.benchmarks.Spread;
 import io.rollcall.benchmarks.Table;
 import io.rollcall.benchmarks.TableReport;
+import io.rollcall.benchmarks.Turns;
 import io.rollcall.benchmarks.load.Load;
 import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.testkit.Ports;
@@ -24,14 +26,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 
-/** Measures commands, starts, idle nodes and three kinds of load, at three nodes each of Rollcall and Consul. */
+/** Measures commands, starts, idle nodes and three kinds of load, at three nodes each of Rollcall and of Consul or another build. */
 public final class FootprintCommand {
     private static final Fleet FLEET = new Fleet(200, 5);
     private static final int NODES = 3;
     private static final int CONNECTIONS = 16;
     private static final int COMMAND_RUNS = 9;
+    private static final int STARTS = 3;
 
     private interface Figure {
         double of(RunningCluster cluster) throws IOException;
@@ -55,45 +57,63 @@ public final class FootprintCommand {
         this.theirs = theirs;
     }
 
-    public static void run(String[] arguments) throws IOException {
+    public static void run(String[] arguments) throws IOException, InterruptedException {
         FootprintSettings settings = Flags.read(FootprintSettings.class, List.of(arguments), Map.of());
         String machine = Hardware.describe();
         System.out.println(machine);
         TableReport report = new TableReport("footprint " + String.join(" ", arguments), machine);
-        Table table = report.table("Beside Consul", "less is better", "Rollcall", "Consul", "Rollcall / Consul");
+        boolean isConsul = settings.before().isEmpty();
+        String other = isConsul ? "Consul" : "before";
+        Table table = report.table("Beside " + other, "less is better", "Rollcall", other, "Rollcall / " + other);
         Path folder = Files.createTempDirectory("rollcall-benchmark-");
-        Path cache = folder.resolve("cache");
-        try (RunningCluster ours = new RunningCluster(new Product.Rollcall(settings.script(), cache), NODES);
-                RunningCluster theirs = new RunningCluster(new Product.Consul(settings.consul()), NODES)) {
+        Product own = new Product.Rollcall(settings.script(), folder.resolve("cache"));
+        Product beside = isConsul
+                ? new Product.Consul(settings.consul())
+                : new Product.Rollcall(Path.of(settings.before()), folder.resolve("cache-before"));
+        try (RunningCluster ours = new RunningCluster(own, NODES);
+                RunningCluster theirs = new RunningCluster(beside, NODES)) {
             FootprintCommand command = new FootprintCommand(settings, table, ours, theirs);
-            command.starts(folder, cache);
+            command.starts(folder);
             long started = System.nanoTime();
             Pace.pause(Duration.ofSeconds(settings.idle()));
             command.idle(settings.idle());
-            command.loads(cache);
-            // The JIT compiler takes much of a new node's CPU time.
-            Pace.pause(Duration.ofSeconds(settings.age()).minusNanos(System.nanoTime() - started));
-            command.idle(settings.age());
-            command.cpuRow("a durable registration after " + settings.age() + " s", command::register);
+            command.loads();
+            if (settings.age() > 0) {
+                // The JIT compiler takes much of a new node's CPU time.
+                Pace.pause(Duration.ofSeconds(settings.age()).minusNanos(System.nanoTime() - started));
+                command.idle(settings.age());
+                command.cpuRow("a durable registration after " + settings.age() + " s", command::register);
+            }
         } finally {
             table.print();
             Disk.remove(folder);
         }
-        report.write(Files.createDirectories(settings.out()).resolve("footprint.json"));
+        report.write(
+                Files.createDirectories(settings.out()).resolve(isConsul ? "footprint.json" : "footprint-builds.json"));
     }
 
-    private void starts(Path folder, Path cache) throws IOException {
-        Figure alone = cluster -> {
-            try (RunningCluster one = new RunningCluster(cluster.product, 1)) {
-                double seconds = one.start(folder);
-                one.stop();
-                return seconds;
-            }
-        };
-        alone.of(ours); // Leaves the class archive that every later start has.
-        awaitArchive(cache, "java");
-        row("one node is ready, s", alone);
-        row("three nodes are ready, s", cluster -> cluster.start(folder));
+    private void starts(Path folder) throws IOException, InterruptedException {
+        List<RunningCluster> sides = List.of(ours, theirs);
+        for (RunningCluster side : sides) {
+            startAndStop(side.product, NODES, folder); // Leaves the class archive that every later start has.
+            side.product.awaitArchive("java");
+        }
+        row("one node is ready, s", side -> startAndStop(side.product, 1, folder));
+        List<List<Double>> seconds =
+                Turns.measure(sides, STARTS, (side, round) -> startAndStop(side.product, NODES, folder));
+        row("three nodes are ready, s", side -> Spread.of(seconds.get(sides.indexOf(side)))
+                .median());
+        theirs.start(folder);
+        ours.start(folder);
+    }
+
+    /** Returns the seconds until new nodes were ready. */
+    private static double startAndStop(Product product, int nodes, Path folder) throws IOException {
+        try (RunningCluster cluster = new RunningCluster(product, nodes)) {
+            double seconds = cluster.start(folder);
+            cluster.stop();
+            return seconds;
+        }
     }
 
     private void idle(int ageSeconds) throws IOException {
@@ -105,41 +125,36 @@ public final class FootprintCommand {
         row("resident memory after " + ageSeconds + " s, MiB", RunningCluster::residentMib);
     }
 
-    private void loads(Path cache) throws IOException {
-        for (RunningCluster cluster : List.of(ours, theirs)) {
-            Load.send(
-                    cluster.first().http(),
-                    CONNECTIONS,
-                    FLEET.all().stream().map(cluster.product::registerDurably).toArray(LoadRequest[]::new));
-        }
-        commands(cache);
+    private void loads() throws IOException {
+        row("the first " + FLEET.size() + " durable registrations by one writer, s", cluster -> {
+            LoadRequest[] requests =
+                    FLEET.all().stream().map(cluster.product::registerDurably).toArray(LoadRequest[]::new);
+            long begin = System.nanoTime();
+            Load.send(cluster.first().http(), 1, requests);
+            return (System.nanoTime() - begin) / 1e9;
+        });
+        commands();
         cpuRow("a durable registration", this::register);
         cpuRow("a catalog read of one service", FootprintCommand::readCatalog);
         cpuRow("a DNS query", FootprintCommand::query);
         row("resident memory after these loads, MiB", RunningCluster::residentMib);
     }
 
-    private void commands(Path cache) throws IOException {
-        millis(ours.product.list(ours.first()));
-        awaitArchive(cache, "commands");
+    private void commands() throws IOException {
+        for (RunningCluster side : List.of(ours, theirs)) {
+            millis(side.product.list(side.first()));
+            side.product.awaitArchive("commands");
+        }
         double empty = medianMillis(new ProcessBuilder(TestProcess.javaHome("java"), "-version"));
         row(
                 "`ls`, ms (`java -version` takes " + Math.round(empty) + ")",
                 cluster -> medianMillis(cluster.product.list(cluster.first())));
     }
 
-    private static void awaitArchive(Path cache, String kind) throws IOException {
-        Pace.await("the class archive " + kind, Duration.ofMinutes(1), Duration.ofMillis(100), () -> {
-            try (Stream<Path> files = Files.list(cache.resolve("rollcall"))) {
-                return files.anyMatch(file -> file.getFileName().toString().matches(kind + "-.*\\.jsa"));
-            }
-        });
-    }
-
     private void row(String name, Figure figure) throws IOException {
         double rollcall = figure.of(ours);
-        double consul = figure.of(theirs);
-        table.row(name, rollcall, consul, rollcall / consul);
+        double other = figure.of(theirs);
+        table.row(name, rollcall, other, rollcall / other);
         System.err.println("measured: " + name);
     }
 

@@ -1,5 +1,6 @@
 package io.rollcall.benchmarks.footprint;
 
+import io.rollcall.benchmarks.Pace;
 import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.client.model.Instance;
 import io.rollcall.testkit.Ports;
@@ -7,12 +8,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The command lines and requests in which Rollcall and Consul differ. All nodes listen on the loopback address. */
 sealed interface Product {
@@ -28,6 +31,9 @@ sealed interface Product {
     LoadRequest registerDurably(Instance instance);
 
     String domain();
+
+    /** Waits for the class archive that a first run builds in the background, if the product has one. */
+    default void awaitArchive(String kind) throws IOException {}
 
     /** A node's name and ports. Only Consul gossips. */
     record Member(String name, int http, int dns, int raft, int gossip) {
@@ -84,6 +90,15 @@ sealed interface Product {
         @Override
         public ProcessBuilder list(Member at) {
             return run(List.of("ls", "--at", at.url()));
+        }
+
+        @Override
+        public void awaitArchive(String kind) throws IOException {
+            Pace.await("the class archive " + kind, Duration.ofMinutes(1), Duration.ofMillis(100), () -> {
+                try (Stream<Path> files = Files.list(cache.resolve("rollcall"))) {
+                    return files.anyMatch(file -> file.getFileName().toString().matches(kind + "-.*\\.jsa"));
+                }
+            });
         }
 
         private ProcessBuilder run(List<String> arguments) {
