@@ -139,14 +139,39 @@ class StartScriptTest {
     })
     void only_a_large_heap_gets_large_pages_where_the_kernel_has_them(String kernel, String options, boolean gets)
             throws Exception {
+        assertThat(startedWithKernelFiles(kernel, options).contains("-XX:+UseTransparentHugePages"))
+                .isEqualTo(gets);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "max, -Xmx256m, true",
+        "max, -Xmx4g -XX:MaxHeapSize=0900M, true",
+        "max, -Xmx262144k, true",
+        "max, -Xmx268435456, true",
+        "max, -Xmx256m -Xmx1G, false",
+        "max, '', false",
+        "9223372036854771712, '', false",
+        "2147483648, '', true",
+        "1073741824, -XX:MaxRAMPercentage=60, true",
+        "2147483648, -XX:MaxRAMPercentage=10 -XX:MaxRAMPercentage=60.0, false",
+        "2147483648, -Xmx1500m, false",
+        "max, -Xmx256m -XX:+TieredCompilation, false",
+        "max, -Xmx256m -XX:TieredStopAtLevel=1, false",
+        "max, -Xmx256m @options, false"
+    })
+    void only_a_small_heap_without_compiler_flags_of_the_user_compiles_less(
+            String memoryLimit, String options, boolean less) throws Exception {
+        assertThat(startedWithKernelFiles(memoryLimit, options).contains("-XX:-C1UpdateMethodData"))
+                .isEqualTo(less);
+    }
+
+    /** Starts a node on a machine whose files below /sys all have this content. */
+    private List<String> startedWithKernelFiles(String content, String options) throws IOException {
         Path tools = Files.createDirectories(folder.resolve("tools"));
-        Path cat = Files.writeString(tools.resolve("cat"), "#!/bin/sh\necho '" + kernel + "'\n");
+        Path cat = Files.writeString(tools.resolve("cat"), "#!/bin/sh\necho '" + content + "'\n");
         assertThat(cat.toFile().setExecutable(true)).isTrue();
-
-        List<String> flags =
-                started("17.0.15", Map.of("PATH", tools + ":" + System.getenv("PATH"), "ROLLCALL_JAVA_OPTS", options));
-
-        assertThat(flags.contains("-XX:+UseTransparentHugePages")).isEqualTo(gets);
+        return started("17.0.15", Map.of("PATH", tools + ":" + System.getenv("PATH"), "ROLLCALL_JAVA_OPTS", options));
     }
 
     @Test
