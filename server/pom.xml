@@ -325,10 +325,6 @@
             <local.repository>${settings.localRepository}</local.repository>
             <spring.eureka.classpath>${project.basedir}/reference/target/spring-eureka.classpath</spring.eureka.classpath>
           </systemPropertyVariables>
-          <environmentVariables>
-            <!-- The warm-up of dozens of nodes would take minutes. It has its own test. -->
-            <ROLLCALL_START_WARM_UP>0s</ROLLCALL_START_WARM_UP>
-          </environmentVariables>
         </configuration>
         <executions>
           <execution>

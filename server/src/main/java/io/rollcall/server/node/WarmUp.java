@@ -1,30 +1,25 @@
 package io.rollcall.server.node;
 
-import io.rollcall.client.loop.Loop;
 import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.config.Config;
-import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.protocol.eureka.EurekaFeature;
 import io.rollcall.server.protocol.peers.PeersFeature;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads and compiles the code of the most common client requests. It sends them to a second node on a free loopback port,
- * which keeps them out of the real registry and its counters. The node reports that it is ready once that code is loaded,
- * and the compilers go on meanwhile. On a small machine, reading and copying the registry come first, and the node does
- * not wait for a warm-up that they have delayed. An instance serves one node.
+ * Loads and compiles the code of the most common client requests before the node is ready, if {@code start.warm-up} asks
+ * for it. It sends the requests to a second node on a free loopback port, which keeps them out of the real registry and its
+ * counters. An instance serves one node.
  */
 public final class WarmUp implements Feature {
     /** No warm-up: the node is ready at once. */
@@ -32,11 +27,10 @@ public final class WarmUp implements Feature {
 
     private static final Logger log = LoggerFactory.getLogger(WarmUp.class);
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(30);
 
-    /** After these rounds, a request loads no more classes. */
-    private static final int LOADING_ROUNDS = 10;
+    /** For each renewal and read, because registrations run by far the most code. */
+    private static final int REGISTRATIONS = 6;
 
     /** Settings of the second node. Its name is unusual, so that no configured node has it and shares its directory. */
     private static final Map<String, String> SETTINGS = Map.of(
@@ -48,46 +42,16 @@ public final class WarmUp implements Feature {
             "cache-mib", "8",
             "shutdown.grace", "0s");
 
-    /**
-     * What the compilers of the JVM need.
-     *
-     * @param rounds number of rounds, unless the time is over before
-     * @param registrations in each round, beside one renewal and one read of each kind
-     * @param yields whether it begins only when the node has its registry, and then runs all rounds
-     */
-    record Load(int rounds, int registrations, boolean yields) {
-        /** The first compiler compiles a method after 200 calls. */
-        static final Load FIRST_COMPILER = new Load(250, 1, true);
-
-        /** The second compiler needs thousands of calls. Registrations run by far the most code. */
-        static final Load BOTH_COMPILERS = new Load(Integer.MAX_VALUE, 6, false);
-
-        static Load of(List<String> jvmFlags) {
-            return jvmFlags.contains("-XX:TieredStopAtLevel=1") ? FIRST_COMPILER : BOTH_COMPILERS;
-        }
-    }
-
     private final Duration duration;
-    private final Load load;
-    private final int awaitedRounds;
     private final Environment secondNode;
-    /** Whether the node no longer waits for the warm-up. */
     private volatile boolean over;
 
-    private volatile boolean isTimeUp;
-
-    private volatile boolean closed;
-
-    /** @param duration its longest time. If it is longer than the default, the node waits for the whole warm-up. */
     public WarmUp(Duration duration) {
-        this(duration, Load.of(ManagementFactory.getRuntimeMXBean().getInputArguments()), new SystemEnvironment());
+        this(duration, new SystemEnvironment());
     }
 
-    WarmUp(Duration duration, Load load, Environment secondNode) {
+    WarmUp(Duration duration, Environment secondNode) {
         this.duration = duration;
-        this.load = load;
-        Duration usual = Keys.WARM_UP.reading().apply(Keys.WARM_UP.fallback());
-        this.awaitedRounds = duration.compareTo(usual) > 0 ? load.rounds : LOADING_ROUNDS;
         this.secondNode = secondNode;
     }
 
@@ -101,7 +65,9 @@ public final class WarmUp implements Feature {
         return new Part() {
             @Override
             public void start() {
-                WarmUp.this.start(node.environment().loop("warm-up-clock"), node::mayBeRead);
+                // This loop ends the node's wait on time, even if a request of the warm-up is stuck.
+                node.environment().loop("warm-up-clock").after(duration, WarmUp.this::end);
+                begin();
             }
 
             @Override
@@ -122,28 +88,6 @@ public final class WarmUp implements Feature {
         };
     }
 
-    /**
-     * Begins the warm-up, at once or in its turn.
-     *
-     * @param clock loop that ends the node's wait on time, even if a request of the warm-up is stuck
-     * @param hasRegistry whether the node has read its log and copied its peers' instances
-     */
-    void start(Loop clock, BooleanSupplier hasRegistry) {
-        clock.after(duration, () -> {
-            isTimeUp = true;
-            over = true;
-        });
-        beginInTurn(clock, hasRegistry);
-    }
-
-    private void beginInTurn(Loop clock, BooleanSupplier hasRegistry) {
-        if (load.yields && !hasRegistry.getAsBoolean()) {
-            clock.after(POLL_INTERVAL, () -> beginInTurn(clock, hasRegistry));
-        } else if (!closed) {
-            begin();
-        }
-    }
-
     private void begin() {
         ThreadLoop loop = new ThreadLoop("warm-up");
         loop.execute(() -> {
@@ -162,32 +106,20 @@ public final class WarmUp implements Feature {
             node.start();
             try (WarmUpClient client = new WarmUpClient(node.port(), secondNode.realLimit(ANSWER_TIMEOUT))) {
                 int answered = 0;
-                for (int i = 0; i < load.rounds && goesOn(); i++) {
-                    answered += client.sendRound(load.registrations);
-                    if (i + 1 == awaitedRounds) {
-                        over = true;
-                    }
+                while (!over) {
+                    answered += client.sendRound(REGISTRATIONS);
                 }
                 log.debug("warmed up with {} requests", answered);
             }
         } catch (IOException | RuntimeException failed) {
-            if (goesOn()) {
+            if (!over) {
                 log.warn("could not warm up, so the first requests take longer: {}", failed.toString());
             }
         }
     }
 
-    private boolean goesOn() {
-        return !closed && (load.yields || !isTimeUp);
-    }
-
-    boolean isOver() {
-        return over;
-    }
-
     /** Ends the warm-up soon, without waiting for it. */
-    void end() {
-        closed = true;
+    private void end() {
         over = true;
     }
 }

@@ -51,7 +51,7 @@ class StartScriptIT {
     /** Starts and stops a node, and returns whether its classes came from the archive. */
     private boolean usesArchive(String options) throws IOException {
         shell.environment.put("ROLLCALL_JAVA_OPTS", "-Xmx128m -Xlog:class+load:file=loaded " + options);
-        TestProcess node = shell.start("exec bash script --port 0 --start.warm-up 0s");
+        TestProcess node = shell.start("exec bash script --port 0");
         node.awaitLine(Pattern.compile("Eureka clients"), Eventually.PATIENCE);
         assertThat(node.stop()).as(node.output()).isZero();
         return Files.readString(folder.resolve("loaded")).contains("io.rollcall.server.Main source: shared");

@@ -29,7 +29,7 @@ class JarIT {
     void start(@TempDir Path folder) {
         cluster = new ProcessCluster(folder)
                 .persistent()
-                .with("start.warm-up=0s", "limits.body-time=5m")
+                .with("limits.body-time=5m")
                 .start();
     }
 

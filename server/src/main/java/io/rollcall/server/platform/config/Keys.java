@@ -211,10 +211,10 @@ public final class Keys {
     public static final Key<Duration> WARM_UP = add(
             Key.duration(
                     "start.warm-up",
-                    "2s",
+                    "0s",
                     "0s",
                     "30s",
-                    "Longest time for which a starting node warms up its code before it is ready. Above the default, the node waits for the whole warm-up."));
+                    "Time for which a starting node warms up its code before it is ready. Its first requests are then faster."));
 
     public static final Key<Duration> RESTART_GRACE = add(Key.duration(
             "proxies.restart-grace",

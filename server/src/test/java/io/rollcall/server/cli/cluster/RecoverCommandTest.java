@@ -29,7 +29,7 @@ class RecoverCommandTest {
     @Test
     void a_group_is_recovered_only_if_its_node_is_stopped_and_the_operator_confirms() throws IOException {
         Path data = folder.resolve("a");
-        try (LocalNode node = LocalNode.inRealTime("name=a", "data-dir=" + folder, "start.warm-up=0s")) {
+        try (LocalNode node = LocalNode.inRealTime("name=a", "data-dir=" + folder)) {
             node.persist(Instances.up("DB", "db-1"));
             assertRefused("a running node uses the data directory " + data, data.toString(), "--yes");
         }

@@ -23,8 +23,7 @@ class BackupGuideTest {
     Path folder = Path.of(".");
 
     private LocalNode node(String data, String cluster) {
-        return LocalNode.inRealTime(
-                "name=a", "data-dir=" + folder.resolve(data), "raft.cluster=" + cluster, "start.warm-up=0s");
+        return LocalNode.inRealTime("name=a", "data-dir=" + folder.resolve(data), "raft.cluster=" + cluster);
     }
 
     /** Runs the lines of a block, and returns the output of the last one. */

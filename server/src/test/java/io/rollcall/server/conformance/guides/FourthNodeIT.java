@@ -130,7 +130,7 @@ class FourthNodeIT {
                 "all nodes reach each other",
                 () -> old.cluster().at("/mesh/whole").asBoolean());
         // The desk has no settings of a node.
-        run("unset ROLLCALL_START_WARM_UP ROLLCALL_RAFT_ELECTION_TIMEOUT; " + block("check"));
+        run("unset ROLLCALL_RAFT_ELECTION_TIMEOUT; " + block("check"));
         assertThat(running.values().stream().map(TestProcess::output).collect(Collectors.joining()))
                 .doesNotContain("ROLLCALL_AT");
     }

@@ -28,7 +28,7 @@ class BlockedLogIT {
     BlockedLogIT(@TempDir Path folder) throws IOException {
         List<String> command = new ArrayList<>(TestProcess.JAVA);
         command.addAll(RollcallJar.CURRENT.program());
-        command.addAll(List.of("--port=" + port, "--log.requests=true", "--start.warm-up=0s"));
+        command.addAll(List.of("--port=" + port, "--log.requests=true"));
         node = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)

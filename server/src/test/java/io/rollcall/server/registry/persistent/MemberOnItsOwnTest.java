@@ -83,8 +83,7 @@ class MemberOnItsOwnTest {
         List<Member> members = commitInAGroupOfTwo();
         String list =
                 members.stream().map(one -> one.id() + "@" + one.address()).collect(Collectors.joining(","));
-        try (LocalNode node =
-                LocalNode.inRealTime("name=a", "data-dir=" + directory, "raft.members=" + list, "start.warm-up=0s")) {
+        try (LocalNode node = LocalNode.inRealTime("name=a", "data-dir=" + directory, "raft.members=" + list)) {
             Eventually.until("ready", () -> node.get("/health/ready").status() == 200);
             JsonNode reasons = node.get("/health/ready").json().path("reasons");
             assertThat(reasons).hasSize(1);

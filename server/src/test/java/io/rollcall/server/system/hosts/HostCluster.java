@@ -56,7 +56,7 @@ final class HostCluster implements AutoCloseable {
         RollcallProcess node = new RollcallProcess(name, HostNetwork.dnsName(name), HostNetwork.HTTP_PORT)
                 .in(setup.folder().resolve(name))
                 .without("bind", "port")
-                .with("config=rollcall.yaml", "nacos.port=" + NACOS_PORT, "start.warm-up=0s")
+                .with("config=rollcall.yaml", "nacos.port=" + NACOS_PORT)
                 // The defaults are too short for a busy machine.
                 .with("sync.timeout=1m", "raft.election-timeout=1s");
         node.launchWith(network.add(name).launcher());
