@@ -27,8 +27,13 @@ public record RaftEnvironment(
         HeapLimit heap) {
     /** An environment with the real disk. */
     public static RaftEnvironment of(InstantSource clock, RandomGenerator random, KnownHosts hosts) {
-        DiskSpace disk = directory -> Files.getFileStore(directory).getUsableSpace();
-        return new RaftEnvironment(clock, disk, random, hosts, member -> Optional.empty(), HeapLimit.NONE);
+        return new RaftEnvironment(clock, RaftEnvironment::usableBytes, random, hosts, member -> Optional.empty(), HeapLimit.NONE);
+    }
+
+    /** A FileStore reads the whole mount table, so it is asked only to tell a full disk from an error. */
+    private static long usableBytes(Path directory) throws IOException {
+        long usable = directory.toFile().getUsableSpace();
+        return usable > 0 ? usable : Files.getFileStore(directory).getUsableSpace();
     }
 
     public RaftEnvironment withNodes(Function<String, Optional<String>> urls) {
