@@ -1,5 +1,8 @@
 package io.rollcall.server.platform.http.wire;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -24,6 +27,9 @@ public final class RequestHead {
     private static final Pattern CLOSE = Pattern.compile("(?i)(^|,)[ \t]*+close[ \t]*+(,|$)");
     private static final boolean[] TOKEN = lettersDigitsAnd("!#$%&'*+-.^_`|~");
     private static final boolean[] NAME = lettersDigitsAnd("-._~%!$&'()*+,;=");
+
+    private static final VarHandle EIGHT_BYTES =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private RequestHead() {}
 
@@ -164,12 +170,22 @@ public final class RequestHead {
         }
         ByteChunk bytes = value.getByteChunk();
         byte[] buffer = bytes.getBuffer();
-        for (int i = bytes.getStart(); i < bytes.getEnd(); i++) {
+        int i = bytes.getStart();
+        // A token has about 1,000 bytes.
+        while (i + Long.BYTES <= bytes.getEnd() && isPrintable((long) EIGHT_BYTES.get(buffer, i))) {
+            i += Long.BYTES;
+        }
+        for (; i < bytes.getEnd(); i++) {
             if (isControl(buffer[i])) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** Whether all eight bytes are from 0x20 to 0x7e. Any other byte sets a top bit in one of the three terms. */
+    private static boolean isPrintable(long bytes) {
+        return ((bytes | (bytes - 0x2020202020202020L) | (bytes + 0x0101010101010101L)) & 0x8080808080808080L) == 0;
     }
 
     private static boolean isControl(byte b) {
