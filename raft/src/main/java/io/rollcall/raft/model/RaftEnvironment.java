@@ -27,7 +27,8 @@ public record RaftEnvironment(
         HeapLimit heap) {
     /** An environment with the real disk. */
     public static RaftEnvironment of(InstantSource clock, RandomGenerator random, KnownHosts hosts) {
-        return new RaftEnvironment(clock, RaftEnvironment::usableBytes, random, hosts, member -> Optional.empty(), HeapLimit.NONE);
+        return new RaftEnvironment(
+                clock, RaftEnvironment::usableBytes, random, hosts, member -> Optional.empty(), HeapLimit.NONE);
     }
 
     /** A FileStore reads the whole mount table, so it is asked only to tell a full disk from an error. */

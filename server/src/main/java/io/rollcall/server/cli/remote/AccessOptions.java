@@ -83,7 +83,20 @@ public final class AccessOptions {
         return words;
     }
 
+    /** Earlier releases ignored the two variables, so an unusable one must not fail a command. */
     private Optional<IdentityFiles> identity(Console console) {
+        try {
+            return readIdentity(console);
+        } catch (CommandFailedException | InvalidConfigException unusable) {
+            if (keyFile != null || certificatesFile != null) {
+                throw unusable;
+            }
+            console.err().println("rollcall: " + unusable.getMessage() + "; this command sends no certificate");
+            return Optional.empty();
+        }
+    }
+
+    private Optional<IdentityFiles> readIdentity(Console console) {
         Optional<OptionValue> key = OptionValue.of(keyFile, CommandVariable.KEY_FILE, console);
         Optional<OptionValue> chain = OptionValue.of(certificatesFile, CommandVariable.CERTIFICATES_FILE, console);
         if (key.isEmpty() && chain.isEmpty()) {

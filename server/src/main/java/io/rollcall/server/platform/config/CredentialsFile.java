@@ -32,7 +32,8 @@ public final class CredentialsFile {
      */
     public static Supplier<String> authorization(String setting, Path file) {
         String text = text(setting, file);
-        if (text.isEmpty() || (text.contains(":") && !text.startsWith("{"))) {
+        // Each token has a dot. Another word is probably a password that lacks its user.
+        if (!text.startsWith("{") && (text.contains(":") || !text.contains("."))) {
             String header = basic(password(setting, file, text, "user:password or a token"));
             return () -> header;
         }

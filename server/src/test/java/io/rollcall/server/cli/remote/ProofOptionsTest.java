@@ -72,6 +72,18 @@ class ProofOptionsTest {
     }
 
     @Test
+    void a_key_variable_of_another_program_causes_only_a_warning() throws IOException {
+        CommandRun listed = CommandRun.of(
+                Map.of("ROLLCALL_KEY_FILE", "licence.key"),
+                "ls",
+                "--at=" + url(),
+                "--trusted-file=" + authority.certificate(),
+                token(Duration.ofHours(1)));
+
+        assertThat(listed.expect(0).err()).contains("ROLLCALL_KEY_FILE", "sends no certificate");
+    }
+
+    @Test
     void a_certificate_is_accepted_or_its_refusal_is_explained() {
         TestIdentity shop = authority.issue("shop");
         run("--key-file", shop.key().toString(), "--certificates-file=" + shop.certificate(), "ls")

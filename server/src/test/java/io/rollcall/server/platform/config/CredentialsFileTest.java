@@ -46,13 +46,21 @@ class CredentialsFileTest {
     }
 
     @Test
-    void a_line_without_a_colon_is_a_token_which_is_read_again() throws IOException {
-        Path file = file("\uFEFF" + "a".repeat(6_000) + "\r\n", "UTF-16LE");
+    void a_line_with_a_dot_and_no_colon_is_a_token_which_is_read_again() throws IOException {
+        Path file = file("\uFEFF" + "a.".repeat(3_000) + "\r\n", "UTF-16LE");
         Supplier<String> header = CredentialsFile.authorization(SETTING, file);
-        assertThat(header.get()).isEqualTo("Bearer " + "a".repeat(6_000));
+        assertThat(header.get()).isEqualTo("Bearer " + "a.".repeat(3_000));
 
-        Files.writeString(file, "renewed");
-        assertThat(header.get()).isEqualTo("Bearer renewed");
+        Files.writeString(file, "re.new.ed");
+        assertThat(header.get()).isEqualTo("Bearer re.new.ed");
+    }
+
+    @Test
+    void a_password_without_its_user_is_not_taken_for_a_token() throws IOException {
+        Path file = file("secret", "UTF-8");
+
+        assertThatThrownBy(() -> CredentialsFile.authorization(SETTING, file))
+                .hasMessageContaining("has no user before a colon");
     }
 
     @Test
