@@ -74,7 +74,7 @@ class TlsWireTest {
                     IOException.class,
                     logged,
                     "a Raft member at 127.0.0.1"
-                            + " cannot connect to this one: it has no certificate of a CA that is trusted here");
+                            + " cannot connect to this one: no CA that is trusted here has signed its certificate");
             assertRefused(
                     members.link(wire(ours, strange), port),
                     SSLException.class,

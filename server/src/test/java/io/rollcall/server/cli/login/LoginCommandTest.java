@@ -105,7 +105,7 @@ class LoginCommandTest {
         run("login", host).expectFailure(2, "https://" + host);
 
         new SavedLogins(home.resolve(".config/rollcall/logins"))
-                .save(RegistryAddress.parse("--at", "https://" + host), "token");
+                .save(RegistryAddress.parse("--at", "https://" + host), "signin.token");
 
         run("ls", host).expectFailure(2, "https://***@" + host);
     }
