@@ -11,6 +11,7 @@ import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
@@ -137,6 +138,12 @@ public final class ProofLogins {
                 now -> now.isBefore(proof.end())
                         ? ProofStanding.Valid.FULLY
                         : new ProofStanding.Invalid("the sign-in expired at " + proof.end() + "; sign in again")));
+    }
+
+    /** Whether a proof has not ended yet, but will in this time. */
+    public boolean endsWithin(Held held, Duration time) {
+        Instant now = wall.instant();
+        return held.proof.end().isAfter(now) && held.proof.end().isBefore(now.plus(time));
     }
 
     /** Returns a proof with only the values that match a line now. */

@@ -362,7 +362,8 @@ public final class WatchHub implements Audience {
             watcher.connection.abort();
         } else {
             if (!watcher.isWriting() && writer.canWrite(watcher)) {
-                watcher.connection.write(WatchFormat.BYE);
+                watcher.connection.write(
+                        watcher.request.isAllowed().getAsBoolean() ? WatchFormat.BYE : WatchFormat.NO_ACCESS);
             }
             watcher.connection.finish();
         }

@@ -97,6 +97,27 @@ class NacosProofsTest {
     }
 
     @Test
+    void a_client_whose_ca_is_missing_is_asked_to_connect_again() throws IOException {
+        try (GrpcClient client = connect(proofs.nodes.issue("orders"))) {
+            assertRefused(client.tryRegister("orders", 1, ""), 403, "needs a login");
+            node.pass(5, client);
+            client.next(MOVE);
+        }
+    }
+
+    @Test
+    void a_client_is_asked_to_connect_again_before_its_certificate_expires() throws IOException {
+        try (GrpcClient client = connect(proofs.workloads.issue("orders", "dns:host", Duration.ofMinutes(3)))) {
+            client.register("orders", 1, "");
+            for (int seconds = 0; seconds < 600 && !client.unread().contains(MOVE); seconds++) {
+                node.pass(1, client);
+                client.query("orders", "");
+            }
+            client.next(MOVE);
+        }
+    }
+
+    @Test
     void renewed_tokens_keep_the_connection() {
         GrpcClient client = registered();
         for (int i = 0; i < 6; i++) {

@@ -16,6 +16,7 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
 import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.CloseType;
 import org.glassfish.grizzly.Connection;
@@ -60,8 +61,7 @@ final class TlsFilter extends SSLBaseFilter {
     final @Nullable ClientCertificates clients;
 
     TlsFilter(IdentityFiles identity, @Nullable TrustedFile clientAuthorities) {
-        super(new Engines(context(identity, clientAuthorities), clientAuthorities != null)
-                .setEnabledProtocols(new String[] {"TLSv1.3", "TLSv1.2"}));
+        super(new Engines(identity, clientAuthorities).setEnabledProtocols(new String[] {"TLSv1.3", "TLSv1.2"}));
         this.clients = clientAuthorities == null ? null : new ClientCertificates(clientAuthorities);
         this.failures = new HandshakeFailures(() -> identity.chain().get(0));
     }
@@ -73,8 +73,32 @@ final class TlsFilter extends SSLBaseFilter {
                         "TLS_(ECDHE_.*_WITH_)?(AES_[0-9]+_GCM|CHACHA20_POLY1305)_.*")
                 .asMatchPredicate();
 
-        Engines(SSLContext context, boolean wantsCertificate) {
-            super(context, false, false, wantsCertificate);
+        private final IdentityFiles identity;
+        private final @Nullable TrustedFile clientAuthorities;
+
+        /** The version of those CAs that the handshakes of the current context have named. */
+        private @Nullable X509TrustManager named;
+
+        Engines(IdentityFiles identity, @Nullable TrustedFile clientAuthorities) {
+            super(context(identity, clientAuthorities), false, false, clientAuthorities != null);
+            this.identity = identity;
+            this.clientAuthorities = clientAuthorities;
+        }
+
+        @Override
+        public SSLEngine createSSLEngine(String peerHost, int peerPort) {
+            if (clientAuthorities != null) {
+                forgetSessionsBefore(clientAuthorities.current());
+            }
+            return super.createSSLEngine(peerHost, peerPort);
+        }
+
+        /** A client whose CA was missing has sent no certificate, and would never send it in a resumed session. */
+        private synchronized void forgetSessionsBefore(X509TrustManager authorities) {
+            if (!authorities.equals(named)) {
+                named = authorities;
+                sslContext = context(identity, clientAuthorities);
+            }
         }
 
         @Override

@@ -72,7 +72,7 @@ final class GrpcSession implements PushChannel {
     /** Whether a call had the header of a proxy. */
     volatile boolean isFromProxy;
 
-    /** Whether the last request relied on an invalid certificate. */
+    /** Whether the last request relied on a missing or invalid certificate. */
     volatile boolean needsNewCertificate;
 
     private final ChannelHandlerContext socket;

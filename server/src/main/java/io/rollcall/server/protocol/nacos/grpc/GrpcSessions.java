@@ -156,6 +156,12 @@ public final class GrpcSessions {
         }
     }
 
+    /** Only a new connection brings the renewed certificate, and it must do so before requests are refused. */
+    private boolean hasExpiringCertificate(GrpcSession session) {
+        ClientCertificates.Shown shown = session.certificate;
+        return shown != null && logins.endsWithin(shown.proof(), TICK.multipliedBy(2));
+    }
+
     /** Notes the certificate of a completed handshake. */
     void secured(GrpcSession.Ends ends, SSLSession tls) {
         GrpcSession session = open.get(ends);
@@ -224,7 +230,7 @@ public final class GrpcSessions {
         UsedLogins.State state = session.used.state(logins);
         boolean isUnproven = state == UsedLogins.State.PROOF_ENDED || session.needsNewCertificate;
         int unproven = session.unprovenTicks.updateAndGet(ticks -> isUnproven ? ticks + 1 : 0);
-        if (unproven > 0 && !session.isMoving()) {
+        if ((unproven > 0 || hasExpiringCertificate(session)) && !session.isMoving()) {
             // An idle client sends no new token. On a new connection it does, and its instances stay meanwhile.
             session.askToMove();
         }

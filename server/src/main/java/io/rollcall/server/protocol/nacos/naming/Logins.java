@@ -38,6 +38,7 @@ public final class Logins {
     private final boolean hasTls;
     private final boolean requiresTls;
     private final boolean hasClusterSecret;
+    private final boolean wantsCertificates;
 
     /** What the connection of a request proves. */
     public record Origin(InetAddress address, boolean isTls, ProofLogins.@Nullable Held certificate) {}
@@ -50,6 +51,7 @@ public final class Logins {
         this.access = access;
         hasTls = config.get(Keys.TLS_KEY_FILE).isPresent();
         requiresTls = hasTls && config.get(Keys.TLS_REQUIRED);
+        wantsCertificates = config.get(Keys.TLS_CLIENT_TRUSTED_FILE).isPresent();
         hasClusterSecret = config.get(Keys.CLUSTER_SECRET_FILE).isPresent();
     }
 
@@ -147,9 +149,16 @@ public final class Logins {
 
     /** Whether requests without a token are refused until the client connects with another certificate. */
     public boolean needsNewCertificate(Origin origin) {
-        return access != null
-                && !admitsAnonymous()
-                && access.credentials().checkCertificate(origin.certificate()).isInvalidProof();
+        if (access == null || !wantsCertificates || !origin.isTls() || admitsAnonymous()) {
+            return false;
+        }
+        // A client sends no certificate while this node lacks its CA.
+        return origin.certificate() == null
+                || access.credentials().checkCertificate(origin.certificate()).isInvalidProof();
+    }
+
+    public boolean endsWithin(ProofLogins.Held proof, Duration time) {
+        return access != null && access.credentials().proofs().endsWithin(proof, time);
     }
 
     UsedLogins.State state(Login login) {

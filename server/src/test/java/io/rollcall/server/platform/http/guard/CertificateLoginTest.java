@@ -3,6 +3,9 @@ package io.rollcall.server.platform.http.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import io.rollcall.client.model.Vips;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
@@ -15,6 +18,7 @@ import io.rollcall.testkit.RawRequest;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -129,9 +133,26 @@ class CertificateLoginTest {
 
             assertThat(kept.ask(WHO.bytes()).expect(status).text()).contains(cause);
             assertThat(kept.rest()).isEmpty();
-            assertThat(events.readAllBytes()).isNotEmpty();
+            assertThat(events).asString(StandardCharsets.UTF_8).contains("its login has ended");
             ask(tls, WHO).expect(status);
         }
+    }
+
+    @Test
+    void a_client_that_called_before_its_ca_was_trusted_logs_in_afterwards() throws Exception {
+        TestIdentity alice = proofs.nodes.issue("alice");
+        // Java's own key manager sends only a certificate whose CA the node names.
+        JdkSslContext tls = (JdkSslContext) SslContextBuilder.forClient()
+                .sslProvider(SslProvider.JDK)
+                .trustManager(proofs.nodes.certificate().toFile())
+                .keyManager(alice.certificate().toFile(), alice.key().toFile())
+                .build();
+        assertThat(ask(tls.context(), WHO).expect(401).text()).doesNotContain("CN=alice");
+
+        Files.write(proofs.workloads.certificate(), Files.readAllBytes(proofs.nodes.certificate()));
+        node.pass(Duration.ofSeconds(20));
+
+        ask(tls.context(), WHO).expect(200);
     }
 
     @Test
