@@ -5,6 +5,7 @@ import io.rollcall.benchmarks.Figures;
 import io.rollcall.benchmarks.Jvm;
 import io.rollcall.benchmarks.Server;
 import io.rollcall.benchmarks.Spread;
+import io.rollcall.benchmarks.StartScript;
 import io.rollcall.benchmarks.Turns;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
@@ -133,8 +134,16 @@ final class Comparison implements AutoCloseable {
     /** Compares two builds with the same kind of requests, to see what a change costs. */
     void ofBuilds() throws IOException, InterruptedException {
         LoadRequest[] requests = LoadRequest.ofKind(settings.requests(), settings.fleet());
-        rollcall("before", settings.before(), settings.jvm(), LoadCommand.SHORT_DELTAS);
-        rollcall("now", settings.server(), settings.jvm(), LoadCommand.SHORT_DELTAS);
+        rollcall(
+                "before",
+                settings.before(),
+                StartScript.flags(settings.before(), settings.jvm()),
+                LoadCommand.SHORT_DELTAS);
+        rollcall(
+                "now",
+                settings.server(),
+                StartScript.flags(settings.server(), settings.jvm()),
+                LoadCommand.SHORT_DELTAS);
         List<List<Pressure.Cost>> costs = measure(requests);
         Figures.say(
                 "%d instances, %d connections; %s; medians (ranges)%n",
