@@ -156,9 +156,8 @@ public final class Lifetimes {
             return remembered.sinceLeaseEndNanos(present);
         }
         if (present.lease().isHome()) {
-            return routes.spares(present.lease())
-                    ? NOT_GONE
-                    : state.now() - present.lease().dueAt();
+            long overdue = state.now() - present.lease().dueAt();
+            return overdue < 0 || routes.spares(present.lease()) ? NOT_GONE : overdue;
         }
         LiveInstances.Hidden hidden = state.live().allHidden().get(key);
         // A home that has not stopped may still get the renewals, beyond a partition.

@@ -3,12 +3,14 @@ package io.rollcall.server.protocol.nacos.grpc;
 import static io.rollcall.server.protocol.nacos.grpc.Protobuf.field;
 import static io.rollcall.server.protocol.nacos.grpc.Protobuf.join;
 
+import io.grpc.Drainable;
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
 import io.rollcall.client.wire.MalformedDocumentException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.Objects;
 
 /**
@@ -47,7 +49,7 @@ public record Payload(String type, String token, String app, byte[] body) {
         MethodDescriptor.Marshaller<byte[]> bytes = new MethodDescriptor.Marshaller<>() {
             @Override
             public InputStream stream(byte[] message) {
-                return new ByteArrayInputStream(message);
+                return new Outgoing(message);
             }
 
             @Override
@@ -59,6 +61,18 @@ public record Payload(String type, String token, String app, byte[] body) {
                 .setFullMethodName(name)
                 .setType(type)
                 .build();
+    }
+
+    /** gRPC would copy another stream through a new buffer of 8 KiB. */
+    private static final class Outgoing extends ByteArrayInputStream implements Drainable {
+        Outgoing(byte[] message) {
+            super(message);
+        }
+
+        @Override
+        public int drainTo(OutputStream target) throws IOException {
+            return (int) transferTo(target);
+        }
     }
 
     /** The method for a server, whose calls {@link #read} each message themselves. gRPC would log a failure as an error. */
