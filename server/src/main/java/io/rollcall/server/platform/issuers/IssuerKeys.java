@@ -17,7 +17,7 @@ public final class IssuerKeys {
 
     private static final Duration REFRESH = Duration.ofMinutes(1);
 
-    /** Anybody can send an unknown key id, so requests cause at most one fetch in this time. */
+    /** Any caller can send an unknown key id, so requests cause at most one fetch in this time. */
     private static final Duration LOOK_UP_INTERVAL = Duration.ofSeconds(10);
 
     /** Requests wait for a fetch only this long, so that clients get an answer before their own timeout. */

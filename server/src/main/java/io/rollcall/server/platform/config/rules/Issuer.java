@@ -41,7 +41,7 @@ public record Issuer(
     public record SignIn(Duration life, Optional<Path> secretFile, List<String> scopes) {}
 
     /**
-     * Parses a URL of a provider. Whoever can change its answers can log in as anybody, so it needs https or loopback.
+     * Parses a URL of a provider. Forged answers would permit any login, so it needs https or loopback.
      *
      * @param what names the URL in the message of the {@link IllegalArgumentException}
      */
