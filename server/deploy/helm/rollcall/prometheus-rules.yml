@@ -7,8 +7,9 @@ groups:
   - name: rollcall
     rules:
       - alert: RollcallApplicationUnavailable
-        # One node's verdict is enough, because the only caller may ask there. A node that sees a living instance overrules it.
-        # While a node is silent, an application with held instances waits longer, because Spring leaves such a node after 3 minutes.
+        # One node's verdict is enough, because the only caller may use that node. A node that sees a living instance
+        # overrules it. While a node is silent, the alert waits longer for an application with held instances, because
+        # Spring's client takes 3 minutes to leave such a node.
         expr: |-
           max by (job, namespace, registry_namespace, application) (label_replace(
             registry_application_verdict{job=~".*rollcall.*", verdict="unavailable"}
@@ -31,8 +32,8 @@ groups:
           runbook: docs/runbook.md#an-application-is-unavailable
 
       - alert: RollcallApplicationFlapping
-        # Most nodes must agree, because instances also seem to flap at a node whose links do.
-        # The range bridges the moments in which the application is unavailable.
+        # Most nodes must agree, because a node with unstable links also sees instances flap. The range covers the
+        # moments in which the verdict is "unavailable" instead.
         expr: |-
           count by (job, namespace, registry_namespace, application) (label_replace(
             max_over_time(registry_application_verdict{job=~".*rollcall.*", verdict="flapping"}[2m]),
@@ -45,7 +46,8 @@ groups:
           runbook: docs/runbook.md#an-application-is-flapping
 
       - alert: RollcallFailover
-        # A node that is cut off counts only if all are, because the others may have no room for a healthy application's series.
+        # Ignore cut-off nodes unless all nodes are cut off. The other nodes may fail to overrule them, because they
+        # export series only for a limited number of applications.
         expr: |-
           max by (job, namespace, registry_namespace, application, origin) (label_replace(
             registry_application_failover{job=~".*rollcall.*"}
@@ -71,7 +73,7 @@ groups:
           runbook: docs/runbook.md#a-node-is-down
 
       - alert: RollcallNotReady
-        # RollcallLinkDown reports a node that has no link to a working cluster.
+        # Ignore a node that has no link to a working cluster, because RollcallLinkDown reports it.
         expr: |-
           registry_ready{job=~".*rollcall.*"} == 0
           unless on (job, instance) (
@@ -84,8 +86,8 @@ groups:
           runbook: docs/runbook.md#a-node-does-not-get-ready
 
       - alert: RollcallLinkDown
-        # A node must lack more links than RollcallDown explains.
-        # The offset keeps the short faults of a rolling restart from adding up.
+        # Fires only if a node has more broken links than there are stopped nodes, which RollcallDown reports. The
+        # offset requires the same link to stay down, so a rolling restart does not fire the alert.
         expr: |-
           max by (job, namespace) (count by (job, namespace, instance) (
             registry_replication_link_up{job=~".*rollcall.*"} == 0
@@ -137,8 +139,8 @@ groups:
           runbook: docs/runbook.md#clients-learn-of-changes-late
 
       - alert: RollcallServerErrors
-        # A node that is not current answers 503 to watchers that look for a better node. Other alerts report the cause.
-        # The range is shorter than the wait, so the refusals during a start raise no alert.
+        # Ignore the 503 with which a lagging node refuses watchers that look for a better node. Other alerts report
+        # that. The range is shorter than the `for` duration, so refusals during startup raise no alert.
         expr: |-
           sum by (job, namespace, instance, op) (
             rate(registry_requests_seconds_count{job=~".*rollcall.*", code=~"5.."}[3m])
@@ -164,7 +166,7 @@ groups:
           runbook: docs/runbook.md#clients-get-429-503-or-507
 
       - alert: RollcallRaftWithoutLeader
-        # RollcallLinkDown reports a node that has no link to a working cluster.
+        # Ignore a node that has no link to a working cluster, because RollcallLinkDown reports it.
         expr: |-
           registry_raft_has_leader{job=~".*rollcall.*"} == 0
           and on (job, instance) registry_raft_state{job=~".*rollcall.*", state="RUNNING"} == 1
@@ -283,7 +285,8 @@ groups:
           runbook: docs/runbook.md#the-link-to-eureka-is-broken
 
       - alert: RollcallDnsFails
-        # Kubernetes and Docker delete the name of a stopped node, which has its own alert.
+        # Ignore nodes with a broken link: Kubernetes and Docker delete a stopped node's name, and another alert reports
+        # that node.
         expr: |-
           count by (job, namespace) (
             registry_unresolved_hosts{job=~".*rollcall.*"} > 0

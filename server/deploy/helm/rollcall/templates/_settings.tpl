@@ -24,7 +24,7 @@ tls.client-trusted-file: {{ if eq (include "rollcall.mode" .) "init" }}../settin
 {{- end }}
 {{- end }}
 
-{{/* The entry kube of the setting issuers. The API server has the keys, also where the issuer's URL leads elsewhere. */}}
+{{/* Renders the issuer kube. Its keys come from the API server, even if the issuer's URL points elsewhere. */}}
 {{- define "rollcall.kubernetesIssuer" -}}
 url: {{ .url | default "https://kubernetes.default.svc.cluster.local" | quote }}
 audience: {{ .audience | default "rollcall" | quote }}

@@ -26,8 +26,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names that a client wants. Look-ups add names, and none is ever removed. Each name has a <i>wait</i>, which ends when a
- * server has answered for it or its time is over. So only the first look-ups wait, also during an outage. Thread-safe.
+ * The application names that a client needs. Look-ups add names, and none is ever removed. Each name has a <i>wait</i>,
+ * a future that completes when a server has answered for the name, or after a timeout. So only the first look-ups of a
+ * name block, even during an outage. Thread-safe.
  */
 final class Demand {
 
@@ -37,7 +38,7 @@ final class Demand {
     /** Stands for all applications. */
     static final String ALL = "*";
 
-    /** Further names share one wait, for the whole registry. */
+    /** Beyond this number of names, the client loads the whole registry, and new names share one wait. */
     private static final int MOST_WAITS = 1_000;
 
     /** Loads the wanted names. */
@@ -65,7 +66,7 @@ final class Demand {
 
     private @Nullable CompletableFuture<Void> waitForNames;
 
-    /** For all further names; null while a new name gets its own wait. */
+    /** The wait that all new names share; null while each new name gets its own. */
     private volatile @Nullable CompletableFuture<Void> waitForRest;
 
     /** The recent waits without an answer, oldest first. */
@@ -112,7 +113,7 @@ final class Demand {
         return longestWait.isZero() ? LookUpScope.USUAL_WAIT : longestWait;
     }
 
-    /** As many of the names that look-ups wait for as fit into one request; null if there are none. */
+    /** Returns the names that look-ups wait for, as many as fit into one request; null if there are none. */
     @Nullable
     Interest missing() {
         Extent missing = Extent.NOTHING;
@@ -130,7 +131,7 @@ final class Demand {
         return !urgent.isEmpty();
     }
 
-    /** Notes a look-up, and returns its wait. Takes a lock only for a new or overdue name. */
+    /** Records a look-up, and returns the future to wait for. Takes a lock only for a new or overdue name. */
     CompletableFuture<Void> lookUp(String name, RegistryCache.Known known) {
         CompletableFuture<Void> wait = waits.getOrDefault(name, waitForRest);
         if (wait == null && isOnDemand && LookUpScope.isName(name)) {
@@ -158,7 +159,7 @@ final class Demand {
         return isInFile ? NO_WAIT : wait;
     }
 
-    /** Asks the servers again, without a wait. After an outage, the next watch may be half a minute away. */
+    /** Requests an overdue name again without blocking, because the next watch may open only in half a minute. */
     private synchronized void retry(String name) {
         Wait wait = overdue.get(name);
         if (wait != null && !urgent.contains(wait)) {
@@ -220,12 +221,12 @@ final class Demand {
         }
     }
 
-    /** False after an answer, and after a retry. */
+    /** Marks a wait as overdue. Returns false if its name has been loaded, or was already overdue. */
     private synchronized boolean becomesOverdue(Wait wait) {
         return urgent.remove(wait) && !loaded.covers(wait.part) && overdue.put(wait.name, wait) == null;
     }
 
-    /** Adds a part without a wait. */
+    /** Adds names to the demand, but does not make look-ups wait for them. */
     synchronized void want(Extent more) {
         Extent wider = wanted.plus(more);
         Interest part = wider.interest();
@@ -250,7 +251,7 @@ final class Demand {
         try {
             wait.get(longestWait.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException late) {
-            // The loop is late with its timer.
+            // The loop's timer has not fired in time, so this thread ends the wait.
             urgent.stream().filter(each -> each.end == wait).forEach(this::expire);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -267,7 +268,7 @@ final class Demand {
         return Excerpt.of(name).toUpperCase(Locale.ROOT);
     }
 
-    /** Ends the waits for all that servers have answered. */
+    /** Ends the waits for all names that have been loaded. */
     void loaded(Extent answered) {
         // Under the lock, so that each new wait either sees this value or is in the queue.
         synchronized (this) {
@@ -282,7 +283,7 @@ final class Demand {
         urgent.remove(wait);
     }
 
-    /** Goes on after a task threw, which may have lost the timer of a wait. */
+    /** Schedules the timeouts again after a task has thrown, because that task may have failed to set one. */
     void restart() {
         urgent.forEach(wait -> loop.after(loadTime(), () -> expire(wait)));
     }

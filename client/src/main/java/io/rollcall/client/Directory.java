@@ -129,7 +129,7 @@ public final class Directory {
                         .toList());
     }
 
-    /** Replaces the instances of a part by those that {@code source} has of it. */
+    /** Returns a copy in which the instances that match {@code part} come from {@code source}. */
     Directory withPart(Predicate<Instance> part, Directory source) {
         return with(source.changesSince(this).stream()
                 .filter(change -> part.test(change.instance().instance()))

@@ -8,11 +8,11 @@ import java.time.Duration;
  * @param watchers number of watches, on all nodes, that confirmed the change, or that cannot confirm and were sent it;
  *     {@link #UNKNOWN} if the server cannot report it
  * @param nodes number of nodes that reported their watches; {@link #UNKNOWN} if the server cannot report it
- * @param pollers number of clients that poll the registry and learn of the change with their next poll; {@link
- *     #UNKNOWN} if the server cannot report it
+ * @param pollers number of clients that poll the registry and learn of the change with their next poll;
+ *     {@link #UNKNOWN} if the server cannot report it
  * @param slowestPoll longest polling interval of these clients. If the server cannot report it, this client's own
  *     interval: callers with the same settings know within that time
- * @param complete whether that holds for every watch on every living node
+ * @param complete whether the change has reached every watch on every running node
  */
 public record Drained(int watchers, int nodes, int pollers, Duration slowestPoll, boolean complete) {
     public static final int UNKNOWN = -1;

@@ -31,7 +31,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
 
     private static final SafeLog log = SafeLog.of(Following.class);
 
-    /** Longest pause of polling without a live watch. */
+    /** The longest time for which the client delays polling while it has no live watch. */
     private static final Duration POLLING_DELAY = Duration.ofSeconds(3);
 
     /** How often the client checks whether it can return to a preferred server. */
@@ -52,7 +52,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
     private final EventCounter events;
     private final Runnable whenMoved;
 
-    /** No watch opens while it is set. */
+    /** The backoff timer. The client opens no watch while it is set. */
     private final Alarm pause;
 
     private final Alarm polling;
@@ -130,7 +130,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
         if (!settings.lookUp().watch()) {
             poller.resume();
         } else if (!isComplete() && opening == null) {
-            // Beside a live watch, only the new names need polls, and the loader has just read them.
+            // With a live watch, the first poll can wait: it is only for new names, which the loader has just read.
             polling.setUnlessSet(
                     live == null ? POLLING_DELAY : settings.lookUp().interval());
             if (!pause.isSet()) {
@@ -207,7 +207,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
         startWithSnapshot();
     }
 
-    /** Goes on after a task threw, which counts as a failed watch. The task may have lost a change. */
+    /** Recovers after a task has thrown. The task may have lost a change, so the watch restarts with a snapshot. */
     void restart() {
         RegistryWatch newest = opening != null ? opening : live;
         if (newest != null) {
@@ -255,7 +255,8 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
     @Override
     public void refused(RegistryWatch watch, WatchSignal.Refused refusal) {
         int status = refusal.status();
-        // A token or certificate may be renewed late. A secured Eureka server refuses every watch in the same way.
+        // A 401 or 403 is temporary if the token or certificate was renewed late. Retry only at a server that has
+        // served a watch before, because a secured Eureka server refuses every watch with these codes.
         boolean loginEnded = (status == 401 || status == 403) && servers.hasServed(watch.server());
         if (status == 400 && watch.state.isKnown()) {
             log.info("server {} rejected the token, restarting the watch with a snapshot", watch.server());
@@ -349,12 +350,12 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
         }
     }
 
-    /** The stream has the names of the live watch. */
+    /** Switches to a better server. The given stream follows the same names as the live watch. */
     private void moveTo(OpenWatch better) {
         RegistryWatch present = Objects.requireNonNull(live);
         servers.moved(present.server(), better.server());
         if (present.state.standing() == Standing.CURRENT) {
-            // Both servers are up to date, so a watch with the token saves the snapshot.
+            // Both servers are up to date, so the client resumes with its token and avoids downloading a snapshot.
             better.close();
             end(present);
             return;

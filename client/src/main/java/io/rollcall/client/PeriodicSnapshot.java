@@ -32,7 +32,7 @@ final class PeriodicSnapshot {
 
     private Loop.Timer timer = () -> {};
 
-    /** What makes a write worthwhile. Data that has only become stale is not written again. */
+    /** The file is written again only if one of these values changes, and not when the data merely becomes stale. */
     private record Version(long confirmedAtNanos, Extent loaded, int lookedUp) {}
 
     PeriodicSnapshot(
@@ -63,8 +63,8 @@ final class PeriodicSnapshot {
 
     private void followAgain(@Nullable SavedNames names, Directory directory) {
         if (names != null) {
-            // Names without instances may be users' input, which must not make each later run follow the whole
-            // registry.
+            // Drop names without instances if there are too many names. They may come from user input, and would make
+            // each later run follow the whole registry.
             earlierNames = fits(names.extent()) ? names : names.only(directory::serves);
             demand.want(earlierNames.extent());
             return;

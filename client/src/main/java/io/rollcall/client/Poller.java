@@ -208,7 +208,7 @@ final class Poller {
             } else if (cache.extent().covers(demand.wanted()) || demand.isUrgent()) {
                 succeeded(current);
             } else {
-                // The wait for a new name ended during this request.
+                // A name was added during this request and has timed out, so fetch again to load it.
                 fetchAll(current);
             }
         });

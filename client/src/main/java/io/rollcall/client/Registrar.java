@@ -108,7 +108,7 @@ final class Registrar {
         return change.done;
     }
 
-    /** Renews at once. If the server lacks the latest registration, its answer leads to a new one. */
+    /** Renews at once. If the server lacks the latest registration, the client then registers again. */
     void renewNow() {
         if (!stopping) {
             step();

@@ -41,10 +41,10 @@ final class RegistryCache {
 
     private boolean isServerBehind;
 
-    /** All for which servers have answered. */
+    /** The part of the registry that has been loaded from servers. */
     private Extent extent = Extent.NOTHING;
 
-    /** The part of the live watch, which no other answer may change. */
+    /** The part of the registry that the live watch updates. Polls must not overwrite it. */
     private Extent pushed = Extent.NOTHING;
 
     /** {@code ageWhenRead} is more than zero only for a snapshot from disk. */
@@ -105,7 +105,7 @@ final class RegistryCache {
         return extent;
     }
 
-    /** Returns the directory after an answer for a part. Other loaded names stay as they are, and so does {@code kept}. */
+    /** Merges an answer into the directory. Only names in {@code answered} change, except for those in {@code kept}. */
     private Directory after(Directory answer, Extent answered, Extent kept) {
         return answered.covers(extent) && kept.equals(Extent.NOTHING)
                 ? answer
@@ -119,7 +119,7 @@ final class RegistryCache {
                 .partOf(new Outline(registrySize, (bringsNames ? answer : known.directory).registryNames()));
     }
 
-    /** Takes only the names of an answer that are not loaded yet. The age of the data stays. */
+    /** Adds the names of an answer that are not loaded yet. This does not reset the age of the data. */
     void add(Directory answer, Extent answered) {
         if (!extent.covers(answered)) {
             Directory next =

@@ -55,7 +55,8 @@ public interface RegistryTransport {
     }
 
     /**
-     * Opens a watch that begins with a snapshot. The server refuses it unless its standing is better than the given one.
+     * Opens a watch that begins with a snapshot. The server refuses it unless its standing is better than the given
+     * one.
      *
      * @param interest null for the whole registry
      */

@@ -31,7 +31,10 @@ final class Stages {
         return on(callbacks, outcome);
     }
 
-    /** Returns a stage that no listener delays. The actions of a complete outcome run on the caller's thread. */
+    /**
+     * Returns a stage whose actions do not queue behind listeners. If the outcome is already complete, they run on the
+     * caller's thread.
+     */
     <T> CompletionStage<T> ofLookUp(CompletableFuture<T> outcome) {
         return outcome.isDone() ? outcome.copy() : on(background, outcome);
     }

@@ -125,7 +125,7 @@ class FollowTest {
     }
 
     @Test
-    void a_look_up_passes_a_server_that_has_lost_its_instances() {
+    void a_look_up_skips_a_server_that_has_lost_its_instances() {
         ClientRig rig = new ClientRig(
                 onDemand().withoutWatch().server("http://a/").serverOfZone("far", "http://b/"),
                 servers -> servers.answer("a", new RegistryReply.Selected(listed(ORDER), size(100))));

@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
 
-/** A folder that changes as a volume of Kubernetes does: each file links into {@code ..data}, a link that is replaced. */
+/**
+ * A folder that changes as a volume of Kubernetes does: each file links into {@code ..data}, a link that is replaced.
+ */
 public record MountedSecret(Path folder) {
     public Path token() {
         return folder.resolve("token");

@@ -43,7 +43,7 @@ public final class Main {
         }
     }
 
-    /** Asks for the stream at each write, because a node replaces it. */
+    /** Gets the stream again for each write, because a node replaces the standard streams when it starts. */
     private static PrintWriter writer(Supplier<PrintStream> stream) {
         OutputStream current = new OutputStream() {
             @Override
@@ -58,7 +58,7 @@ public final class Main {
 
             @Override
             public void flush() throws IOException {
-                // This call flushes. The exception lets a command see that its reader has ended.
+                // checkError() also flushes. The exception tells a command that its output pipe was closed.
                 if (stream.get().checkError()) {
                     throw new IOException("the stream cannot be written");
                 }

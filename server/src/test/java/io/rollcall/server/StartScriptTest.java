@@ -160,7 +160,7 @@ class StartScriptTest {
         "max, -Xmx256m -XX:TieredStopAtLevel=1, false",
         "max, -Xmx256m @options, false"
     })
-    void only_a_small_heap_without_compiler_flags_of_the_user_compiles_less(
+    void jit_compilation_is_reduced_only_for_a_small_heap_without_user_compiler_flags(
             String memoryLimit, String options, boolean less) throws Exception {
         assertThat(startedWithKernelFiles(memoryLimit, options).contains("-XX:-C1UpdateMethodData"))
                 .isEqualTo(less);

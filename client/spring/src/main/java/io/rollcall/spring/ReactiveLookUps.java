@@ -16,8 +16,8 @@ import reactor.core.scheduler.Schedulers;
 /**
  * Chooses the thread on which the subscriber of a look-up continues after a wait. Thread-safe.
  *
- * <p>A thread that creates a bean waits itself. It holds Spring's singleton lock and may block for the result, so a
- * subscriber that needs a new bean on another thread would deadlock.
+ * <p>A thread that is creating a bean blocks until the name is loaded. It holds Spring's singleton lock and may block
+ * for the result, so a subscriber that needs a new bean on another thread would deadlock.
  *
  * <p>Other subscribers continue in a separate pool. The client would start a thread for each busy subscriber, and
  * Reactor's {@code boundedElastic} may be full of callers that block for this look-up.
@@ -41,13 +41,13 @@ final class ReactiveLookUps {
         afterWait = Schedulers.fromExecutor(pool);
     }
 
-    /** Takes both forms of one look-up, and runs it for each subscriber. */
+    /** Runs a look-up for each subscriber. The arguments are its asynchronous and its blocking variant. */
     <T> Flux<T> of(Supplier<CompletionStage<List<T>>> async, Runnable blocking) {
         return Flux.defer(() -> {
             CompletableFuture<List<T>> list = async.get().toCompletableFuture();
             if (!list.isDone() && !Schedulers.isInNonBlockingThread() && createsBean()) {
                 blocking.run();
-                // Still incomplete on an I/O loop, where the client never waits.
+                // The result can still be incomplete, because the client never blocks an event loop.
                 list = async.get().toCompletableFuture();
             }
             return list.isDone()
@@ -56,7 +56,10 @@ final class ReactiveLookUps {
         });
     }
 
-    /** Reads the stack, because Spring 6.2 and later do not expose the lock. A lazy bean takes it after the start too. */
+    /**
+     * Whether this thread is creating a bean, which for lazy beans also happens after startup. It inspects the stack,
+     * because Spring 6.2 and later do not expose the singleton lock.
+     */
     private static boolean createsBean() {
         String lockOwner = DefaultSingletonBeanRegistry.class.getName();
         return StackWalker.getInstance()

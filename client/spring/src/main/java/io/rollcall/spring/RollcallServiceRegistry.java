@@ -44,7 +44,7 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
     private final RegistryClient client;
     /** The timers of CompletableFuture use the common pool, which the application may occupy. */
     private final ThreadLoop timers = new ThreadLoop("rollcall-registration");
-    /** Calls about the current registration. Deferred until it is known what the last run has left in the registry. */
+    /** Calls that change the current registration. They wait until the state left by the previous run is known. */
     private DeferredCalls calls = new DeferredCalls();
 
     private @Nullable Instance registered;
@@ -131,7 +131,7 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
         }
     }
 
-    /** A server that is behind makes the data stale, and still takes registrations and drains. */
+    /** Stale data does not imply an outage: a lagging server still accepts registrations and drains. */
     private boolean reachesServer() {
         return client.isWatching() || !client.freshness().stale();
     }

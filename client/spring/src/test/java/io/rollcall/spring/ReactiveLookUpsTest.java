@@ -22,7 +22,7 @@ class ReactiveLookUpsTest {
     }
 
     @Test
-    void a_thread_that_creates_a_bean_waits_itself_also_after_the_start() {
+    void a_look_up_blocks_a_thread_that_creates_a_bean_even_after_startup() {
         try (GenericApplicationContext context = new GenericApplicationContext()) {
             context.registerBean(
                     "subscriber",

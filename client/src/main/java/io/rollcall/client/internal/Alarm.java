@@ -21,7 +21,7 @@ public final class Alarm {
         return timer != null;
     }
 
-    /** Replaces an earlier time. */
+    /** Schedules the task, and cancels any pending run. */
     public void set(Duration delay) {
         cancel();
         timer = loop.after(delay, () -> {

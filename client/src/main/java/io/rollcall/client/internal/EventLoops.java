@@ -3,19 +3,19 @@ package io.rollcall.client.internal;
 import java.util.regex.Pattern;
 
 /**
- * Recognizes threads that run an I/O loop, without a dependency on their libraries. Such a thread must not wait, because
- * all its connections would stall.
+ * Recognizes threads that run an I/O loop, without a dependency on their libraries. Such a thread must not wait,
+ * because all its connections would stall.
  *
- * <p>Only the stack identifies a loop. Netty and Vert.x use one thread class for loops and workers, and Reactor also marks
- * its {@code parallel} threads as non-blocking, although they serve no connection.
+ * <p>Only the stack identifies a loop. Netty and Vert.x use one thread class for loops and workers, and Reactor also
+ * marks its {@code parallel} threads as non-blocking, although they serve no connection.
  */
 public final class EventLoops {
     /** The name of the client's own loop. */
     public static final String CLIENT_LOOP = "rollcall-client";
 
     /**
-     * Netty's loops, on which Reactor Netty, Vert.x and gRPC run. Netty 4.1 has one for each transport, and those of 4.2 end
-     * in {@code IoEventLoop}. A shaded copy has another package prefix.
+     * Netty's loops, on which Reactor Netty, Vert.x and gRPC run. Netty 4.1 has one for each transport, and those of
+     * 4.2 end in {@code IoEventLoop}. A shaded copy has another package prefix.
      */
     private static final Pattern NETTY_LOOP =
             Pattern.compile(".*\\.channel\\..*(Nio|Epoll|KQueue|IOUring|Io)EventLoop");

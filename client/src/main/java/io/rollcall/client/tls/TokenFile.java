@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** A file with a Bearer token, which another program may renew. No message contains a part of it. Thread-safe. */
 public final class TokenFile {
-    /** A node accepts no more for all headers together. */
+    /** A node limits all headers of a request together to this size. */
     private static final int MAX_LENGTH = 8 << 10;
 
     /** The byte order mark of UTF-8, as {@link PemFile} decodes it. */

@@ -167,7 +167,7 @@ public final class EurekaJson {
         writeApplications(json -> {}, applications, into);
     }
 
-    /** The same, after other fields of the root object. Readers of the list skip them. */
+    /** Writes the list with {@code firstFields} at the start of the root object. Readers of the list skip them. */
     public static void writeApplications(Json.Writing firstFields, Applications applications, OutputStream into)
             throws IOException {
         try (JsonGenerator json = Json.FACTORY.createGenerator(into).disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)) {

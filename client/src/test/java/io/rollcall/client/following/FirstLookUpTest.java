@@ -44,7 +44,7 @@ class FirstLookUpTest {
         nodes.loop.settle();
     }
 
-    /** Looks up S1 and the following names, and expects each when its wait ends. */
+    /** Looks up S1, S2 and so on, and asserts that each is found as soon as its look-up completes. */
     private void expectFound(RegistryClient client, int names, Duration gap) {
         List<CompletionStage<Integer>> found = new ArrayList<>();
         for (int number = 1; number <= names; number++) {
@@ -58,7 +58,7 @@ class FirstLookUpTest {
     }
 
     @Test
-    void a_look_up_passes_two_silent_nodes_without_a_poll_that_would_prolong_drains() {
+    void a_look_up_skips_two_silent_nodes_without_a_poll_that_would_prolong_drains() {
         RegistryClient client = start();
         nodes.set("a", Condition.SILENT);
         nodes.set("b", Condition.SILENT);
@@ -70,9 +70,9 @@ class FirstLookUpTest {
         assertThat(link.polls).isZero();
     }
 
-    /** Spring's start waits 5 s. A gateway with the discovery locator has such a client. */
+    /** Spring waits 5 s at startup, and a gateway with the discovery locator follows the whole registry. */
     @Test
-    void a_client_of_the_whole_registry_passes_a_silent_node_within_four_seconds() {
+    void a_client_of_the_whole_registry_skips_a_silent_node_within_four_seconds() {
         nodes.register(up("S0", "one"));
         nodes.set("a", Condition.SILENT);
         RegistryClient client = link.start(ClientSettings.builder(), 1);
@@ -126,7 +126,7 @@ class FirstLookUpTest {
     }
 
     @Test
-    void more_names_than_a_watch_permits_are_found_past_a_silent_node() {
+    void more_names_than_a_watch_permits_are_found_despite_a_silent_node() {
         RegistryClient client = start();
         nodes.set("a", Condition.SILENT);
 
@@ -134,7 +134,7 @@ class FirstLookUpTest {
     }
 
     @Test
-    void the_names_of_all_applications_pass_a_silent_node() {
+    void the_names_of_all_applications_load_despite_a_silent_node() {
         RegistryClient client = start();
         nodes.set("a", Condition.SILENT);
 

@@ -24,7 +24,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares a client that follows on demand with a client of the whole registry. More runs: {@code -Dseed=1 -Drepeat=5000}. */
+/**
+ * Compares a client that follows on demand with a client of the whole registry. More runs:
+ * {@code -Dseed=1 -Drepeat=5000}.
+ */
 class SeededFollowingTest {
 
     private static final long FIRST_SEED = Long.getLong("seed", 1);
@@ -56,7 +59,7 @@ class SeededFollowingTest {
         final RegistryClient whole;
         RegistryClient client;
 
-        /** Answers within its turn of 0.5 s, throughout a phase. */
+        /** The node that answers within 0.5 s throughout the current phase. */
         String sound = "a";
 
         Sequence(long seed, Path file) {
@@ -91,7 +94,7 @@ class SeededFollowingTest {
                 }
                 pass(WAIT);
                 assertThat(lookUps.values()).allMatch(CompletableFuture::isDone);
-                // A poll may pass two silent nodes.
+                // Leave time for a poll to time out at two silent nodes.
                 pass(ofSeconds(150));
                 lookUps.keySet().forEach(name -> assertThat(client.application(name))
                         .containsExactlyInAnyOrderElementsOf(whole.application(name)));
@@ -133,7 +136,7 @@ class SeededFollowingTest {
             }
         }
 
-        /** A name is found when its wait ends, and ever after. */
+        /** Advances the clock, and asserts that each completed look-up found its instance and still finds it. */
         void pass(Duration time) {
             nodes.loop.advance(time);
             lookUps.forEach((name, first) -> {

@@ -28,7 +28,9 @@ import java.util.Random;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Nodes with one registry, in virtual time. Each node has its own condition, and its own delay for a new connection. */
+/**
+ * Nodes with one registry, in virtual time. Each node has its own condition, and its own delay for a new connection.
+ */
 final class SimulatedNodes {
 
     static final List<String> HOSTS = List.of("a", "b", "c");

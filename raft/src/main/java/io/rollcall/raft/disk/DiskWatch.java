@@ -20,13 +20,13 @@ import org.slf4j.LoggerFactory;
  * Watches the free space for the log. The engine stops if it cannot write its log. Writes are therefore refused while
  * there is still space for pending entries, snapshots and the engine's votes.
  *
- * <p>Also notices a disk that hangs, from the time that a short task has been waiting for it. One thread runs these tasks;
- * any thread may read the state.
+ * <p>Also notices a disk that hangs, from the time that a short task has been waiting for it. One thread runs these
+ * tasks; any thread may read the state.
  */
 public final class DiskWatch {
     private static final Logger log = LoggerFactory.getLogger(DiskWatch.class);
 
-    /** A disk that is only busy answers sooner. */
+    /** A disk counts as stalled after this time. A disk that is merely busy responds sooner. */
     static final Duration STALL = Duration.ofSeconds(5);
 
     /** Only a metric shows the size of the files, and listing them costs more than the rest of a check. */

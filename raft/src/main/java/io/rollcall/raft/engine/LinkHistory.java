@@ -7,12 +7,12 @@ import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the {@link LinkState} of another member. Each member calls each other one once a second, so missing calls show a
- * broken direction. It counts checks instead of time, so that a pause of this process does not count. One thread calls
- * {@link #check}; any thread may read.
+ * Finds the {@link LinkState} of another member. Each member calls each other one once a second, so missing calls show
+ * a broken direction. It counts checks instead of time, so that a pause of this process does not count. One thread
+ * calls {@link #check}; any thread may read.
  */
 final class LinkHistory {
-    /** Longer than a member takes to replace a dead connection. */
+    /** The number of checks before a link counts as one-way. A member replaces a dead connection sooner. */
     static final int PATIENCE = 6;
 
     private long checksWithoutCall = PATIENCE;

@@ -195,7 +195,10 @@ public final class MemberWatch {
                 .count();
     }
 
-    /** On a slow link, the question may wait behind a snapshot whose parts the follower confirms. */
+    /**
+     * Whether this member leads, and the other one acknowledges its messages. That shows a working link even while a
+     * probe is queued behind a snapshot.
+     */
     private boolean follows(RaftPeerId id) {
         return group.role() == Role.LEADER
                 && rpc.isReached(id)

@@ -26,7 +26,9 @@ import org.slf4j.LoggerFactory;
 final class UnfitLeader {
     private static final Logger log = LoggerFactory.getLogger(UnfitLeader.class);
 
-    /** Checks between two searches, and before the first: members that share the fault have noticed it by then. */
+    /**
+     * The number of checks before each search for a successor. The delay lets members with the same fault notice it.
+     */
     private static final int PATIENCE = 3;
 
     /** Checks to wait after a failed hand-over, because consistent reads wait during each one. */
@@ -103,7 +105,7 @@ final class UnfitLeader {
     private void handOver(Engine running, String member, String why) {
         log.info("{}, so it hands the leadership over to {}", why, member);
         CompletableFuture<?> unused = changes.transfer(member).whenComplete((result, failed) -> {
-            // A member that the new leader cannot call never learns of the success.
+            // A transfer can succeed and still be reported as refused, if the new leader cannot call this member.
             if (result instanceof MembershipResult.Refused refused
                     && running.group().leads()) {
                 log.warn(

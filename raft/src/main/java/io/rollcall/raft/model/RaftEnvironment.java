@@ -31,7 +31,7 @@ public record RaftEnvironment(
                 clock, RaftEnvironment::usableBytes, random, hosts, member -> Optional.empty(), HeapLimit.NONE);
     }
 
-    /** A FileStore reads the whole mount table, so it is asked only to tell a full disk from an error. */
+    /** Uses FileStore only if File returns 0, which may mean an error. FileStore reads the whole mount table. */
     private static long usableBytes(Path directory) throws IOException {
         long usable = directory.toFile().getUsableSpace();
         return usable > 0 ? usable : Files.getFileStore(directory).getUsableSpace();

@@ -12,8 +12,8 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
  */
 public record Fitness(boolean hasRoom, long served) {
     /**
-     * Whether this member should replace the leader of a group of this size. The order is strict, so the leadership
-     * cannot circle.
+     * Whether this member should replace the leader of a group of this size. It must be strictly better, so that
+     * members do not pass the leadership back and forth.
      */
     public boolean isBetterThan(Fitness leader, int members) {
         boolean mayWin = served == 0 || served > members / 2;

@@ -58,7 +58,7 @@ public final class MemberAnswers {
     /** Waits as long as the member answers other requests, each within {@code silence}. */
     static <T> T awaitWhileAlive(MemberLink link, CompletableFuture<T> answer, Duration silence) throws IOException {
         while (true) {
-            // Any request will do.
+            // This request only tests whether the member responds, so its kind does not matter.
             CompletableFuture<?> sign = link.request(MemberCall.LEADER_LOST.kind(), new byte[0]);
             try {
                 return await(answer, silence);

@@ -106,7 +106,7 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
         return hosts.addresses(settings.listeningHost(), FIRST_LOOK_UP).get(0);
     }
 
-    /** The wildcard address, because the engine would ask DNS for the name of any other. */
+    /** Returns the wildcard address, because the engine would do a reverse DNS look-up for any other. */
     @Override
     public InetSocketAddress getInetSocketAddress() {
         LinkPort open = port;
@@ -225,7 +225,7 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
             throws IOException {
         MemberLink link = link(to);
         CompletableFuture<T> reply = MemberAnswers.call(link, call, request, answer);
-        // A new member may need any time to catch up. The leader gives it up if it makes no progress.
+        // Adding a member has no fixed timeout. The leader aborts the change if the member stops catching up.
         return call == MemberCall.SET_CONFIGURATION
                 ? MemberAnswers.awaitWhileAlive(link, reply, within)
                 : MemberAnswers.await(reply, within);

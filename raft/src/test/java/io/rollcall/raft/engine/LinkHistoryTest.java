@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class LinkHistoryTest {
     private final LinkHistory link = new LinkHistory();
 
-    /** The different states that a lasting situation passes. */
+    /** Repeats the same check, and returns the distinct states that the link goes through. */
     private List<LinkState> states(boolean calls, @Nullable IOException failure) {
         List<LinkState> states = new ArrayList<>();
         for (int i = 0; i < 2 * LinkHistory.PATIENCE; i++) {
@@ -41,7 +41,7 @@ class LinkHistoryTest {
     }
 
     @Test
-    void a_known_cause_comes_before_the_direction() {
+    void a_dns_or_tls_failure_is_reported_instead_of_a_one_way_link() {
         assertThat(states(true, new UnknownHostException())).containsExactly(LinkState.UNRESOLVED);
         assertThat(states(true, new SSLHandshakeException("expired"))).containsExactly(LinkState.TLS_FAILED);
     }

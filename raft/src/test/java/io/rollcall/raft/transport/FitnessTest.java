@@ -29,7 +29,7 @@ class FitnessTest {
     }
 
     @Test
-    void a_member_of_an_earlier_release_replaces_only_a_full_leader() throws IOException {
+    void a_member_of_an_earlier_release_replaces_only_a_leader_with_a_full_disk() throws IOException {
         Fitness earlier = Fitness.read(
                 RaftRpcReplyProto.newBuilder().setSuccess(true).build().toByteArray());
 

@@ -119,7 +119,10 @@ public final class Synchronizer {
         }));
     }
 
-    /** An older peer has the registry. A start without it would let a rolling upgrade go on with empty lists. */
+    /**
+     * Retries the sync. A starting node keeps waiting while its peer runs an older release. If it became ready with an
+     * empty registry, a rolling upgrade would go on and replace the nodes that have the data.
+     */
     private void retry(PeerLink failed, Duration pause) {
         if (failed.runsOlderRelease() && !replica.isSynced()) {
             // The peers would never list an instance that registers here.
@@ -140,8 +143,8 @@ public final class Synchronizer {
     }
 
     /**
-     * Refuses writes if peers call this starting node while it reaches none, as when DNS is down. One such peer is not
-     * enough: no node calls that one, so it is not ready either.
+     * Refuses writes if at least two peers call this starting node while it reaches none, as when DNS is down. A single
+     * such peer cannot take the clients: no node calls it, so it is not ready either.
      *
      * @return whether the first sync must go on beyond its time-out
      */

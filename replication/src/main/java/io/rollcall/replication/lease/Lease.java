@@ -30,10 +30,12 @@ public final class Lease {
     /** Whether this node is the instance's home. Written only by the owner of the book. */
     private volatile boolean home;
 
-    /** Whether an import or an operator started this lease, and no client has renewed it. Self-preservation ignores it. */
+    /**
+     * Whether an import or an operator started this lease, and no client has renewed it. Self-preservation ignores it.
+     */
     private volatile boolean unconfirmed;
 
-    /** Whether the owner of the book has found this lease expired, and must learn of its next renewal or its end. */
+    /** Whether the {@link LeaseBook} has found this lease expired, and must be notified of its renewal or removal. */
     private volatile boolean overdue;
 
     /** Whether a Eureka peer has ever forwarded a request of this instance to this node. */
@@ -124,13 +126,13 @@ public final class Lease {
         return arrival == null ? 0 : arrival.at();
     }
 
-    /** Returns whether the lease has expired. If so, each later renewal finds the mark. */
+    /** Marks the lease as overdue if it has expired, and returns whether it has. Later renewals see the mark. */
     boolean markIfOverdue(long now) {
         if (dueAt() > now) {
             return false;
         }
         overdue = true;
-        // A renewal before the mark has not seen it.
+        // Check again, because a concurrent renewal may have arrived before the mark was set.
         return dueAt() <= now;
     }
 

@@ -80,7 +80,10 @@ public final class LeaseBook {
         }
     }
 
-    /** Passes on the leases from {@link #takeDue} that are no longer overdue, and files the renewed ones again. */
+    /**
+     * Reports the leases from {@link #takeDue} that have since been renewed or removed. Renewed leases return to the
+     * timing wheel.
+     */
     void takeNoLongerDue(long now, Consumer<Lease> action) {
         for (Lease lease = changedOverdue.poll(); lease != null; lease = changedOverdue.poll()) {
             if (!isCurrent(lease)) {

@@ -96,8 +96,8 @@ public final class NamespaceEvictor {
     }
 
     /**
-     * Whether the missed renewals must be counted, which visits most leases. If the overdue leases alone are too many, only
-     * the text of the reason depends on the count. It is then repeated only while more instances fail.
+     * Whether this tick must count the missed renewals, which scans most leases. If the overdue leases alone trigger
+     * self-preservation, the count only appears in a message. It is then updated only while more instances fail.
      */
     boolean needsMissing(int leases) {
         return selfPreservation

@@ -64,7 +64,9 @@ public record ClusterView(
     public enum Life {
         /** It refuses connections, and no sign of life has arrived for some seconds, not even through another node. */
         DEAD,
-        /** Its own requests still arrive: only this node cannot call it. {@link Link#ONE_WAY} is the other direction. */
+        /**
+         * Its own requests still arrive: only this node cannot call it. {@link Link#ONE_WAY} is the other direction.
+         */
         CALLING,
         UNKNOWN
     }

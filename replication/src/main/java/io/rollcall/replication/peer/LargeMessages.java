@@ -21,7 +21,7 @@ final class LargeMessages {
 
     private static final Duration REMEMBERED = Duration.ofMinutes(1);
 
-    /** Large messages that timed out while the peer answered others. One may be the beginning of any outage. */
+    /** Counts large messages that timed out while small ones passed. A single timeout can have any cause. */
     private int losses;
 
     private long lostAt;

@@ -79,7 +79,10 @@ public final class PeerLink {
         return Duration.ofNanos(Math.max(notBefore - now, 0));
     }
 
-    /** Whether a stopping node waits for this peer: it has answered before, does not refuse, and has not failed for long. */
+    /**
+     * Whether a stopping node waits for this peer: it has answered before, does not refuse, and has not failed for
+     * long.
+     */
     public boolean isWorthWaitingFor(long now) {
         return isPeer()
                 && node != null

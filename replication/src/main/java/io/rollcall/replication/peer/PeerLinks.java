@@ -181,7 +181,7 @@ public final class PeerLinks {
                 : ClusterView.Life.UNKNOWN;
     }
 
-    /** An address that has never answered may belong to any node that has no other. */
+    /** Whether a link may lead to the named node. A link that has never answered may lead to any unlinked node. */
     private boolean mayLeadTo(PeerLink link, String name) {
         return link.node() == null ? to(name) == null : link.leadsTo(name);
     }

@@ -34,7 +34,7 @@ public sealed interface PeerReply {
         /** The connection, with its TLS handshake, was not made in time. */
         CONNECT_TIMEOUT,
         ANSWER_TIMEOUT,
-        /** Large messages time out while small ones pass. Only a link has this cause, and it may be up. */
+        /** Large messages time out while small ones pass. This describes a link, even one that is up, not a reply. */
         LARGE_MESSAGES_LOST,
         /** The peer declines all requests, because a later process has its name. */
         SAME_NAME,

@@ -73,7 +73,10 @@ public final class Expiry {
         }
     }
 
-    /** This node has sent the client of an instance away. The instance stays while a peer that may have it is silent. */
+    /**
+     * Records that this node has asked an instance's client to move. The instance then stays listed while a peer is
+     * silent, because the client may be renewing there.
+     */
     public void clientMoved(InstanceKey key) {
         synchronized (replica) {
             Lease lease = parts.state.leases().get(key);
@@ -106,7 +109,10 @@ public final class Expiry {
                 || untilHeldForSilence(key).filter(Duration::isZero).isPresent();
     }
 
-    /** The time until an instance is listed only because its home is silent; empty if that home is not silent. Takes no lock. */
+    /**
+     * The time until an instance is listed only because its home is silent; empty if that home is not silent. Takes no
+     * lock.
+     */
     public Optional<Duration> untilHeldForSilence(InstanceKey key) {
         return parts.silentHomes.untilHeld(key);
     }
@@ -121,12 +127,18 @@ public final class Expiry {
         return silences;
     }
 
-    /** Reports each change of a listed instance or of its home. The follower runs under the lock, so it must only note the key. */
+    /**
+     * Reports each change of a listed instance or of its home. The follower runs under the lock, so it must only note
+     * the key.
+     */
     public void onChange(Consumer<InstanceKey> follower) {
         parts.state.live().onChange(follower);
     }
 
-    /** The instances that stay listed although their leases have expired. Takes no lock, but examines all while a home is silent. */
+    /**
+     * The instances that stay listed although their leases have expired. Takes no lock, but examines all while a home
+     * is silent.
+     */
     public Protection protection() {
         return parts.preservation.report();
     }

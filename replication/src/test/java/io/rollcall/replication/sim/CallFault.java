@@ -10,7 +10,7 @@ public enum CallFault {
     EXPIRED_CERTIFICATE(PeerReply.Cause.INVALID_CERTIFICATE, 0),
     CLOSED_BY_PROXY(PeerReply.Cause.OTHER, 0),
     DROPPED_BY_FIREWALL(PeerReply.Cause.CONNECT_TIMEOUT, 1),
-    /** In both directions at once, no node can tell this from the end of a process. */
+    /** If this fault affects both directions, nodes cannot tell it from a stopped process. */
     REJECTED_BY_FIREWALL(PeerReply.Cause.REFUSED, 0);
 
     private final PeerReply.Cause cause;

@@ -25,13 +25,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells its followers once a second which instances are held, at any node. Its loop sleeps while nothing is held or
- * changes, and no follower has work. Confined to that loop after {@link #start}, except for {@link #mayBeRead} and {@link #wake}.
+ * changes, and no follower has work. Confined to that loop after {@link #start}, except for {@link #mayBeRead} and
+ * {@link #wake}.
  */
 public final class ClusterHolds {
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final Duration SYNC_POLL = Duration.ofMillis(50);
 
-    /** A starting node asks for all that its peers know, because the home may have been its own last run. */
+    /** A starting node asks for the holds of all nodes, because its own previous run may have been their home. */
     private static final PeerQuestion<PeerQuestion.None, HeldReport> QUESTION =
             PeerQuestion.withoutParameters("held-anywhere", HeldReport.CODEC);
 
@@ -82,7 +83,7 @@ public final class ClusterHolds {
         follow(follower, () -> true);
     }
 
-    /** The same for a follower that needs a call only after a change, and while it has work. Any thread may ask it. */
+    /** Adds a follower that needs calls only after a change and while {@code hasWork}, which must be thread-safe. */
     void follow(Consumer<Held> follower, BooleanSupplier hasWork) {
         followers.add(follower);
         followersHaveWork.add(hasWork);
@@ -157,7 +158,7 @@ public final class ClusterHolds {
                 || last.all().getOrDefault(StoredName.of(key), Set.of()).contains(key.id());
     }
 
-    /** False while a starting node would rank instances as living that its peers know to be held. */
+    /** False while a starting node with fallbacks does not know the held instances, and would treat them as living. */
     public boolean mayBeRead() {
         return isKnown || !hasFallbacks;
     }

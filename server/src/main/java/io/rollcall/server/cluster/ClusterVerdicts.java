@@ -9,15 +9,16 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Updates the verdicts on the loop of {@link ClusterHolds}, and exchanges {@link OutageNews} with the peers. A node asks once at
- * its start. After that, it only sends its own news, so a stopped application without callers causes no messages.
+ * Updates the verdicts on the loop of {@link ClusterHolds}, and exchanges {@link OutageNews} with the peers. A node
+ * asks once at its start. After that, it only sends its own news, so a stopped application without callers causes no
+ * messages.
  */
 public final class ClusterVerdicts {
     private static final OutageNewsCodec CODEC = new OutageNewsCodec();
     private static final PeerQuestion<PeerQuestion.None, OutageNews> KNOWN =
             PeerQuestion.withoutParameters("outages", CODEC);
 
-    /** It has no answer. */
+    /** A one-way notification: peers send no answer. */
     private static final PeerQuestion<OutageNews, OutageNews> NEWS = new PeerQuestion<>("outage-news", CODEC, CODEC);
 
     private final VerdictUpdates updates;

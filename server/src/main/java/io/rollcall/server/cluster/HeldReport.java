@@ -22,15 +22,15 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
- * The instances that self-preservation holds at one node. It travels between nodes as JSON, so later releases may only add
- * fields.
+ * The instances that self-preservation holds at one node. It travels between nodes as JSON, so later releases may only
+ * add fields.
  *
  * @param stamp identifies the report; an asker that names it is not sent the report again
  * @param isTooLong whether the node holds more instances than a report may name; it then names only applications
  * @param applications those of which the node holds each instance that is UP and has its home there
  */
 record HeldReport(String stamp, HeldKeys keys, boolean isTooLong, Set<StoredName> applications) {
-    /** Belongs to no node. As an answer, it says that the asker has the current report. */
+    /** The empty report. As an answer, it means that the asking node's copy is up to date. */
     static final HeldReport NONE = new HeldReport("", HeldKeys.NONE, false, Set.of());
 
     private static final String UNCHANGED = "unchanged";
@@ -80,7 +80,7 @@ record HeldReport(String stamp, HeldKeys keys, boolean isTooLong, Set<StoredName
         return Stream.concat(keys.changedSince(before.keys).map(StoredName::new), whole);
     }
 
-    /** Takes an instance whose home has made this report. */
+    /** Whether this report lists an instance as held. The report must come from the instance's home. */
     boolean holds(LiveInstance instance) {
         return keys.contains(instance.key())
                 || (instance.status() == InstanceStatus.UP && applications.contains(StoredName.of(instance.key())));

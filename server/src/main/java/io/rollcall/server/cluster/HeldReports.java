@@ -30,8 +30,8 @@ final class HeldReports {
     private static final int FIRST_UPDATES = 5;
 
     /**
-     * The parameter joins the stamps that the asker knows. A node of an earlier release gives no answer if it has
-     * neither a Nacos port nor a fallback.
+     * The parameter lists the stamps of the reports that the asking node already has. A node of an earlier release
+     * gives no answer if it has neither a Nacos port nor a fallback.
      */
     static final PeerQuestion<String, HeldReport> QUESTION =
             new PeerQuestion<>("nacos-held", TextCodec.of(stamps -> stamps, Optional::of), HeldReport.CODEC);
@@ -85,7 +85,7 @@ final class HeldReports {
         return all;
     }
 
-    /** False if an update would neither ask nor change a report, unless a summary says that a node holds instances. */
+    /** Whether updates are needed even if no peer's summary announces held instances. */
     boolean hasWork() {
         return updates <= FIRST_UPDATES || isAsking || !others.isEmpty();
     }

@@ -24,8 +24,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Works out which instances are held, from the reports of their homes and from the silent homes. An update examines only the
- * applications for which something has changed. Confined to the loop of {@link ClusterHolds}, except for {@link #note}.
+ * Works out which instances are held, from the reports of their homes and from the silent homes. An update examines
+ * only the applications for which something has changed. Confined to the loop of {@link ClusterHolds}, except for
+ * {@link #note}.
  */
 final class HoldTracker {
     /** Limits the heap of {@link #noted} to a few MiB. Beyond it, an update examines all applications. */
@@ -43,7 +44,7 @@ final class HoldTracker {
     /** See {@link HeldReport#applications}. */
     private final Set<StoredName> heldWhole = new HashSet<>();
 
-    /** When the next lease of an application ends whose home is silent, by the loop's clock. */
+    /** For each application, when its next lease at a silent home expires, by the loop's clock. */
     private final Map<StoredName, Long> dueAt = new HashMap<>();
 
     private HeldKeys here = HeldKeys.NONE;
@@ -216,7 +217,7 @@ final class HoldTracker {
                 .collect(Collectors.toSet());
     }
 
-    /** Keeps each object whose content is the same, so that followers compare it at no cost. */
+    /** Applies the changes and reuses unchanged sets, so that followers can compare them by identity. */
     private static Map<StoredName, Set<String>> replaced(
             Map<StoredName, Set<String>> before, Map<StoredName, Set<String>> found) {
         found.entrySet().removeIf(each -> each.getValue().equals(before.getOrDefault(each.getKey(), Set.of())));

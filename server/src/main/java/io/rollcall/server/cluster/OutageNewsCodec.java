@@ -15,9 +15,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The text of {@link OutageNews}: one line for each item, with URL-encoded words. Readers skip unknown kinds of lines. */
+/**
+ * The text of {@link OutageNews}: one line for each item, with URL-encoded words. Readers skip unknown kinds of lines.
+ */
 final class OutageNewsCodec implements TextCodec<OutageNews> {
-    /** Further items are left out. It is enough for some thousand applications. */
+    /** The text ends at about this length, which is enough for a few thousand applications. */
     private static final int MAX_LENGTH = 256 << 10;
 
     private static final String ABSENT = "absent";

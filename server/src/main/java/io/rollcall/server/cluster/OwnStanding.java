@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The {@link Standing} of this node, from its last few checks. Watchers hear the best result of these checks, and clients
- * of other nodes the worst. So no client moves for a short fault, or because two nodes notice the same fault a second apart.
+ * The {@link Standing} of this node, from its last few checks. The node reports the best result to its own watchers,
+ * and the worst to clients that look for a better node. So no client moves for a short fault, or because two nodes
+ * notice the same fault a second apart.
  *
  * <p>One thread checks, and any thread may read.
  */
@@ -54,7 +55,7 @@ public final class OwnStanding {
         List<Standing> latest = new ArrayList<>(results);
         latest.remove(0);
         latest.add(found);
-        // The replicator has already waited before it says that no peer calls this node.
+        // Report CUT_OFF at once if no peer calls this node, because the replicator has already delayed that result.
         results = view.replicatorReady() ? latest : Collections.nCopies(KEPT_CHECKS, Standing.CUT_OFF);
         if (announced() != before) {
             whenChanged.accept(announced());

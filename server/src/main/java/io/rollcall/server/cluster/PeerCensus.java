@@ -63,7 +63,10 @@ record PeerCensus(Map<String, Contact> nodes) {
         return names;
     }
 
-    /** Whether this node and those with at least this contact are fewer than the other nodes that may be alive. */
+    /**
+     * Whether this node and the peers with contact {@code least} or better are outnumbered by the other peers that may
+     * be alive.
+     */
     boolean isMinority(Contact least) {
         long reached = withAtLeast(least);
         return 1 + reached < withAtLeast(Contact.NONE) - reached;

@@ -15,7 +15,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Asks the other nodes, and passes their questions to the handlers. Between nodes, an empty text is no answer. Thread-safe. */
+/**
+ * Asks the other nodes, and passes their questions to the handlers. Between nodes, an empty text is no answer.
+ * Thread-safe.
+ */
 public final class PeerQuestions {
     /** Sends a question to all peers, and reports their answers by node name within a few seconds. */
     public interface Transport {
@@ -56,7 +59,7 @@ public final class PeerQuestions {
                 texts -> executor.execute(() -> whenAll.accept(decode(question, texts))));
     }
 
-    /** The same for a bounded executor. The result fails if the executor is full. */
+    /** Returns the answers as a stage, which fails if the executor rejects the task. */
     public <Q, A> CompletionStage<PeerAnswers<A>> ask(PeerQuestion<Q, A> question, Q asked, Executor executor) {
         var texts = new CompletableFuture<Map<String, Optional<PeerAnswer.Insight>>>();
         transport.askAll(new PeerRequest.Inquiry(question.encode(asked)), texts::complete);

@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Takes the receipts that watchers return. A balancer may send a receipt to any node, so unknown receipts go to all peers, in
- * batches. A lost receipt only delays a drain, because its node asks the watcher again. Thread-safe.
+ * Takes the receipts that watchers return. A balancer may send a receipt to any node, so unknown receipts go to all
+ * peers, in batches. A lost receipt only delays a drain, because its node asks the watcher again. Thread-safe.
  */
 public final class ReceiptRelay {
 
-    /** Together, these limit what callers can make this node keep and send: 37 KB for each batch. */
+    /** The batch size and the delay limit what callers can make this node keep and send: 37 KB for each batch. */
     private static final int MAX_BATCH = 1_000;
 
     private static final Duration BATCH_DELAY = Duration.ofMillis(20);

@@ -7,7 +7,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Ticks a node's {@link Expiry}, and runs the node's checks once a second. It skips the ticks at which nothing is due. */
+/**
+ * Ticks a node's {@link Expiry}, and runs the node's checks once a second. It skips the ticks at which nothing is due.
+ */
 final class NodeClock {
     private static final Logger log = LoggerFactory.getLogger(Node.class);
 
@@ -46,7 +48,8 @@ final class NodeClock {
             long begin = loop.nanos();
             Duration stoodStill = expiry.tick();
             if (!stoodStill.isZero()) {
-                // After a long sleep, even a brief delay counts as a pause.
+                // After skipped ticks, even a harmless delay counts as a pause, so a short pause is logged only as
+                // INFO.
                 log.atLevel(stoodStill.toMillis() < skipped * TICK_MILLIS ? Level.INFO : Level.WARN)
                         .log(
                                 "this process stood still for {} ms, and extended all leases by that time. If this happens often,"

@@ -24,7 +24,7 @@ final class Referral {
     private static final PeerQuestion<PeerQuestion.None, Offer> QUESTION =
             PeerQuestion.withoutParameters("ready-with-entries", TextCodec.ofNames(Offer.class));
 
-    /** What a node tells a member that asks. */
+    /** A node's answer to the question whether it is ready and has persistent entries. */
     private enum Offer {
         NOT_READY,
         NO_ENTRIES,
@@ -62,7 +62,7 @@ final class Referral {
         loop.execute(() -> check(persistence.condition()));
     }
 
-    /** Runs the two rounds of a second. The loop must call this once a second. */
+    /** Runs one round now, and schedules a second one. The loop must call this once a second. */
     void check(Persistence.Condition entries) {
         if (persistence.hasStore() && !node.config().get(Keys.PEERS).isEmpty()) {
             loop.after(INTERVAL, () -> round(persistence.condition()));

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class Restart {
     private static final Duration POLL = Duration.ofMillis(50);
 
-    /** How long a node asks the source of its copy again. Nodes that start together often answer late. */
+    /** How long a node keeps asking the peer whose registry it copied. Nodes that start together often answer late. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final Duration RETRY = Duration.ofMillis(500);
@@ -132,7 +132,7 @@ final class Restart {
                     loop.after(RETRY, () -> askPeers(deadlineNanos));
                     return;
                 }
-                // Even a node with a new disk cannot tell then that the cluster is new.
+                // Without that peer's answer, even a node with a new disk must assume that the cluster had clients.
                 when(hasAllElse, this::assumeEarlierClients);
             }
             knowledge = judge(said);
@@ -140,7 +140,10 @@ final class Restart {
         });
     }
 
-    /** A copy alone proves nothing: a peer that has restarted too sends none of its remembered instances. */
+    /**
+     * Whether the copied registry may be incomplete, because its source has not answered and no peer knows the
+     * registry. A source that has restarted too does not send its remembered instances.
+     */
     private boolean isCopyInDoubt(Map<String, Knowledge> said) {
         return !said.containsValue(Knowledge.KNOWS)
                 && node.peers()
@@ -149,7 +152,7 @@ final class Restart {
                         .isPresent();
     }
 
-    /** If the source is silent, any peer that knows the registry stands in for it. */
+    /** Decides whether the copied registry is complete. If its source has not answered, any peer's KNOWS counts. */
     private Knowledge judge(Map<String, Knowledge> said) {
         boolean sourceKnows = node.peers()
                 .copiedFrom()

@@ -1,4 +1,4 @@
-/** What the registry builds on: the environment and stored names here, and one technique in each package below. */
+/** The infrastructure below the registry. Each subpackage covers one topic, such as HTTP or TLS. */
 @NullMarked
 package io.rollcall.server.platform;
 

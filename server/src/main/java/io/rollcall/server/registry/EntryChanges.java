@@ -84,7 +84,8 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
         Instance incoming = ReservedMetadata.withoutMarks(ValueRules.asReported(register.incoming()))
                 .instance();
         InstanceStatus claimed = register.incoming().registration().overriddenStatus();
-        // Scripts repeat their status in this field. As an override, it would outlast their next registration.
+        // Scripts often copy their status into overriddenStatus. Ignore that copy, because an override would mask the
+        // status of their next registration.
         if (claimed == incoming.status() && !register.kind().setsStatus() && !ImportMark.isOn(register.incoming())) {
             claimed = InstanceStatus.UNKNOWN;
         }
@@ -120,8 +121,8 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
     }
 
     /**
-     * The registration gets the metadata that cannot be values. Removing a name without a value removes the registered
-     * metadata, because many entries have no client to do so.
+     * Applies an edit. Metadata that cannot be stored as operator values goes into the registration. Removing a name
+     * that has no operator value removes it from the registration, because many entries have no client to do so.
      */
     private InstanceState edited(ValueEdit edit, InstanceState state, String author) {
         Set<String> unregistered = new HashSet<>(edit.removed());

@@ -84,8 +84,8 @@ record EphemeralOperations(Replica replica) {
     }
 
     /**
-     * Imports the shown status, then the weight, and then the report, so that an instance with the weight 0 is never UP in
-     * between. A newer registration and an operator's weight at this registry stay.
+     * Imports an instance in three steps: its visible status, its weight, and the status that it reported. In this
+     * order, an instance with weight 0 is never UP. A newer registration or an operator's weight here is kept.
      */
     private Supplier<RequestOutcome> withWeight(
             Supplier<RequestOutcome> registration, RegisteredInstance imported, ValueEdit weight) {
@@ -108,7 +108,10 @@ record EphemeralOperations(Replica replica) {
         };
     }
 
-    /** Sets values for Nacos and Eureka, whose clients know no limits. The registration gets the pairs and the surplus. */
+    /**
+     * Sets operator values for Nacos and Eureka clients, which do not expect limits on them. Values beyond the limits
+     * go into the registered metadata, as do {@code pairs}.
+     */
     private RequestOutcome edit(InstanceKey key, Map<String, String> pairs, ValueEdit edit, RequestOrigin origin) {
         InstanceState state = replica.entryKeys().stateOf(key);
         Map<String, String> surplus = edit.surplus(state == null ? List.of() : state.values());

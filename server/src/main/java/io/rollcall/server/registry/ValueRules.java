@@ -47,7 +47,7 @@ public final class ValueRules {
         return edit.removing(Set.of(Destination.OPERATOR_WEIGHT));
     }
 
-    /** The registration without the status that an operator's weight has caused, if an import brings such a weight. */
+    /** If an imported instance has an operator's weight, undoes the effect of that weight on its status. */
     static RegisteredInstance asReported(RegisteredInstance incoming) {
         return importedWeight(incoming).isPresent()
                 ? new RegisteredInstance(
@@ -64,7 +64,9 @@ public final class ValueRules {
                 .flatMap(ValueRules::ofWeight);
     }
 
-    /** Translates the metadata {@code rollcall.weight}. An empty text removes the weight. Empty if the text is invalid. */
+    /**
+     * Translates the metadata {@code rollcall.weight}. An empty text removes the weight. Empty if the text is invalid.
+     */
     static Optional<ValueEdit> ofWeight(String text) {
         try {
             return Optional.of(

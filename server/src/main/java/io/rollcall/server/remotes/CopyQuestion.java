@@ -22,7 +22,10 @@ record CopyQuestion(String remote, @Nullable Page page) {
 
     private static final Pattern OF_PAGE = Pattern.compile("(\\S+) (.+) (\\d{1,3}) ([0-9a-f,]+)");
 
-    /** Asks for the {@link CopyPage} that begins at a bucket. Each peer gets the question, and only the named one answers. */
+    /**
+     * Asks for the {@link CopyPage} that begins at a bucket. Each peer gets the question, and only the named one
+     * answers.
+     */
     record Page(String peer, int firstBucket, List<String> askersDigests) {}
 
     private String text() {

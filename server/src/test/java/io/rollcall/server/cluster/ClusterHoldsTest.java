@@ -53,7 +53,7 @@ class ClusterHoldsTest {
     }
 
     @Test
-    void a_hold_at_rest_examines_no_application() {
+    void no_application_is_examined_while_the_held_instances_do_not_change() {
         holdOrdersAndCart();
         ClusterHolds.Held before = after(1);
 
@@ -88,7 +88,7 @@ class ClusterHoldsTest {
     }
 
     @Test
-    void a_change_counts_although_too_many_applications_have_changed_to_note_it() {
+    void a_change_is_noticed_after_the_set_of_changed_applications_overflows() {
         SilentPeer.fallSilent(node, Duration.ofSeconds(100), "a");
         IntStream.range(0, 4_100).forEach(number -> node.register("APP-" + number, "a"));
 
@@ -98,7 +98,7 @@ class ClusterHoldsTest {
     }
 
     @Test
-    void beyond_the_size_of_a_report_an_application_is_held_until_one_instance_lives() {
+    void an_oversized_report_marks_an_application_as_held_only_if_no_instance_lives() {
         IntStream.range(0, 5_000)
                 .forEach(number -> node.register(
                         Instance.of("ORDERS", "x".repeat(200) + number, "host", "10.0.0.1", new Port(80, true))));

@@ -102,7 +102,7 @@ class OwnStandingTest {
     }
 
     @Test
-    void old_entries_count_at_once_for_newcomers_and_later_for_watchers() {
+    void a_node_with_old_entries_refuses_searching_clients_before_it_notifies_its_watchers() {
         try (VirtualCluster cluster = new VirtualCluster(folder, 2).start()) {
             LocalNode a = cluster.node("a");
             a.store.staleBecause("no leader");

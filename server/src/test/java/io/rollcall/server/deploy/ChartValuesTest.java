@@ -181,7 +181,8 @@ class ChartValuesTest {
                 "issuers: {company: {url: 'https://sso.test', audience: a}}",
                 "issuers.company: 'https://sso.test audience=a'"
             })
-    void the_own_cluster_joins_the_other_issuers(String others, @TempDir Path folder) throws IOException {
+    void the_kubernetes_issuer_is_added_to_the_configured_issuers(String others, @TempDir Path folder)
+            throws IOException {
         Chart chart =
                 Chart.render("settings: {" + others + "}", "kubernetesIssuer.enabled=true,kubernetesIssuer.grace=1h");
         Path file = Files.writeString(

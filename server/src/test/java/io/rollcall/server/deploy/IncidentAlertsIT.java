@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Plays five incidents with three nodes and a real Prometheus, and checks all alerts that fire during each.
  *
  * <p>A minute of the rules takes 5 s, and a lease 8 s in place of 90 s. The nodes keep their own times. So the flapping
- * comes last, because its verdict lasts for minutes. {@code DeployedQueriesTest} checks the rules with their real times.
+ * comes last, because its verdict lasts for minutes. {@code DeployedQueriesTest} checks the rules with their real
+ * times.
  */
 @Tag("system")
 class IncidentAlertsIT {

@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The name server of one {@link VirtualNode}, and what the current run of that node has learned from it. Thread-safe. */
+/**
+ * The name server of one {@link VirtualNode}, and what the current run of that node has learned from it. Thread-safe.
+ */
 public final class VirtualDns {
     public enum State {
         ANSWERS,

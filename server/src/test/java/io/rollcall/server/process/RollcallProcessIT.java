@@ -43,7 +43,7 @@ class RollcallProcessIT {
         assertThat(Files.readAllLines(folder.resolve("classes.log")))
                 .filteredOn(line ->
                         line.matches(".*] (org.xbill|io.rollcall.server.(protocol.(dns|consul)|registry.routing)).*"))
-                // The verdicts need Services for aliases.
+                // Every node loads the class Services, because verdicts use it to resolve aliases.
                 .filteredOn(line -> !line.contains("routing.Services"))
                 .isNotEmpty()
                 .allMatch(line -> line.matches(".*] \\S+\\.(Dns|Consul)Feature\\b.*"));

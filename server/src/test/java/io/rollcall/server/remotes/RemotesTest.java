@@ -180,7 +180,7 @@ class RemotesTest {
     }
 
     @Test
-    void the_words_of_a_remote_do_not_decide_the_cause_of_a_failure() {
+    void the_error_text_of_a_remote_does_not_decide_the_cause_of_a_failure() {
         answer(okJson("{}").withHeader("Content-Encoding", "more than 5 bytes"));
         try (LocalNode node = new LocalNode("remotes=west=" + url(), "remotes-poll=1s")) {
             passUntil(node, () -> remote(node).path("failure").asText().contains("more than 5 bytes"));

@@ -120,7 +120,7 @@ class DeclaredServicesIT {
                 Gateway.class,
                 "reactive-gateway=true",
                 SERVLET + "enabled=false",
-                // This part of the servlet gateway ignores that setting.
+                // This auto-configuration of the servlet gateway ignores enabled=false.
                 "spring.autoconfigure.exclude=org.springframework.cloud.gateway.server.mvc.filter.FilterAutoConfiguration",
                 "spring.main.web-application-type=reactive")) {
             assertFollows(gateway, "LISTED", "CODED", "SOCKET");
@@ -136,7 +136,7 @@ class DeclaredServicesIT {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void a_fixed_list_stays_fixed_and_the_start_names_what_it_lacks(TestRegistry registry, CapturedOutput log) {
+    void a_declared_service_outside_a_fixed_list_is_logged_and_not_followed(TestRegistry registry, CapturedOutput log) {
         Stream.of("placeholder", "prefixed").forEach(name -> registry.register(name, 1));
         try (ConfigurableApplicationContext caller = start(
                 registry,

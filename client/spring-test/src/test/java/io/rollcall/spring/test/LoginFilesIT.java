@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Applications with the starter begin with a token or certificate that may only read, and then get one that may register. */
+/**
+ * Applications with the starter begin with a token or certificate that may only read, and then get one that may
+ * register.
+ */
 @Tag("system")
 class LoginFilesIT {
     private final String jar = Path.of(ServerJar.unpacked().toURI()).toString();

@@ -22,7 +22,7 @@ import reactor.core.publisher.Mono;
 class DeclaredServices implements SmartLifecycle {
     private static final SafeLog log = SafeLog.of(DeclaredServices.class);
 
-    /** Just before the web server, so that the connections from which a gateway reads its routes have started. */
+    /** This phase comes just before the web server's, when the sources of a gateway's routes have started. */
     private static final int PHASE = DEFAULT_PHASE - 4096;
 
     private final List<Declarations> sources;

@@ -25,7 +25,7 @@ import reactor.core.publisher.Mono;
  */
 @Configuration(proxyBeanMethods = false)
 public class Preloading {
-    /** With a fixed list of applications, the client loads no further name, but warns of each. */
+    /** A client with a fixed list of applications logs a warning for each declared service outside that list. */
     @Bean
     DeclaredServices rollcallDeclaredServices(
             List<Declarations> sources, RegistryClient client, RollcallProperties properties) {
@@ -60,7 +60,7 @@ public class Preloading {
             this.declared = declared;
         }
 
-        /** The primary locator has the routes of all others. */
+        /** The primary locator combines the routes of all other locators. */
         @Bean
         Declarations rollcallReactiveRoutes(ObjectProvider<RouteLocator> locator) {
             return () -> Mono.justOrEmpty(locator.getIfUnique())
@@ -76,7 +76,7 @@ public class Preloading {
         }
     }
 
-    /** Covers only properties. A route in Java keeps its service inside a lambda. */
+    /** Finds only routes that properties define. A route defined in Java hides its service name in a lambda. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "org.springframework.cloud.gateway.server.mvc.config.GatewayMvcProperties")
     static class ServletGateway {

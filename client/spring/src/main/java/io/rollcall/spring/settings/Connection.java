@@ -26,7 +26,7 @@ public final class Connection {
     /** Returns the settings of the application's own client. */
     public static ClientSettings ofApplication(RollcallProperties properties, PropertyLookup lookup) {
         ClientSettings.Builder settings = settings(properties);
-        // The locator looks up every service, and at the start it would wait for one after another.
+        // A gateway's discovery locator looks up every service. Loading them one by one would delay startup.
         boolean needsAll = properties.onDemand() && hasDiscoveryLocator(lookup);
         if (followsSome(properties) && !needsAll) {
             if (properties.onDemand()) {
@@ -46,7 +46,7 @@ public final class Connection {
         return (properties.lookUp() ? settings : settings.withoutLookUp()).build();
     }
 
-    /** Applications that are no gateway may share its properties. */
+    /** The property alone is not enough, because other applications may share a gateway's configuration. */
     private static boolean hasDiscoveryLocator(PropertyLookup lookup) {
         return ClassUtils.isPresent(REACTIVE_GATEWAY, null)
                 && lookup.flag(

@@ -29,7 +29,7 @@ public record Extent(@Nullable Interest interest) {
         return interest == null || interest.includes(instance);
     }
 
-    @SuppressWarnings("ReferenceEquality") // a shortcut for each change of a watch
+    @SuppressWarnings("ReferenceEquality") // a fast path, because each watched change calls this method
     public boolean covers(Extent other) {
         Interest part = other.interest;
         return interest == null

@@ -13,7 +13,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** An immutable map that is sorted by name. It consists of pages, so that a change copies only one page and the list of pages. */
+/**
+ * An immutable map that is sorted by name. It consists of pages, so that a change copies only one page and the list of
+ * pages.
+ */
 public final class NameMap<V> {
     private static final int MAX_PAGE_SIZE = 64;
 
@@ -56,7 +59,7 @@ public final class NameMap<V> {
         return low;
     }
 
-    /** Returns a copy with other values. A value that {@code isEmpty} accepts removes its name. */
+    /** Returns a copy with the changes applied. A name is removed if its new value matches {@code isEmpty}. */
     NameMap<V> with(Map<String, V> changed, Predicate<V> isEmpty) {
         // From the last page to the first, so that a split does not move the pages that are still to change.
         Map<Integer, SortedMap<String, V>> copies = new TreeMap<>(Comparator.reverseOrder());

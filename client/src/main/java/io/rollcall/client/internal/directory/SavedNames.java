@@ -21,7 +21,7 @@ public record SavedNames(Map<String, Long> lastUse) {
 
     public static final SavedNames NONE = new SavedNames(Map.of());
 
-    /** A followed name makes the client a caller of it, so an unused name must not stay for ever. */
+    /** Unused names expire after this time, because nodes report the client as a caller of each name it follows. */
     private static final Duration KEPT = Duration.ofDays(7);
 
     private static final String FIELD = "followed";
@@ -56,7 +56,7 @@ public record SavedNames(Map<String, Long> lastUse) {
         json.writeEndObject();
     }
 
-    /** Reads the first field of a document. Returns null if it is another one, as in the files of earlier releases. */
+    /** Reads the names from a document's first field. Returns null for files of earlier releases, which lack it. */
     static @Nullable SavedNames read(JsonParser json) throws IOException {
         json.nextToken();
         if (!FIELD.equals(Json.firstField(json))) {

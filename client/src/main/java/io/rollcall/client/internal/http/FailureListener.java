@@ -3,8 +3,8 @@ package io.rollcall.client.internal.http;
 import io.rollcall.client.RegistryReply;
 
 /**
- * Gets what the released types {@code RegistryReply} and {@code WatchSignal} have no field for. A transport calls it before it
- * delivers the reply, on any thread.
+ * Receives the details of a failure, for which the public types {@code RegistryReply} and {@code WatchSignal} have no
+ * field. A transport calls it before it delivers the reply, on any thread.
  */
 public interface FailureListener {
     FailureListener NONE = new FailureListener() {};

@@ -24,7 +24,7 @@ public final class FollowRequest {
 
     private FollowRequest() {}
 
-    /** Whether one request can name the part. */
+    /** Whether all names of {@code part} fit into one request. */
     public static boolean fits(Extent part) {
         Interest interest = part.interest();
         return interest != null

@@ -77,7 +77,7 @@ public record HttpFailure(Cause cause, TlsFailure.@Nullable Cause tls, String wh
         return new HttpFailure(Cause.OTHER, describe(failure));
     }
 
-    /** After the handshake, TLS wraps the failures of its socket. */
+    /** After the handshake, the JDK reports socket errors as an {@code SSLException}. */
     private static boolean isLostConnection(SSLException failure) {
         return !(failure instanceof SSLHandshakeException)
                 && failure.getCause() instanceof IOException cause

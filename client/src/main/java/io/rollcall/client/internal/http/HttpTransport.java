@@ -288,7 +288,9 @@ public final class HttpTransport implements RegistryTransport {
                 : new RegistryReply.Accepted();
     }
 
-    /** Reads a problem document, or the plain text with which an older node refuses a list and Eureka a registration. */
+    /**
+     * Reads a problem document, or the plain text with which an older node refuses a list and Eureka a registration.
+     */
     private static String explanation(WholeAnswer response) {
         if (response.status() < 400) {
             return "";

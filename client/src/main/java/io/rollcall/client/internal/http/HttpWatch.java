@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One watch over HTTP. Its thread splits the bytes into events and decodes them. It reads only a few pieces ahead of the
- * loop, so a server that is faster than the client has to wait.
+ * One watch over HTTP. Its thread splits the bytes into events and decodes them. It reads only a few pieces ahead of
+ * the loop, so a server that is faster than the client has to wait.
  */
 public final class HttpWatch implements RegistryTransport.Stream {
     /** Largest event: a part of a snapshot, or a batch of changes. */
@@ -34,7 +34,7 @@ public final class HttpWatch implements RegistryTransport.Stream {
 
     private static final int PIECE_BYTES = 16 << 10;
 
-    /** Number of pieces between the connection and the loop. */
+    /** How many pieces of the body may be queued for the loop. */
     private static final int PREFETCHED_PIECES = 4;
 
     private static final long MAX_RETRY_AFTER_SECONDS = 3_600;

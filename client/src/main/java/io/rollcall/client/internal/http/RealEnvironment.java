@@ -35,7 +35,7 @@ public final class RealEnvironment {
     /** Longest wait for threads at the end. Only a listener, a name look-up or a disk can delay one. */
     private static final Duration THREADS_END = Duration.ofMillis(500);
 
-    /** Many, because the action of one look-up may wait for another look-up. */
+    /** The pool needs many threads, because the callback of one look-up may block on another look-up. */
     private static final int BACKGROUND_THREADS = 32;
 
     private final Set<Thread> threads = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -45,7 +45,7 @@ public final class RealEnvironment {
     /** A thread for each request, watch and look-up, so that no slow server or large list delays a renewal. */
     private final ExecutorService requests = Executors.newCachedThreadPool(named("rollcall-client-request"));
 
-    /** Reads the trusted certificates again. It drops tasks after its end. */
+    /** Reloads the trusted certificates. Tasks submitted after shutdown are discarded. */
     private final ExecutorService io = new ThreadPoolExecutor(
             1,
             1,
@@ -55,7 +55,7 @@ public final class RealEnvironment {
             named("rollcall-client-io"),
             new ThreadPoolExecutor.DiscardPolicy());
 
-    /** Its idle threads end. It drops tasks after its end. */
+    /** Idle threads of this pool time out. Tasks submitted after shutdown are discarded. */
     private final ThreadPoolExecutor background = new ThreadPoolExecutor(
             BACKGROUND_THREADS,
             BACKGROUND_THREADS,
@@ -79,7 +79,7 @@ public final class RealEnvironment {
         return open(settings, ClientAccess.open(settings));
     }
 
-    /** The same for a caller that has read those files already. */
+    /** Creates the environment from a token, a key and certificates that the caller has already loaded. */
     public static ClientEnvironment open(ClientSettings settings, ClientAccess access) {
         requireJackson();
         return new RealEnvironment().start(settings, access);

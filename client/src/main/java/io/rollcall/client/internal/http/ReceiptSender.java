@@ -14,13 +14,14 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /**
- * Returns the receipts of drains. A proxy, or an older node behind a balancer, may refuse them. Each drain would then wait in
- * vain, so new watches at that server stop promising receipts for a while. Thread-safe.
+ * Sends the receipts with which a client confirms drains. A proxy, or an older node behind a load balancer, may refuse
+ * them, so that each drain would time out. After a refusal, new watches at that server therefore do not offer receipts
+ * for a while. Thread-safe.
  */
 final class ReceiptSender {
     private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofMinutes(10);
 
-    /** Each request takes a thread. A node repeats a receipt that was left out. */
+    /** Limits the threads that send receipts. Further receipts are dropped, and the node asks for them again. */
     private static final int MAX_RUNNING = 4;
 
     /** Sends a receipt, blocks until the answer, and returns its status. */

@@ -51,7 +51,7 @@ final class AnswerBody extends InputStream {
         return state == State.LAST_BYTES && remaining == 0;
     }
 
-    /** Fails before it reads if the server has announced too much. */
+    /** Reads the whole body. Fails without reading if the announced length exceeds {@code maxBytes}. */
     byte[] readAll(long maxBytes) throws IOException {
         if (remaining <= maxBytes) {
             int limit = (int) Math.min(state == State.LAST_BYTES ? remaining : maxBytes, Integer.MAX_VALUE - 8);

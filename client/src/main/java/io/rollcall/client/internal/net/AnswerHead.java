@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * @param headers by name in any letter case; commas join the values of a repeated header
  */
 public record AnswerHead(int status, boolean isHttp11, Map<String, String> headers) {
-    /** Limit of a head together with the interim answers before it, and of the trailers of a body. */
+    /** Limits an answer's headers, including any 1xx answers before them. Trailers have the same limit. */
     static final int MAX_BYTES = 128 << 10;
 
     private static final String PROTOCOL = "HTTP/1.";
@@ -49,7 +49,7 @@ public record AnswerHead(int status, boolean isHttp11, Map<String, String> heade
     }
 
     private static AnswerHead readOne(InputStream in) throws IOException {
-        // Byte by byte, because another protocol may never end its line.
+        // Compare byte by byte, because a server with another protocol may never send a line break.
         for (int i = 0; i < PROTOCOL.length(); i++) {
             if (in.read() != PROTOCOL.charAt(i)) {
                 throw noHttp();

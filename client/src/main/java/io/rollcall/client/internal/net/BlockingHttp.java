@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * cannot send a name in {@code Host} to an IP address. A library with that ability would be a new dependency of each
  * application.
  *
- * <p>A request blocks its thread until the server answers. The caller sets the time limit: an interrupt ends the request
- * and closes its connection. Redirects are not followed. Thread-safe.
+ * <p>A request blocks its thread until the server answers. The caller sets the time limit: an interrupt ends the
+ * request and closes its connection. Redirects are not followed. Thread-safe.
  */
 public final class BlockingHttp implements AutoCloseable {
     /**
@@ -33,12 +33,12 @@ public final class BlockingHttp implements AutoCloseable {
             Duration requestTimeout,
             Supplier<Optional<SSLContext>> tls,
             @Nullable ProxySelector proxies) {
-        /** For nodes and commands. The proxy of the JVM is meant for traffic that leaves the network. */
+        /** Returns options for nodes and commands. They bypass the JVM's proxy, which is meant for external traffic. */
         public static Options direct(Duration connectTimeout, Duration requestTimeout, Optional<SSLContext> tls) {
             return new Options(connectTimeout, requestTimeout, () -> tls, null);
         }
 
-        /** Ends before the caller's limit, so that the failure names DNS. */
+        /** The timeout of a first DNS look-up. It is shorter than the request's, so that the error can name DNS. */
         Duration firstLookUp() {
             return requestTimeout.minus(requestTimeout.dividedBy(4));
         }
@@ -99,7 +99,7 @@ public final class BlockingHttp implements AutoCloseable {
             return new OpenAnswer(connection.exchange(request), connection, idle);
         } catch (IOException | RuntimeException | Error failed) {
             connection.close();
-            // If a firewall has forgotten this connection, each of the others would cost a timeout too.
+            // If a firewall has dropped this connection, the idle ones to the same server would time out too.
             idle.close(connection.route());
             throw failed;
         }

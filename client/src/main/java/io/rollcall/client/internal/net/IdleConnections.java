@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Connections between two requests. Thread-safe. */
+/** A pool of idle keep-alive connections. Thread-safe. */
 final class IdleConnections {
     /** Longer than the 30 s between two renewals, and shorter than the 60 s after which many balancers close. */
     static final Duration KEEP = Duration.ofSeconds(50);

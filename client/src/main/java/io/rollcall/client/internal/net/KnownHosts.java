@@ -30,7 +30,10 @@ public final class KnownHosts {
     /** The shortest time between two look-ups of a host. The JVM's own cache adds to it. */
     public static final Duration REFRESH = Duration.ofSeconds(2);
 
-    /** Callers wait for this first part of a look-up, so that they follow a change at once while DNS works. */
+    /**
+     * How long callers wait for a running look-up before they use the last addresses. A working DNS answers within this
+     * time, so a changed address takes effect at once.
+     */
     private static final Duration PROMPT_ANSWER = Duration.ofMillis(100);
 
     /** A look-up that takes longer counts as failed. */
@@ -52,7 +55,7 @@ public final class KnownHosts {
         List<InetAddress> resolve(String host) throws IOException;
     }
 
-    /** The first look-up of a host has not ended, so its name may be right. */
+    /** Thrown if the first look-up of a host is still running. The host name may well be correct. */
     public static final class SlowLookUpException extends UnknownHostException {
         private static final long serialVersionUID = 1L;
 
@@ -204,7 +207,7 @@ public final class KnownHosts {
                 executor.execute(() -> lookUp(attempt));
                 last = attempt;
             } catch (RejectedExecutionException closed) {
-                // The owner stops, and its last requests use the last addresses.
+                // The executor has shut down. The remaining requests use the last known addresses.
             }
         }
 

@@ -85,7 +85,7 @@ final class ServerConnection {
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm(checksNames() ? "HTTPS" : null);
         if (HostAndPort.ipAddress(name).isEmpty()) {
-            // By itself, the JDK sends only names with a dot.
+            // By default, the JDK sends SNI only for host names that contain a dot.
             parameters.setServerNames(List.of(new SNIHostName(name)));
         }
         socket.setSSLParameters(parameters);
@@ -94,7 +94,7 @@ final class ServerConnection {
         return socket;
     }
 
-    /** Obeys the switch of the JDK's HTTP client, which applications of earlier releases may have set. */
+    /** Honors the property that disables host name verification in the JDK's client, which earlier releases used. */
     private static boolean checksNames() {
         String off = System.getProperty("jdk.internal.httpclient.disableHostnameVerification", "false");
         return !off.isEmpty() && !Boolean.parseBoolean(off);
@@ -173,7 +173,7 @@ final class ServerConnection {
         }
     }
 
-    /** Sends no closing message of TLS, because that could block. */
+    /** Closes the socket without a TLS close_notify, because sending it could block. */
     void close() {
         try {
             channel.close();

@@ -17,14 +17,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the names that look-ups wait for, if no watch brings them in time. Each server gets a <i>turn</i>, an equal share of the wait.
- * Then the next server is asked too, and the first answer counts. Confined to the loop.
+ * Reads the names that look-ups wait for, if no watch brings them in time. Each server gets a <i>turn</i>, an equal
+ * share of the wait. Then the next server is asked too, and the first answer counts. Confined to the loop.
  */
 public final class NameLoader {
 
     private static final Duration SHORTEST_TURN = Duration.ofMillis(100);
 
-    /** More than one, because a URL may be that of a balancer. */
+    /** A second read is useful if the URL leads to a load balancer, which may pick another node. */
     private static final int MOST_READS_PER_SERVER = 2;
 
     /** The owner of the names. */
@@ -109,7 +109,10 @@ public final class NameLoader {
         }
     }
 
-    /** The turns leave time for the last answer. One more share lets an earlier watch finish. */
+    /**
+     * Divides the wait, less the latency of an answer, among the servers. One extra share is reserved for a watch that
+     * is already opening.
+     */
     private long turnNanos() {
         return Math.max(
                 SHORTEST_TURN.toNanos(),

@@ -17,9 +17,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for a server with a better {@link Standing}, while the client keeps its watch. Each attempt is a watch that only a
- * better server accepts. The client goes on with that very stream, so the search also works through a balancer. Confined to
- * the loop.
+ * Looks for a server with a better {@link Standing}, while the client keeps its watch. Each attempt is a watch that
+ * only a better server accepts. The client goes on with that very stream, so the search also works through a balancer.
+ * Confined to the loop.
  */
 public final class ServerSearch {
 
@@ -54,7 +54,10 @@ public final class ServerSearch {
         this.whenFound = whenFound;
     }
 
-    /** Asks all servers until one is better than the watched one. That one comes last: its URL may be that of a balancer. */
+    /**
+     * Searches until it finds a better server than the watched one. The watched URL is asked too, but last, because it
+     * may lead to a load balancer.
+     */
     public void leave(ServerAddress watched, Standing standing, @Nullable Interest interest) {
         stop();
         schedule(1, watched, standing, interest);

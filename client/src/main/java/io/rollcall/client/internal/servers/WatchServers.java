@@ -48,8 +48,8 @@ public final class WatchServers {
     }
 
     /**
-     * The server for a new watch; null if all are avoided. Each server gets a try before one gets its second, because the
-     * pause of a silent server ends while the client waits for the next silent one.
+     * The server for a new watch; null if all are avoided. Untried servers come first. Otherwise the client could
+     * alternate between two silent servers, because the backoff of one ends while it waits for the other.
      *
      * @param watched comes first unless it has failed
      */

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A bar stands for the end of a line. */
+/** In the test data, {@code |} stands for a line break. */
 class AnswerReadingTest {
     private static final String OK = "HTTP/1.1 200 OK|";
     private static final String CHUNKED = OK + "Transfer-Encoding: chunked||";

@@ -150,7 +150,7 @@ class BlockingHttpTest {
     }
 
     @Test
-    void a_certificate_for_the_last_address_does_not_replace_one_for_the_name(@TempDir Path folder) throws Exception {
+    void the_certificate_must_match_the_host_name_even_while_dns_fails(@TempDir Path folder) throws Exception {
         TestIdentity identity = TestIdentity.create(folder, "server", "ip:127.0.0.1");
         use(Optional.of(TestIdentity.trusting("TLS", identity)), Optional.empty());
         hosts.prepare("registry");
@@ -180,7 +180,7 @@ class BlockingHttpTest {
     }
 
     @Test
-    void a_name_that_has_never_resolved_is_not_a_refusal() {
+    void a_name_that_has_never_resolved_fails_as_an_unknown_host() {
         failDns();
         assertThat(failure(send("PUT")).cause()).isEqualTo(Cause.UNKNOWN_HOST);
     }
@@ -197,7 +197,7 @@ class BlockingHttpTest {
     }
 
     @Test
-    void an_unasked_answer_is_not_taken_for_that_of_the_next_request() throws Exception {
+    void an_unsolicited_answer_is_not_used_for_the_next_request() throws Exception {
         try (Socket first = idleConnection()) {
             write(first, 408);
             idleConnection().close();

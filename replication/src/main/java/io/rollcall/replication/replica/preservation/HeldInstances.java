@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Evicts instances that self-preservation holds: each one that a new instance of its application has replaced, and
- * those that were held for {@code ReplicaSettings.longestHold}. A round examines only the applications that have changed, or
- * that wait for a time or a verdict. Guarded by the {@code Replica}'s lock.
+ * those that were held for {@code ReplicaSettings.longestHold}. A round examines only the applications that have
+ * changed, or that wait for a time or a verdict. Guarded by the {@code Replica}'s lock.
  */
 public final class HeldInstances {
     /** A round may examine all listed instances, so the pause between two grows with their number. */
@@ -52,7 +52,7 @@ public final class HeldInstances {
     /** The keys of the listed instances by application. Null while nothing is held, so that it costs nothing then. */
     private @Nullable Map<String, Set<InstanceKey>> listed;
 
-    /** When to examine each application again. One that is missing waits for a change. */
+    /** When to examine each application again. An application without an entry is examined only after a change. */
     private final Map<String, Long> dueAt = new TreeMap<>();
 
     private HeldKeys lastHeld = HeldKeys.NONE;

@@ -229,7 +229,7 @@ public record ClientOperations(
         });
     }
 
-    /** Replaces a statement, which keeps its timestamp and its home. */
+    /** Replaces the registered data of an instance, but keeps its timestamp and its home. */
     private void restate(LiveInstance stored, EncodedInstance encoded, RequestOrigin origin, GrowthLimits admission) {
         if (encoded.equals(stored.encoded())) {
             return;
@@ -249,8 +249,8 @@ public record ClientOperations(
     }
 
     /**
-     * A change at the home renews a running lease, as in a Eureka server. It may come from an operator, so it is no proof
-     * that an instance without such a lease is alive.
+     * Whether a change also renews the lease, as in a Eureka server. It renews only a confirmed, unexpired lease at its
+     * home, because the change may come from an operator and does not prove that the instance is alive.
      */
     private boolean isRenewedByChange(Lease lease) {
         return lease.isHome() && !lease.isUnconfirmed() && lease.dueAt() > state.now();

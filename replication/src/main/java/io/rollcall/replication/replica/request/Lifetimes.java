@@ -71,8 +71,8 @@ public final class Lifetimes {
     }
 
     /**
-     * A request ends an override that this node does not have. A node beyond a split may have it, as when a client drains
-     * there and then moves here. A tombstone makes the later request win.
+     * Writes a tombstone for an override that this node does not have, if the cluster may be partitioned. A client may
+     * have drained on the other side and then moved here. The tombstone makes its later request win.
      */
     void endUnseenOverride(InstanceKey key, RequestOrigin origin) {
         if (origin == RequestOrigin.CLIENT && state.table().overrideStatus(key) == null && cluster.mayBeSplit()) {

@@ -101,8 +101,8 @@ public record Overrides(
     }
 
     /**
-     * Whether a Eureka peer's request is based on an older statement than the stored one, in which the instance reports that
-     * it is down or not yet up. That report takes precedence.
+     * Whether a Eureka peer's request is outdated, because the instance has since reported that it is down or not yet
+     * up.
      */
     private static boolean isOutdated(LiveInstance stored, OptionalLong dirty, RequestOrigin origin) {
         return origin == RequestOrigin.EUREKA_PEER

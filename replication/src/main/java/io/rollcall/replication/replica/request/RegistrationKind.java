@@ -11,7 +11,7 @@ public enum RegistrationKind {
     /** Its client sends no renewals and registers at each reconnection, so also after each restart of its node. */
     CONNECTION,
 
-    /** Changes the present registration for its client or an operator. It starts no process, and revives none. */
+    /** Edits the current registration. It counts neither as a new process nor as the return of an expired one. */
     AMENDMENT;
 
     public boolean setsStatus() {

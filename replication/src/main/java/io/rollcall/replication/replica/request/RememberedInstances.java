@@ -133,7 +133,7 @@ public final class RememberedInstances {
         return sinceLeaseEndNanos(instance) >= 0;
     }
 
-    /** Gives a remembered instance a record with an operator's change. The instance stays no longer for that. */
+    /** Stores an operator's change to a remembered instance, without postponing the instance's expiry. */
     void restate(LiveInstance instance, EncodedInstance encoded) {
         write(instance.key(), encoded, publisher.restOfStay(instance, encoded));
     }
@@ -213,7 +213,7 @@ public final class RememberedInstances {
         }
     }
 
-    /** The last list has no dots, so the stored record wins where only the dot could decide. */
+    /** Whether the saved override is newer. It has no dot to break a tie, so the stored record wins a tie. */
     private static boolean hasLaterOverride(SavedInstance saved, OverrideRecord stored) {
         return new OverrideRecord(stored.key(), saved.override(), saved.overrideStamp(), stored.dot())
                 .isNewerThan(stored);

@@ -187,7 +187,7 @@ public record InstancePublisher(
         return next;
     }
 
-    /** Returns a lease for a remembered instance that gets a record without its client. It does not outlast the stay. */
+    /** Returns a lease for a remembered instance that an operator changes. It does not postpone the expiry. */
     public Lease restOfStay(LiveInstance remembered, EncodedInstance encoded) {
         Lease stay = remembered.lease();
         long renewedAt = Math.min(state.now(), stay.dueAt() - state.leases().durationNanos(encoded.lease()));

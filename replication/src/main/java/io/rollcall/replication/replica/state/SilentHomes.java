@@ -118,7 +118,10 @@ public final class SilentHomes {
         }
     }
 
-    /** Whether a home ran on after its last vouch here. Its clients then need more time than their leases here have left. */
+    /**
+     * Whether a home sent beats after the last one that this node received. Its leases would then expire here too early
+     * for its clients to move.
+     */
     private boolean missedItsEnd(NodeId home, long lastBeat) {
         return isJudgedHere(home) && vouches.beat(home) + SAME_BEAT < lastBeat;
     }
@@ -204,7 +207,7 @@ public final class SilentHomes {
         }
     }
 
-    /** When the next silence may begin. That time has passed while any silence may still begin or end. */
+    /** The earliest time at which a home may become silent. Returns the current time while a silence is tracked. */
     long dueAt() {
         long now = state.now();
         return changed || !found.isEmpty()
@@ -242,7 +245,10 @@ public final class SilentHomes {
         return since;
     }
 
-    /** A node that was removed from the peers gets no requests, so evidence of its death could never arrive. */
+    /**
+     * Whether this node decides if a home is dead. It cannot do so for a node that is no longer its peer, because it
+     * sends no requests there.
+     */
     private boolean isJudgedHere(NodeId home) {
         return linked.known().contains(home) || (vouches.heardAt(home) != 0 && linked.mayInclude(home.name()));
     }
@@ -290,7 +296,10 @@ public final class SilentHomes {
         return state.wall().instant().plusNanos(nanos - state.now()).truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** The time until the {@link #report} has a listed instance; empty if its home is not silent. Any thread may call this. */
+    /**
+     * The time until an instance appears as held in the {@link #report}; empty if its home is not silent. Any thread
+     * may call this.
+     */
     public Optional<Duration> untilHeld(InstanceKey key) {
         LiveInstance instance = found.isEmpty() ? null : state.live().listed(key);
         InstanceRecord record = instance == null ? null : state.table().live(key);

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 /** Computes the status that callers see, for every kind of instance. */
 public final class StatusRules {
 
-    /** Metadata, always {@code false}, that keeps a flag which the status OUT_OF_SERVICE of the weight 0 hides. */
+    /**
+     * Metadata key, set only to {@code false}. It records that an instance is unhealthy while its weight of 0 forces
+     * the status OUT_OF_SERVICE.
+     */
     public static final String HEALTHY = "nacos.healthy";
 
     public static final String ENABLED = "nacos.enabled";
@@ -57,7 +60,7 @@ public final class StatusRules {
         return values.isEmpty() ? instance : withValues(instance, new ValueEdit(pairs, Set.of(), false));
     }
 
-    /** Returns the edited statement. Eureka clients know no weights, so the weight 0 states OUT_OF_SERVICE. */
+    /** Applies an edit to an instance. Eureka clients know no weights, so a weight of 0 becomes OUT_OF_SERVICE. */
     public static Instance withValues(Instance instance, ValueEdit edit) {
         Instance edited = Overlay.apply(ignoringWeight(instance), edit);
         if (!Overlay.hasWeightZero(edited.metadata())) {
@@ -75,7 +78,7 @@ public final class StatusRules {
     private static Instance ignoringWeight(Instance instance) {
         Map<String, String> metadata = instance.metadata();
         if (instance.status() != OUT_OF_SERVICE) {
-            // Eureka's removal of an override has replaced the report that these flags belonged to.
+            // These flags are outdated: removing an override through the Eureka API has replaced the status.
             return Marks.without(instance, Set.of(HEALTHY, ENABLED));
         }
         if (!Overlay.hasWeightZero(metadata)) {

@@ -47,8 +47,8 @@ public record ValueEdit(Map<String, String> set, Set<String> removed, boolean li
     }
 
     /**
-     * Returns the metadata that cannot be values after this edit, because of its names or of the limits. The registry's own
-     * values get room first, and then the present values.
+     * Returns the metadata that cannot be stored as operator values after this edit, because a name is invalid or a
+     * limit is reached. The registry's own values have priority, followed by the existing values.
      */
     public Map<String, String> surplus(List<OperatorValue> before) {
         Map<String, String> rest = new LinkedHashMap<>();

@@ -90,7 +90,7 @@ class EndedLeaseTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_remembered_instance_stays_no_longer(Request request) {
+    void an_operator_request_does_not_postpone_the_expiry_of_a_remembered_instance(Request request) {
         home.register(DEAD);
         TestNode restarted = new TestNode();
         restarted

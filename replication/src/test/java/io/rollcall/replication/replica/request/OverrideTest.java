@@ -155,7 +155,7 @@ class OverrideTest {
 
     @ParameterizedTest
     @CsvSource({
-        // stored before, registered by a client, shown then
+        // Columns: the stored status, the status that a client registers, the resulting status.
         "OUT_OF_SERVICE, UP, OUT_OF_SERVICE",
         "UP, OUT_OF_SERVICE, UP",
         "UP, DOWN, DOWN",

@@ -94,7 +94,7 @@ class FailedCallsHistoriesTest {
     }
 
     @Test
-    void refusals_that_began_while_the_node_lived_are_no_evidence_later() {
+    void refused_connections_to_a_running_node_do_not_later_prove_its_death() {
         failCallsTo(odd, CallFault.REJECTED_BY_FIREWALL);
         passAllListed(20);
         failCallsFrom(odd, CallFault.DROPPED_BY_FIREWALL);
@@ -169,7 +169,7 @@ class FailedCallsHistoriesTest {
     }
 
     @Test
-    void an_outage_is_no_loss_of_large_messages() {
+    void an_outage_is_not_reported_as_a_loss_of_large_messages() {
         story.cutOff(odd);
         story.register(one, "large", Story.START, "x".repeat(2_000));
         story.pass(20);

@@ -44,7 +44,10 @@ public final class CommandFailedException extends RuntimeException {
         return new CommandFailedException(getMessage(), exitCode, code);
     }
 
-    /** The code of the node's refusal, or {@code NO_SUCH_PATH} if no node has the route; {@code OTHER} for any other failure. */
+    /**
+     * The code of the node's refusal, or {@code NO_SUCH_PATH} if no node has the route; {@code OTHER} for any other
+     * failure.
+     */
     public ProblemCode problem() {
         return problem;
     }

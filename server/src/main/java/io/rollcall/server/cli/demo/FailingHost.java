@@ -20,7 +20,7 @@ final class FailingHost {
     /** The leases end before the first zone is cut off, so users can tell the two outages apart. */
     private static final Duration FIRST_FAILURE = Duration.ofSeconds(5);
 
-    /** Long enough that the returns do not count as flapping. */
+    /** The host stays down long enough that its applications do not count as flapping. */
     private static final Duration DOWN = Duration.ofMinutes(11);
 
     private static final Duration UP = Duration.ofMinutes(1);

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Names the applications in trouble. They are notes, because the exit code speaks of the registry alone.
+ * Reports unhealthy applications as notes, because the exit code describes only the registry's own health.
  *
  * @param reported what all asked nodes have said; the worst verdict of an application counts
  */

@@ -3,7 +3,7 @@ package io.rollcall.server.cli.doctor;
 import io.rollcall.server.feature.Finding;
 import java.util.List;
 
-/** Finds the one node that all broken links have in common. That node alone would report that all others have failed. */
+/** Finds the one node that all broken links have in common. Its own report would wrongly blame all other nodes. */
 record IsolationCheck(List<RunningNode> nodes) implements Check {
     @Override
     public List<Finding> run() {

@@ -42,7 +42,7 @@ abstract class InstanceOrHostCommand extends NodeCommand {
     @Option(names = "--dry-run", description = "With --host: shows the changes, and makes none.")
     private boolean isDryRun;
 
-    /** An annotation cannot replace the exit codes of the mixin. */
+    /** Sets the exit codes in the help text. An annotation cannot override those of the mixin. */
     @Spec
     void describeExitCodes(CommandSpec spec) {
         spec.usageMessage()

@@ -66,7 +66,10 @@ public final class ListCommand extends NodeCommand {
         return app == null ? showAll(node, showsVerdicts, console) : show(node, app, showsVerdicts, json, console);
     }
 
-    /** Scripts get no further column or row, because they may take a listed name for a registered application. */
+    /**
+     * Prints all applications. The table for scripts omits the verdicts, which add rows for applications without
+     * instances. A script could mistake those for registered ones.
+     */
     private int showAll(NodeClient node, boolean showsVerdicts, Console console) {
         JsonNode found = node.ask("GET", "applications");
         Optional<List<VerdictDocument>> served =

@@ -27,7 +27,7 @@ public final class UndrainCommand extends InstanceOrHostCommand {
             throw CommandFailedException.refused(instance.name() + " is not drained, but has the override "
                     + Words.words(override) + ". To remove that: " + at.suggest("override", instance, "none"));
         }
-        // Also without an override here, because a node beyond a network split may have the drain.
+        // Send the request even if this node has no override, because a partitioned node may have the drain.
         return new StatusChange(at, json).removeOverride(instance, before, console);
     }
 }

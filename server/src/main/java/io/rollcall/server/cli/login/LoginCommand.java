@@ -70,7 +70,7 @@ public final class LoginCommand implements Subcommand {
         try {
             url = nodes.get(ROUTE, SignInDocuments.Provider.class).url();
         } catch (CommandFailedException failed) {
-            // A node that lacks the route asks for a login first.
+            // An older node without this route may answer 401 before it would answer 404.
             boolean lacksRoute =
                     failed.problem() == ProblemCode.NO_SUCH_PATH || failed.problem() == ProblemCode.CREDENTIALS_NEEDED;
             throw lacksRoute
@@ -78,7 +78,7 @@ public final class LoginCommand implements Subcommand {
                             + " runs a release without sign-in, or its URL is wrong; name an upgraded node with --at")
                     : failed;
         }
-        // The desktop would start a program for another scheme.
+        // Accept only web URLs, because opening another scheme could start an arbitrary program.
         if (!String.valueOf(url).matches("(?i)https?://\\p{Graph}+")) {
             throw new CommandFailedException(nodes + " names no http or https URL as its provider");
         }

@@ -62,7 +62,7 @@ final class RedirectListener implements AutoCloseable {
         try {
             reply(exchange, 200, "You can close this tab. The terminal shows the result of rollcall login.");
         } finally {
-            // Only after the reply, because the command then closes this server.
+            // Hand over the answer after replying, because the command closes this server as soon as it has it.
             answers.offer(answer);
         }
     }

@@ -83,7 +83,10 @@ public final class AccessOptions {
         return words;
     }
 
-    /** Earlier releases ignored the two variables, so an unusable one must not fail a command. */
+    /**
+     * Reads the client certificate. Unusable files cause only a warning if environment variables name them, because
+     * earlier releases ignored these variables.
+     */
     private Optional<IdentityFiles> identity(Console console) {
         try {
             return readIdentity(console);

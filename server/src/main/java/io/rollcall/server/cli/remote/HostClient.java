@@ -23,7 +23,7 @@ public record HostClient(NodeClient node, String host, boolean allNamespaces) {
         return ask("GET", action, "");
     }
 
-    /** Makes exactly the changes of a preview, which includes taking the last instances that it names. */
+    /** Applies exactly the previewed changes, even if the preview drains an application's last instance. */
     public HostChangeDocument drain(HostChangeDocument preview, Duration wait) {
         long seconds = Math.max(1, Math.min(wait.toSeconds(), Parameters.LONGEST_DRAIN.toSeconds()));
         return ask(

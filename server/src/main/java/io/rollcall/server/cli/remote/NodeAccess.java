@@ -40,7 +40,7 @@ public record NodeAccess(
         return orWithSaved(RegistryAddress.parse(what, url).orWith(credentials));
     }
 
-    /** A saved login comes last. At the node, it would take precedence over a certificate that the user has named. */
+    /** Adds the saved login only if the user gave no other. The node would prefer it to the user's certificate. */
     private RegistryAddress orWithSaved(RegistryAddress address) {
         return address.login().isPresent() || identity.isPresent()
                 ? address

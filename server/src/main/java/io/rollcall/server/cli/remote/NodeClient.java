@@ -31,7 +31,8 @@ import java.util.stream.Collectors;
 /**
  * Calls Rollcall's own API at the first node of {@code --at} that answers.
  *
- * @param answering the index of the node that answered last. It is asked first, so a silent node delays a command only once
+ * @param answering the index of the node that answered last. It is asked first, so a silent node delays a command only
+ *     once
  */
 public record NodeClient(
         NodeAccess access, RegistryHttp http, List<RegistryAddress> addresses, AtomicInteger answering) {

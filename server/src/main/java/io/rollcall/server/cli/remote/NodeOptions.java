@@ -60,7 +60,7 @@ public final class NodeOptions {
         return withOptions(words, instance.node());
     }
 
-    /** The same for a host. */
+    /** Returns the command line to suggest for a host. */
     public String suggest(String command, HostClient host) {
         List<String> words = new ArrayList<>(List.of("rollcall", command, "--host", host.host()));
         if (host.allNamespaces()) {

@@ -35,7 +35,7 @@ public record SavedLogins(Path folder) {
         try {
             return Optional.of(Path.of(path)).filter(Path::isAbsolute);
         } catch (InvalidPathException unusable) {
-            // The locale may lack one of its characters. Commands that need no login must still work.
+            // The locale may be unable to encode the path. Commands that need no login must still work.
             return Optional.empty();
         }
     }

@@ -65,7 +65,9 @@ public final class AccessFile {
         }
     }
 
-    /** A line that gives a role to each proof that meets a condition. The role may have the condition's placeholders. */
+    /**
+     * A line that gives a role to each proof that meets a condition. The role may have the condition's placeholders.
+     */
     public record Rule(String name, String role, Condition condition) implements Permit {
         /** @throws IllegalArgumentException if the name or the role is not allowed */
         public Rule {
@@ -76,7 +78,7 @@ public final class AccessFile {
             Identity unused = Identity.parse(name, condition.fillWithStars(role));
         }
 
-        /** The rights that this line can give, for all values together. */
+        /** The most that this line can permit, with each placeholder replaced by a wildcard. */
         Identity widest() {
             return Identity.parse(name, condition.fillWithStars(role));
         }
@@ -177,7 +179,7 @@ public final class AccessFile {
         if (columns.subList(2, last).stream().anyMatch(Condition::hasForm)) {
             throw new IllegalArgumentException("a line has one condition, at its end; write %20 for a space in it");
         }
-        // The last column comes first, so that no message repeats a secret that stands in the column of the role.
+        // Parse the last column first, so that no error message quotes a secret that was put in the role's column.
         if (Condition.hasForm(columns.get(last))) {
 
             return new Rule(columns.get(0), role, Condition.parse(columns.get(last)));

@@ -57,7 +57,7 @@ public final class Credentials {
         return entry == null ? proofs.find(hash) : new Verdict.Known(entry);
     }
 
-    /** Checks a header. The result is there at once, unless it has a new chosen password or a new JWT. */
+    /** Checks a header. Completes at once, unless it has a user-chosen password or a JWT that is not cached yet. */
     public CompletableFuture<Verdict> check(String header, InetAddress address) {
         SentCredentials sent = SentCredentials.parse(header);
         if (sent == null) {
@@ -119,7 +119,7 @@ public final class Credentials {
         return known.lines(name);
     }
 
-    /** Creates the token of a sign-in. It must fit into a header, so it has only the values that give rights now. */
+    /** Creates a sign-in token. To fit into a header, it contains only the claim values that currently grant a role. */
     public String signInToken(Proof proof) {
         return tokens.issueSignIn(proofs.matching(proof));
     }
@@ -129,7 +129,7 @@ public final class Credentials {
         return tokens.issue(use, entry);
     }
 
-    /** Checks a token of this cluster or of an issuer. The result is there at once, unless a JWT is new. */
+    /** Checks a token of this cluster or of an issuer. Completes at once, unless it is a JWT that is not cached yet. */
     public CompletableFuture<Verdict> checkToken(LoginTokens.Use use, String token, InetAddress address) {
         if (use == LoginTokens.Use.PAGE && token.startsWith(LoginTokens.SIGN_IN)) {
             return CompletableFuture.completedFuture(tokens.proof(token)

@@ -53,7 +53,10 @@ public record Identity(String name, List<RoleGrant> grants, boolean hasProof) {
         return new Identity(name, List.of(RoleGrant.parse(role)), false);
     }
 
-    /** Whether this caller has a right in a namespace. Of {@link Role#REGISTER}, {@link #mayChange} tells for which applications. */
+    /**
+     * Whether this caller has a right in a namespace. For {@link Role#REGISTER}, also check the application with
+     * {@link #mayChange}.
+     */
     public boolean has(Role needed, Namespace namespace) {
         for (int i = 0; i < grants.size(); i++) {
             if (grants.get(i).has(needed) && grants.get(i).mayRead(namespace)) {

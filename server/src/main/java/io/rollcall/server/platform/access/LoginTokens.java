@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The token of a sign-in contains a {@link Proof} instead, and has the rights of the lines that match it now.
  *
  * <p>The key never follows from the access file, whose readers could then make tokens. It follows from the cluster
- * secret, so a token is valid at every node. A node without one uses its TLS key, so tokens outlast a restart. A node with
- * neither draws a key.
+ * secret, so a token is valid at every node. A node without one uses its TLS key, so tokens outlast a restart. A node
+ * with neither draws a key.
  */
 public final class LoginTokens {
     /** Where a token is accepted. Nacos clients send theirs in URLs, so it must not open the other protocols. */
@@ -128,7 +128,7 @@ public final class LoginTokens {
         return head + signature(key, head + entry.secret().text());
     }
 
-    /** The parts between the dots are the end, source and name, each claim with its values, and the signature. */
+    /** Creates a token of dot-separated parts: expiry, source and name, each claim with its values, and signature. */
     String issueSignIn(Proof proof) {
         StringBuilder head = new StringBuilder(SIGN_IN + proof.end().getEpochSecond() + ".");
         head.append(part(proof.source(), List.of(proof.name())));
@@ -136,7 +136,7 @@ public final class LoginTokens {
         return head + signature(keys.get(0), head.toString());
     }
 
-    /** Returns the proof in the token of a sign-in, also after its end; empty if this cluster has not signed it. */
+    /** Returns the proof in a sign-in token, even an expired one; empty if this cluster has not signed it. */
     Optional<Proof> proof(String token) {
         String head = token.substring(0, token.lastIndexOf('.') + 1);
         if (!head.startsWith(SIGN_IN)

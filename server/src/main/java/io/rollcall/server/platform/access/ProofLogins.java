@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  * heartbeat needs no check of a signature. Thread-safe.
  */
 public final class ProofLogins {
-    /** gRPC messages and forms can carry longer texts than HTTP headers. */
+    /** Tokens need their own limit, because gRPC messages and forms can be longer than HTTP headers. */
     private static final int LONGEST_TOKEN = 16_384;
 
     private static final Duration FORGET_UNUSED = Duration.ofMinutes(5);
     private static final Duration TRIM_INTERVAL = Duration.ofSeconds(10);
 
-    /** The part of the heap for tokens while other shares use the whole budget. */
+    /** The token cache may use this percentage of the heap even if the heap budget is exhausted. */
     private static final int MIN_HEAP_PERCENT = 2;
 
     private final @Nullable TokenVerifier verifier;
@@ -45,7 +45,7 @@ public final class ProofLogins {
 
     /** A proof that the node keeps for later requests, with its last verdict. Thread-safe. */
     public static final class Held {
-        /** The objects around a proof, including its entry in the cache. */
+        /** The heap overhead of a proof, including its cache entry. */
         private static final int BASE_BYTES = 480;
 
         private static final int GRANT_BYTES = 80;
@@ -102,7 +102,10 @@ public final class ProofLogins {
         budget.report(Share.TOKENS, () -> tokenBytes);
     }
 
-    /** A remembered token has only the claims that lines tested, so a line with another claim needs a new check. */
+    /**
+     * Applies a new access file. Cached tokens keep only the claims that the old file tested, so an issuer's tokens are
+     * dropped if the new file tests another claim.
+     */
     synchronized void replace(AccessFile file) {
         ProofRules before = rules;
         rules = new ProofRules(file);
@@ -131,7 +134,7 @@ public final class ProofLogins {
         return last.verdict;
     }
 
-    /** Decides on the proof of a sign-in, which counts until its end whatever happens to the issuer's keys. */
+    /** Checks the proof of a sign-in. It stays valid until it expires, even if the issuer's keys change. */
     public Verdict checkSignIn(Proof proof) {
         return check(new Held(
                 proof,
@@ -140,7 +143,7 @@ public final class ProofLogins {
                         : new ProofStanding.Invalid("the sign-in expired at " + proof.end() + "; sign in again")));
     }
 
-    /** Whether a proof has not ended yet, but will in this time. */
+    /** Whether a proof is still valid, but expires within this time. */
     public boolean endsWithin(Held held, Duration time) {
         Instant now = wall.instant();
         return held.proof.end().isAfter(now) && held.proof.end().isBefore(now.plus(time));
@@ -159,9 +162,9 @@ public final class ProofLogins {
         return verdict == null || verdict.isInvalidProof() ? null : verdict;
     }
 
-    /** Checks a text that may be a JWT. The result is there at once if the token is remembered. */
+    /** Checks a text that may be a JWT. Completes at once if the token is cached. */
     CompletableFuture<Verdict> checkJwt(String token, InetAddress sender) {
-        // The Base64 of a JSON object begins with an e. No generated secret has a dot.
+        // A JWT begins with "e", the Base64 of an opening brace. It also has dots, which generated secrets lack.
         if (verifier == null || !token.startsWith("e") || !token.contains(".")) {
             return CompletableFuture.completedFuture(Verdict.Refused.UNKNOWN);
         }
@@ -198,7 +201,7 @@ public final class ProofLogins {
         return verdict;
     }
 
-    /** Drops unused tokens, and gives way to the other shares of the budget. */
+    /** Drops unused tokens, and shrinks the cache if other shares of the heap budget need the space. */
     private synchronized void trim() {
         Policy.Eviction<HeaderHash, Held> size = tokens.policy().eviction().orElseThrow();
         size.setMaximum(maxBytes(budget));

@@ -36,7 +36,7 @@ final class ProofRules {
                 .toList();
     }
 
-    /** Returns a proof with only the first value for each grant of each line. */
+    /** Reduces a proof to the claim values that add a grant to some line of the access file. */
     Proof matching(Proof proof) {
         Set<Map.Entry<String, String>> needed = new HashSet<>();
         for (AccessFile.Rule rule : of(proof.source())) {
@@ -101,7 +101,7 @@ final class ProofRules {
                 "no line of the access file matches '" + name + "'" + (seen.isEmpty() ? "" : ", who has " + seen));
     }
 
-    /** No name of a password has a colon, so a proof cannot pass for one. */
+    /** Returns {@code SOURCE:NAME}. Users with a password have no colon in their names, so the two cannot collide. */
     private static String shown(Proof proof, String name) {
         return Excerpt.of(proof.source() + ":" + name, LONGEST_NAME);
     }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public record RoleGrant(Role role, List<String> patterns, List<String> namespaces) {
     private static final String ROLES = "read, register=PATTERNS, operate, eureka and admin";
 
-    /** The end of a refusal names the application, and must not be cut off. */
+    /** Limits the patterns in an error message, so that the application's name at its end is not cut off. */
     static final int LONGEST_PATTERNS = 100;
 
     public RoleGrant {
@@ -89,7 +89,9 @@ public record RoleGrant(Role role, List<String> patterns, List<String> namespace
                 + " commas between: register=ORDERS*,CART or register=*");
     }
 
-    /** Whether the role includes a right. Of {@link Role#REGISTER}, {@link #mayChange} tells for which applications. */
+    /**
+     * Whether the role includes a right. For {@link Role#REGISTER}, also check the application with {@link #mayChange}.
+     */
     boolean has(Role needed) {
         return switch (needed) {
             case ANYONE, READ -> true;

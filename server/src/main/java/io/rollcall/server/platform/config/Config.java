@@ -88,8 +88,8 @@ public final class Config {
     }
 
     /**
-     * Returns a file beside the node's own directory in {@code data-dir}, where earlier releases and the Raft store never
-     * look. A node's name has no plus sign, so no directory of a node has this name.
+     * Returns a file beside the node's own directory in {@code data-dir}, where earlier releases and the Raft store
+     * never look. A node's name has no plus sign, so no directory of a node has this name.
      */
     public Path nodeFile(String kind) {
         return get(Keys.DATA_DIR).resolve(get(Keys.NAME) + "+" + kind);

@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.function.Supplier;
 
-/** A file with one line {@code user:password} or a token, which keeps a secret out of URLs and the list of processes. */
+/**
+ * A file with one line {@code user:password} or a token, which keeps a secret out of URLs and the list of processes.
+ */
 public final class CredentialsFile {
     private static final int MAX_BYTES = 32 << 10;
 
@@ -32,7 +34,7 @@ public final class CredentialsFile {
      */
     public static Supplier<String> authorization(String setting, Path file) {
         String text = text(setting, file);
-        // Each token has a dot. Another word is probably a password that lacks its user.
+        // Each token contains a dot. A text without one is probably a password whose user name is missing.
         if (!text.startsWith("{") && (text.contains(":") || !text.contains("."))) {
             String header = basic(password(setting, file, text, "user:password or a token"));
             return () -> header;

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * Replaces what people know from shells, Spring and YAML: {@code ~/} at the start of a path, {@code ${VARIABLE}}, a
- * trailing {@code # comment}, and a list in brackets. Earlier releases took these literally. A value stays literal, with
- * a warning, if a node may depend on that.
+ * trailing {@code # comment}, and a list in brackets. Earlier releases took these literally. A value stays literal,
+ * with a warning, if a node may depend on that.
  */
 record ValueExpansion(Map<String, String> environment, List<String> warnings) {
     /** {@code ${NAME}}, or with a default {@code ${NAME:text}} as in Spring and {@code ${NAME:-text}} as in shells. */

@@ -28,7 +28,9 @@ public final class PeerHosts {
     private final InetAddress bind;
     private final Map<String, List<InetAddress>> addresses = new HashMap<>();
 
-    /** Resolves the peers of a node that listens on the address {@code bind}. Blocks for hosts that have never resolved. */
+    /**
+     * Resolves the peers of a node that listens on the address {@code bind}. Blocks for hosts that have never resolved.
+     */
     public PeerHosts(KnownHosts known, Set<PeerAddress> peers, InetAddress bind) {
         this.bind = bind;
         List<String> hosts = peers.stream().map(PeerHosts::host).distinct().toList();

@@ -113,7 +113,10 @@ final class RequestDispatcher extends HttpHandler {
         return executors;
     }
 
-    /** A peer's complete message only needs to be queued, which costs less than waking a thread of Grizzly for that. */
+    /**
+     * Runs a peer's fully received message on the I/O thread. Its handler only queues it, which is cheaper than waking
+     * a worker.
+     */
     private @Nullable Executor executor(Request request) {
         HttpRequestPacket packet = request.getRequest();
         boolean isComplete =

@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the keys of one issuer current, and knows whether its provider is down. Only the loop writes; any thread may read. */
+/**
+ * Keeps the keys of one issuer current, and knows whether its provider is down. Only the loop writes; any thread may
+ * read.
+ */
 public final class IssuerKeys {
     private static final Logger log = LoggerFactory.getLogger(IssuerKeys.class);
 
@@ -23,7 +26,7 @@ public final class IssuerKeys {
     /** Requests wait for a fetch only this long, so that clients get an answer before their own timeout. */
     static final Duration MAX_WAIT = Duration.ofSeconds(3);
 
-    /** Grace outlasts an outage by this time, in which clients get new tokens. */
+    /** Expired tokens stay in their grace period for this long after an outage, so that clients can get new ones. */
     private static final Duration RECOVERY = Duration.ofMinutes(5);
 
     private final Issuer issuer;

@@ -19,7 +19,9 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The issuers that a node trusts. A node without the setting has no instance, and loads no JWT library. Thread-safe. */
+/**
+ * The issuers that a node trusts. A node without the setting has no instance, and loads no JWT library. Thread-safe.
+ */
 public final class Issuers implements TokenVerifier {
     private static final Logger log = LoggerFactory.getLogger(Issuers.class);
 
@@ -62,7 +64,7 @@ public final class Issuers implements TokenVerifier {
         return all.stream().filter(each -> each.issuer().signIn().isPresent()).findFirst();
     }
 
-    /** Checks a JWT of any issuer. What follows the result must not block, because it runs on the thread of all checks. */
+    /** Checks a JWT of any issuer. Dependent actions must not block, because all checks share one thread. */
     public CompletableFuture<TokenResult> check(String token, InetAddress sender) {
         return checks.check(token, sender).thenApply(this::counted);
     }

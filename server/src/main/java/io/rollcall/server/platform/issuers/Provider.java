@@ -29,7 +29,7 @@ public final class Provider {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Four sign-ins must leave a thread for the keys. */
+    /** Allows four concurrent sign-ins, and leaves one thread to fetch the keys. */
     private static final int SIGN_IN_THREADS = 5;
 
     private final Issuer issuer;
@@ -60,8 +60,8 @@ public final class Provider {
     }
 
     /**
-     * Runs blocking work on a thread of this provider, and interrupts it after 10 s. The caller limits the number of calls.
-     * {@link ProviderException#reason} explains a failure.
+     * Runs blocking work on a thread of this provider, and interrupts it after 10 s. The caller limits the number of
+     * calls. {@link ProviderException#reason} explains a failure.
      */
     public <T> CompletableFuture<T> call(Callable<T> work) {
         CompletableFuture<T> result = new CompletableFuture<>();
@@ -107,7 +107,7 @@ public final class Provider {
 
     /** Gets the discovery document or the keys. Blocks. */
     String get(URI url) throws ProviderException {
-        // Kubernetes answers 406 unless the type of key sets is accepted.
+        // Kubernetes answers 406 unless the Accept header includes the media type of JWK sets.
         OutgoingRequest request =
                 OutgoingRequest.of("GET", url.toString()).with("Accept", "application/json, application/jwk-set+json");
         WholeAnswer answer = send(readerToken()

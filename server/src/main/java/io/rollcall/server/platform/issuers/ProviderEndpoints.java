@@ -33,7 +33,7 @@ public record ProviderEndpoints(URI keys, Optional<URI> authorization, Optional<
             throw new IllegalArgumentException(
                     "it names the issuer " + Excerpt.of(named, 200) + "; the URL in issuers must be exactly that");
         }
-        // Issuers of workloads fill these fields with placeholders.
+        // Ignore the sign-in endpoints unless they are needed, because workload issuers put placeholders there.
         Map<String, Object> signIn = issuer.signIn().isPresent() ? document : Map.of();
         return new ProviderEndpoints(
                 url(issuer, document, "jwks_uri").orElseThrow(() -> new IllegalArgumentException("it has no jwks_uri")),

@@ -23,7 +23,7 @@ final class SavedKeys {
     private String saved = "";
     private volatile Optional<String> warning = Optional.empty();
 
-    /** The URL names the file, so an entry that gets another URL does not inherit the keys. */
+    /** The file name is a hash of the issuer's URL, so the old keys are not used after the URL changes. */
     SavedKeys(Config config, Issuer issuer) {
         this.issuer = issuer;
         byte[] hash = Sha256.newDigest().digest(issuer.url().getBytes(StandardCharsets.UTF_8));

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class SigningKeys {
     static final SigningKeys NONE = new SigningKeys(List.of());
 
-    /** A token without a key id is checked against each key. */
+    /** Limits the work for a token without a key id, which is checked against every key. */
     private static final int MAX_KEYS = 100;
 
     private static final int MIN_RSA_BITS = 2_048;

@@ -5,13 +5,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Limits the bytes of tokens that wait. An address may hold no more than remains free, so a flood from a few addresses
- * leaves room for the others. Thread-safe.
+ * Limits the bytes of tokens that wait for verification. One sender address may use at most as much as remains free, so
+ * a flood from a few addresses leaves room for the others. Thread-safe.
  */
 final class WaitingTokens {
     static final int MAX_BYTES = 4 << 20;
 
-    /** The task, the futures and the parsed request of a token. */
+    /** The heap of a waiting token's task, futures and parsed request. */
     private static final int OVERHEAD_BYTES = 2_048;
 
     private final Map<InetAddress, Integer> heldBytes = new HashMap<>();
@@ -33,7 +33,7 @@ final class WaitingTokens {
         heldBytes.computeIfPresent(sender, (address, held) -> held == bytes(token) ? null : held - bytes(token));
     }
 
-    /** The request has a second copy of the token. */
+    /** Counts the token twice, because its request holds a second copy. */
     private static int bytes(String token) {
         return OVERHEAD_BYTES + 2 * token.length();
     }

@@ -24,7 +24,7 @@ final class QueuedOutput extends OutputStream {
     /** The heap that a queued write takes beside its content. */
     private static final int OVERHEAD_BYTES = 32;
 
-    /** Up to this size, a pipe does not mix a write with those of others. */
+    /** Writes to a pipe are atomic up to this size. */
     private static final int BATCH_BYTES = 4_096;
 
     private final PrintStream target;
@@ -42,7 +42,8 @@ final class QueuedOutput extends OutputStream {
 
     /**
      * @param writer may be blocked without a limit
-     * @param report receives the number of newly dropped lines when the queue is empty again. It may write to this stream
+     * @param report receives the number of newly dropped lines when the queue is empty again. It may write to this
+     *     stream
      */
     QueuedOutput(PrintStream target, Executor writer, LongSupplier nanos, LongConsumer report) {
         this.target = target;

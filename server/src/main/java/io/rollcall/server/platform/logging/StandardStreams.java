@@ -8,8 +8,8 @@ import java.util.List;
 import org.slf4j.LoggerFactory;
 
 /**
- * Standard output and standard error of this process. A node queues both, because a full pipe would stop each thread that
- * logs. Other commands write directly, because their output must be complete. Thread-safe.
+ * Standard output and standard error of this process. A node queues both, because a full pipe would stop each thread
+ * that logs. Other commands write directly, because their output must be complete. Thread-safe.
  */
 public final class StandardStreams {
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(3);
@@ -28,7 +28,7 @@ public final class StandardStreams {
         try {
             Runtime.getRuntime().addShutdownHook(new Thread(StandardStreams::awaitWritten, "last lines"));
         } catch (IllegalStateException alreadyStopping) {
-            return; // Queued lines could be lost.
+            return; // Without the hook, queued lines could be lost at exit.
         }
         queues = List.of(out, err);
         System.setOut(new PrintStream(out, false, Charset.defaultCharset()));

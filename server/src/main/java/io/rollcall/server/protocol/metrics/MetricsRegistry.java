@@ -41,7 +41,10 @@ final class MetricsRegistry {
         return both.scrape(format);
     }
 
-    /** Returns Micrometer's registry, which the first scrape creates, because its classes would delay the start of a node. */
+    /**
+     * Returns Micrometer's registry, which the first scrape creates, because its classes would delay the start of a
+     * node.
+     */
     synchronized PrometheusMeterRegistry registry() {
         if (registry == null) {
             registry = create();

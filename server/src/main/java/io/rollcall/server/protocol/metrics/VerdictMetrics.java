@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
 
-/** The verdicts of the applications. Prometheus sets the label {@code namespace} itself in Kubernetes, so ours has another name. */
+/**
+ * The verdicts of the applications. Prometheus sets the label {@code namespace} itself in Kubernetes, so ours has
+ * another name.
+ */
 record VerdictMetrics(Verdicts verdicts, RegistryReader reader) implements MetricGroup {
     static final int MOST_APPLICATIONS = 1_000;
 

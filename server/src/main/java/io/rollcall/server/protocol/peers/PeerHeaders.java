@@ -27,7 +27,7 @@ public final class PeerHeaders {
     /** In the answer to a hello. Without this header, the release 82508503 refuses writes to namespaces. */
     static final String NAMESPACES = "X-Rollcall-Namespaces";
 
-    /** The same for an operator's weight and metadata. The first three releases do not send it. */
+    /** Like {@link #NAMESPACES}, for an operator's weight and metadata. The first three releases do not send it. */
     static final String VALUES = "X-Rollcall-Values";
 
     /** In the answer to a hello: the ordinal number of the node's release. The first five releases do not send it. */

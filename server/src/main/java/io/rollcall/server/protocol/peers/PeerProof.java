@@ -24,7 +24,7 @@ final class PeerProof {
 
     private static final String HMAC = "HmacSHA256";
 
-    /** The look-up of an algorithm costs more than the code of a short message. */
+    /** Each thread reuses its Mac, because creating one costs more than signing a short message. */
     private static final ThreadLocal<Mac> MACS = ThreadLocal.withInitial(PeerProof::newMac);
 
     private static final ThreadLocal<MessageDigest> DIGESTS = ThreadLocal.withInitial(Sha256::newDigest);

@@ -15,13 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns of a peer with the release a1d8fab2. That release answers a hello exactly as 82508503 does, but it does not know the
- * question for an application's history. Thread-safe.
+ * Warns of a peer with the release a1d8fab2. That release answers a hello exactly as 82508503 does, but it does not
+ * know the question for an application's history. Thread-safe.
  */
 record ReleaseProbe(PeerTransport transport, Loop loop, Supplier<NodeId> self) {
     private static final Logger log = LoggerFactory.getLogger(ReleaseProbe.class);
 
-    /** A starting node accepts hellos before it answers questions. */
+    /** The probe waits for this time, because a starting node accepts hellos before it answers questions. */
     private static final Duration DELAY = Duration.ofSeconds(10);
 
     private static final PeerRequest QUESTION =

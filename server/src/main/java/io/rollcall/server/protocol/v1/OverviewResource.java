@@ -67,7 +67,9 @@ public record OverviewResource(Registry registry, RegistryReader reader, History
                         ProblemCode.NO_FALLBACK, "the setting 'fallback' has no rule for namespace " + namespace)));
     }
 
-    /** The instances of an application that came, went or changed status lately, in the form of {@link HistoryResource}. */
+    /**
+     * The instances of an application that came, went or changed status lately, in the form of {@link HistoryResource}.
+     */
     @GET
     @Path("{app}/history")
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)

@@ -133,8 +133,9 @@ public record WatchResource(WatchHub hub, OwnStanding standing, ReceiptRelay rec
             response.suspend();
         }
         if (asked.confirms() || (filter.interest() != null && asked.patience() == null)) {
-            // A drain must not wait for the confirmation of a client that has left.
-            // A follower replaces its stream for each new name. The old ones must not count as watchers and callers.
+            // Detect disconnects, so that a drain does not wait for a client that has left. Also, a client that follows
+            // on demand opens a new stream for each new name, and its old streams must not count as watchers or
+            // callers.
             HangUps.detect(response, connection);
         }
         new WatchConnection(hub, longPolls, response, connection).watch(asked);

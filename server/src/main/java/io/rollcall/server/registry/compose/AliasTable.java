@@ -24,7 +24,9 @@ final class AliasTable {
         this.budget = budget;
     }
 
-    /** Replaces the addresses of an application. Returns those that got their first application, or lost their last one. */
+    /**
+     * Replaces the addresses of an application. Returns those that got their first application, or lost their last one.
+     */
     List<String> replace(String application, Set<String> before, Set<String> now) {
         List<String> turned = new ArrayList<>();
         Stream.concat(before.stream(), now.stream()).forEach(alias -> {

@@ -82,7 +82,7 @@ record AllSources(RegistryView own, List<RegistryView> lent, Doubts doubts, List
         return new Part(choice.shown(), choice.restOf(source.gone()), choice.restOf(source.changed()));
     }
 
-    /** The removals of all instances that a client may hold from before a switch, and that are not chosen now. */
+    /** Returns removals for the instances of the sources that were not chosen, which clients may still have cached. */
     @Nullable
     ApplicationView displaced(Borrowing borrowing, @Nullable ApplicationView chosen) {
         SortedMap<String, LiveInstance> gone = new TreeMap<>();

@@ -16,11 +16,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The list of a namespace with fallbacks. Each {@link #step} chooses again only for the applications that a change concerns.
+ * The list of a namespace with fallbacks. Each {@link #step} chooses again only for the applications that a change
+ * concerns.
  *
- * <p>The <i>offer</i> of a rule is the layer of all its namespaces without instances. Any other layer has entries only for the
- * applications that its own instances concern, and takes the rest from the offer. A borrowed instance therefore keeps the
- * stored key of its origin, which no answer shows.
+ * <p>The <i>offer</i> of a rule is the layer of all its namespaces without instances. Any other layer has entries only
+ * for the applications that its own instances concern, and takes the rest from the offer. A borrowed instance therefore
+ * keeps the stored key of its origin, which no answer shows.
  *
  * <p>Any thread may read the {@link #state}. The monitor of {@link BorrowedViews} guards the rest.
  */
@@ -35,7 +36,9 @@ final class Layer {
 
     /** Receives each choice whose sources or doubts have changed. */
     interface Listener {
-        /** A choice is <i>unreported</i> if it is a switch without a change of the instances of its application. */
+        /**
+         * {@code isUnreported} is true if the application switched its source although none of its instances changed.
+         */
         void chosen(Borrowing borrowing, Choice choice, boolean isUnreported);
     }
 
@@ -105,7 +108,10 @@ final class Layer {
         state = new State(sources, below, parts.isEmpty() ? before.view : before.view.withParts(parts, version, below));
     }
 
-    /** If own instances begin or cease to serve a name, that concerns all applications that a fallback has under it. */
+    /**
+     * Updates the aliases of an application. If the namespace's own instances start or stop serving a name, adds all
+     * fallback applications with that name or alias to {@code concerned}.
+     */
     private void updateAliases(String name, AllSources before, AllSources now, Set<String> concerned) {
         if (offer == null) {
             offered.replace(name, before.offeredAliases(name), now.offeredAliases(name));
@@ -140,7 +146,7 @@ final class Layer {
         ApplicationView removals = isSwitched ? sources.displaced(borrowing, choice.shown()) : null;
         long bytes =
                 removals == null ? 0 : (long) REMOVAL_BYTES * removals.counts().total();
-        // Without the removals, a client holds more instances than the delta's hash code says, and reads the full list.
+        // Omitting the removals is safe: the delta's hash code then differs, and the client reads the full list.
         boolean fits = bytes > 0 && budget.tryTake(Share.DELTAS, bytes);
         entries.put(name, new Entry(borrowing, choice, fits ? bytes : 0));
         budget.take(Share.REGISTRY, ENTRY_BYTES);
@@ -155,7 +161,7 @@ final class Layer {
         Choice choice = borrowing.choose();
         boolean isSwitch = choice.isSwitchFrom(
                 known == null ? new Choice(Rank.NONE, state.view.applications().get(name), Set.of()) : known.choice);
-        // A new entry hides the deltas of the offer, so it must repeat a switch that they include.
+        // A new entry hides the offer's deltas, so this layer must report the offer's recent switch itself.
         if (isSwitch || (known == null && offer != null && offer.switchedNanos.containsKey(name))) {
             switchedNanos.put(name, nanos);
         }
@@ -175,7 +181,7 @@ final class Layer {
         return known;
     }
 
-    /** Gives the heap back, after a step without own instances. */
+    /** Releases this layer's heap budget. Call it after a step in which the namespace had no instances. */
     void close() {
         List.copyOf(entries.keySet()).forEach(this::forget);
     }

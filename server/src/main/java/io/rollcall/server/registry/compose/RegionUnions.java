@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds the instances of remotes to a view, for Eureka's {@code regions=}. Thread-safe. */
 final class RegionUnions {
-    /** Callers choose the regions. A union shares its instances with the views. */
+    /** Limits the cached unions, because callers can ask for any set of regions. A union copies no instances. */
     private static final int MOST_KEPT = 16;
 
     private final Function<Namespace, RegistryView> listed;

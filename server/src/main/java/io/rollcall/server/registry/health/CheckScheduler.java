@@ -65,7 +65,10 @@ public final class CheckScheduler {
     /** Checks that are due and wait because {@code health.parallel} dials are running. */
     private final Queue<ScheduledDial> waiting = new ArrayDeque<>();
 
-    /** Checks that wait for a look-up. Look-ups have their own limit, so a DNS that hangs delays no check of an IP address. */
+    /**
+     * Checks that wait for a look-up. Look-ups have their own limit, so a DNS that hangs delays no check of an IP
+     * address.
+     */
     private final Queue<ScheduledDial> unresolved = new ArrayDeque<>();
 
     private final Set<EntryCheck> awaitingFirstDial = new HashSet<>();
@@ -294,7 +297,7 @@ public final class CheckScheduler {
         } else if (dial.entry.isRefused()) {
             refuse(dial.entry);
         } else {
-            // This node's resolver may be at fault, which must not take all such entries down.
+            // Do not count this as a failed check. A broken resolver here would mark all entries with host names DOWN.
             judge(dial.entry, CheckResult.untried("its host had no address"));
         }
     }

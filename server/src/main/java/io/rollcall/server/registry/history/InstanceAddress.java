@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param port the plain port, or else the secure one; 0 if both are disabled
  */
 public record InstanceAddress(String hostName, String ipAddr, int port, String zone) {
-    /** Each DNS name fits. */
+    /** The longest DNS name fits into this length. */
     private static final int MOST_CHARACTERS = 255;
 
-    /** This record and its strings, without the characters. */
+    /** The heap of this record and its strings, without their characters. */
     private static final int BYTES = 176;
 
     public static InstanceAddress of(Instance instance) {
@@ -30,7 +30,10 @@ public record InstanceAddress(String hostName, String ipAddr, int port, String z
                 Excerpt.of(Destination.zoneOf(instance), MOST_CHARACTERS));
     }
 
-    /** Returns null if decoding fails. The Raft log's entries are not validated again, and recording must not fail a write. */
+    /**
+     * Returns null if decoding fails. The Raft log's entries are not validated again, and recording must not fail a
+     * write.
+     */
     static @Nullable InstanceAddress decode(EncodedInstance encoded) {
         try {
             return of(encoded.instance());

@@ -28,7 +28,7 @@ public final class InstanceHistory {
     /** The events of an instance that is gone stay this long, unless memory is short. */
     public static final Duration KEPT = Duration.ofDays(1);
 
-    /** How much the heap grows by an event, with the author and the share of the map: 192 bytes for a registration. */
+    /** The heap of an event, including its author and its part of the map. A registration takes 192 bytes. */
     static final int BYTES_PER_EVENT = 200;
 
     /** How many events {@link #recentChanges} returns. */

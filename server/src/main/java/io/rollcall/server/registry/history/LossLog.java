@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs lost instances, because the history ends with a restart. The first losses of an interval get a line each, and the
- * others get one summary. The level is INFO, because the filter for repeated warnings would drop lines. Thread-safe.
+ * Logs lost instances, because the history ends with a restart. The first losses of an interval get a line each, and
+ * the others get one summary. The level is INFO, because the filter for repeated warnings would drop lines.
+ * Thread-safe.
  */
 public final class LossLog {
     static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -25,7 +26,7 @@ public final class LossLog {
     private final Tally applications = new Tally();
     private final Tally hosts = new Tally();
     private final Tally causes = new Tally();
-    /** In this interval, which begins with its first loss. */
+    /** The number of losses in the current interval, which begins with the first loss. */
     private long losses;
 
     /** Counts a limited number of names. */

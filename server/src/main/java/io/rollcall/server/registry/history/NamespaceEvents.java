@@ -25,7 +25,7 @@ final class NamespaceEvents {
     /** The characters of key and texts that {@link InstanceHistory#BYTES_PER_EVENT} includes. Most texts are constants. */
     private static final int USUAL_CHARACTERS = 160;
 
-    /** An {@link EventDetail} without its address. */
+    /** The heap of an {@link EventDetail} without its address. */
     private static final int DETAIL_BYTES = 24;
 
     /** Each in the order of the last events. */

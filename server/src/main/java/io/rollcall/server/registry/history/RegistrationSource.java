@@ -5,7 +5,8 @@ import io.rollcall.server.platform.network.LocalAddress;
 import java.net.InetAddress;
 
 /**
- * A sender of registrations of one instance, and the address that it has stated. Times are milliseconds since the epoch.
+ * A sender of registrations of one instance, and the address that it has stated. Times are milliseconds since the
+ * epoch.
  *
  * @param from the remote address of its connection, which may be that of a proxy
  * @param dirty the lastDirtyTimestamp of its last registration

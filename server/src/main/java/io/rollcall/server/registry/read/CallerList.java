@@ -150,7 +150,7 @@ public final class CallerList {
         return view.version();
     }
 
-    /** A hash of all instances. Nodes that show the same have the same hash. */
+    /** A hash of all instances. It is equal on nodes that list the same instances. */
     public long digest() {
         return view.digest();
     }
@@ -185,7 +185,7 @@ public final class CallerList {
         return view.blocks(name -> wanted.test(new StoredName(name)));
     }
 
-    /** What differs from an earlier list of this namespace. The cost is that of the changed applications. */
+    /** Returns the changes since an earlier list of this namespace, without reading unchanged applications. */
     List<ApplicationChange> changesSince(CallerList before) {
         return view.applications().changesSince(before.view.applications());
     }

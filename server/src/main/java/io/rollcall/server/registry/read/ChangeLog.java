@@ -14,17 +14,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The changed keys of recent steps between derived lists, for watchers that have missed some. A step names both lists by their
- * {@link WatchedList#hash}, so it also holds for a token of another node. Not thread-safe.
+ * Records which keys changed between recent versions of derived lists, so that watchers can catch up. A step identifies
+ * both versions by {@link WatchedList#hash}, so it also works with another node's token. Not thread-safe.
  */
 public final class ChangeLog {
-    /** It also bounds the time of a search. */
+    /** Limits the heap of the log, and thereby the time to search it. */
     private static final long MAX_BYTES = 8 << 20;
 
-    /** Without the characters of the namespace. */
+    /** The heap of a step, without the characters of its namespace. */
     private static final int STEP_BYTES = 150;
 
-    /** Without the characters of the names. */
+    /** The heap of a key, without the characters of its names. */
     private static final int KEY_BYTES = 110;
 
     private final HeapBudget budget;
@@ -60,7 +60,10 @@ public final class ChangeLog {
         trim(Long.MIN_VALUE);
     }
 
-    /** Drops the steps before a minute, and the oldest ones beyond the limit. The deltas keep most of their share. */
+    /**
+     * Drops the steps before {@code oldestMinute}, and the oldest ones beyond the size limit. The log uses at most a
+     * quarter of the heap share for deltas.
+     */
     public void trim(long oldestMinute) {
         while (!steps.isEmpty()
                 && (steps.getLast().minute < oldestMinute

@@ -21,8 +21,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the applications of a {@link CallerList} by the hashes of other names, such as their virtual addresses. An update
- * reads only the changed applications, and shares the rest with the earlier index. Immutable. It keeps no instance in memory.
+ * Finds the applications of a {@link CallerList} by the hashes of other names, such as their virtual addresses. An
+ * update reads only the changed applications, and shares the rest with the earlier index. Immutable. It keeps no
+ * instance in memory.
  *
  * @param <V> what the index keeps of each application, besides the hashes
  */
@@ -42,7 +43,7 @@ public final class NameIndex<V> {
     private final List<Row<V>> rows;
     private final List<Bucket> buckets;
 
-    /** Changes only before {@link #updated} returns this index, like the two tables. */
+    /** Like the two tables, this field does not change after {@link #updated} has returned the index. */
     private long bytes;
 
     /** The names of one application. The hashes must be distinct. */
@@ -129,8 +130,8 @@ public final class NameIndex<V> {
     /**
      * Returns the index of another list, which may be older or newer.
      *
-     * @param read finds the names of an application in that list, and takes their value from the grant. An application for
-     *     which it returns null needs no memory, but is read again at each change in its row
+     * @param read finds the names of an application in that list, and takes their value from the grant. An application
+     *     for which it returns null needs no memory, but is read again at each change in its row
      */
     public NameIndex<V> updated(CallerList list, Grant grant, Function<String, @Nullable Names<V>> read) {
         NameIndex<V> next = new NameIndex<>(new ArrayList<>(rows), new ArrayList<>(buckets), bytes);

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A list together with the keys in which it differs from the previous one. The keys follow from the two lists alone, so they
- * cannot miss a change, whatever its cause.
+ * A list together with the keys in which it differs from the previous one. The keys follow from the two lists alone, so
+ * they cannot miss a change, whatever its cause.
  *
  * @param changed stored keys in the namespace of the list
  * @param digest that of {@link CallerList#digest} if the list is derived, and otherwise 0
@@ -20,7 +20,7 @@ public record WatchedList(CallerList list, Set<InstanceKey> changed, long digest
                 list, Set.of(), list.isDerived() ? list.digest() : 0, new FollowedList(list, isFollowed));
     }
 
-    /** Takes the step to a later list, at the cost of the changed applications. */
+    /** Returns the successor for a later list. The cost is proportional to the changed applications. */
     public WatchedList next(CallerList later, Predicate<String> isFollowed) {
         List<ApplicationChange> changes = later.changesSince(list);
         Set<InstanceKey> keys = new LinkedHashSet<>();

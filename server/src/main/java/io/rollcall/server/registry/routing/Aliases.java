@@ -22,10 +22,10 @@ final class Aliases {
     /** The heap of an instance that has an alias, apart from the characters of its id. */
     private static final int ID_BYTES = 100;
 
-    /** The heap of an ending while the hashes are collected and sorted. */
+    /** The heap of a name suffix while the hashes are collected and sorted. */
     private static final int ENDING_BYTES = 16;
 
-    /** DNS has no longer names, so no query asks for a longer ending. */
+    /** The length of the longest DNS name. No query asks for a longer suffix. */
     private static final int LONGEST_ENDING = 255;
 
     /** The ids of the instances with each alias. An empty set stands for all instances, which is the usual case. */
@@ -35,7 +35,7 @@ final class Aliases {
         this.ids = ids;
     }
 
-    /** Finds the aliases, with their hashes and the hashes of all endings that start with a dot. */
+    /** Finds the aliases, with their hashes and the hashes of all suffixes that start with a dot. */
     static NameIndex.Names<Aliases> read(String application, List<LiveInstance> instances, Grant grant) {
         Map<String, Set<String>> ids = new HashMap<>();
         long bytes = 0;

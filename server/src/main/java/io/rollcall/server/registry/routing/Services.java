@@ -58,7 +58,7 @@ public final class Services {
                 || aliases.ready(list.namespace(), list.version()) != null;
     }
 
-    /** Whether the labels end a longer name or alias, as {@code acme.cart} ends {@code com.acme.cart}. */
+    /** Whether the labels are a suffix of a longer name or alias, as {@code acme.cart} is of {@code com.acme.cart}. */
     public boolean hasNamesBelow(CallerList list, String labels) {
         String ending = "." + upper(labels);
         NameIndex<Aliases> index = index(list);

@@ -12,7 +12,7 @@ import java.util.function.LongPredicate;
  * tombstones equal those of an expiry, so the peers must be notified. Thread-safe.
  */
 final class CleanEnds {
-    /** Long enough for some repetitions, because a message may get lost or overtake its tombstone. */
+    /** Entries stay long enough to be sent several times, because a message may get lost or overtake its tombstone. */
     private static final Duration KEPT = Verdicts.REVIEW_INTERVAL.multipliedBy(3);
 
     private static final int KEY_BYTES = 180;
@@ -36,7 +36,7 @@ final class CleanEnds {
         }
     }
 
-    /** Returns those of an age up to the given one, and forgets the old ones. */
+    /** Returns the instances that were removed within {@code age}, and drops expired entries. */
     synchronized List<InstanceKey> within(Duration age, long now) {
         select(at -> now - at > KEPT.toNanos()).forEach(this::remove);
         return select(at -> now - at <= age.toNanos());

@@ -32,7 +32,7 @@ record Facts(Census census, Past past, @Nullable Namespace fallback, boolean isC
                 return Optional.of(VerdictKind.FAILED_OVER);
             }
             if (hasFailures || past.hasCrashed || past.isAskedFor) {
-                // The instances may well renew at the other nodes.
+                // A node that is cut off reports no outage, because the instances may be renewing at other nodes.
                 return Optional.of(isCutOff ? VerdictKind.DEGRADED : VerdictKind.UNAVAILABLE);
             }
             if (census.total() == 0) {

@@ -11,20 +11,25 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What a node remembers of an application that has lost an instance. Times are in nanoseconds. Guarded by {@link Incidents}. */
+/**
+ * What a node remembers of an application that has lost an instance. Times are in nanoseconds. Guarded by
+ * {@link Incidents}.
+ */
 final class Incident {
-    /** A crashed application is unavailable for this long without callers. After that, it may have been retired. */
+    /** How long a crashed application counts as unavailable if no caller asks for it. It may have been retired. */
     static final Duration CRASH_KEPT = Duration.ofHours(1);
 
-    /** A found caller counts for some searches, so that one lost message between nodes ends no outage. */
+    /** A caller is remembered for several reviews, so that one lost message between nodes does not end an outage. */
     static final Duration CALLER_KEPT = Verdicts.REVIEW_INTERVAL.multipliedBy(3);
 
-    /** How long a node repeats an absence that its peers may not know, because they can miss messages. */
+    /** How long a node keeps announcing an absence to its peers, which can miss messages. */
     private static final Duration ANNOUNCED = Duration.ofMinutes(10);
 
     private static final int MOST_ALIASES = 16;
 
-    /** This object with its empty collections and its entries in {@link Incidents}, without the characters. */
+    /**
+     * The heap of this object with its empty collections and its entries in {@link Incidents}, without the characters.
+     */
     private static final int BYTES = 650;
 
     private static final int ALIAS_BYTES = 90;
@@ -70,12 +75,12 @@ final class Incident {
         crashedUntil = now + CRASH_KEPT.toNanos();
     }
 
-    /** An instance has lived after the crash, so the crash does not explain a later absence. */
+    /** Clears the crash, because an instance was alive after it. A later absence has another cause. */
     void survived(long now) {
         crashedUntil = now;
     }
 
-    /** The end of this instance has turned out to be no expiry. */
+    /** Withdraws the recorded expiry of an instance that turned out to have stopped cleanly. */
     void excuse(String id, long now) {
         failures.excuse(id);
         if (crashedId.equals(id)) {
@@ -83,7 +88,10 @@ final class Incident {
         }
     }
 
-    /** Readers of the whole list may call the application, so its crash counts longer. They never stop, so this has a limit. */
+    /**
+     * Extends the time for which the application counts as crashed, because readers of the whole list may call it. The
+     * total time is limited, because such readers never stop reading.
+     */
     void prolongCrash(long now) {
         crashedUntil = later(
                 crashedUntil,
@@ -91,7 +99,10 @@ final class Incident {
                 now);
     }
 
-    /** A remembered instance has left. It was never replicated, so a peer may not know the application. */
+    /**
+     * Starts announcing the absence after a remembered instance has left. Remembered instances are not replicated, so a
+     * peer may not know the application.
+     */
     void announce(long now) {
         announcedUntil = now + ANNOUNCED.toNanos();
     }
@@ -127,7 +138,7 @@ final class Incident {
         }
     }
 
-    /** Adds what a peer knows. Only a node that has missed the start of the absence takes its cause. */
+    /** Merges a peer's report. It can turn the absence into a crash only if this node has missed its start. */
     void adopt(Absence told, long now) {
         addAliases(told.aliases());
         long toldAt = now - told.length().toNanos();
@@ -168,7 +179,7 @@ final class Incident {
         return new Facts.Past(failures.expired(), failures.flapping(), crashedUntil - now > 0, askedUntil - now > 0);
     }
 
-    /** Null if this verdict is newer than the last update. */
+    /** When the absence or the given verdict began; null if no update has recorded that verdict yet. */
     @Nullable
     Instant since(VerdictKind current) {
         if (absentSince != null) {

@@ -122,7 +122,7 @@ final class IncidentRecorder implements InstanceEventListener {
         }
     }
 
-    /** The replica still lists the instance, unless it is hidden. */
+    /** Records a removal. At this point, the replica still lists the instance, unless it was hidden. */
     private void ended(InstanceKey key, @Nullable InstanceRecord tombstone) {
         long now = nanos.getAsLong();
         LiveInstance last = replica.get(key);

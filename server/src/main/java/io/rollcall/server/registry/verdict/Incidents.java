@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The {@link Incident} of each application that has one, in bounded memory. When it is full, the oldest incident that is no
- * outage gives way, so a storm of finished jobs ends no alert.
+ * The {@link Incident} of each application that has one, in bounded memory. When it is full, it evicts the oldest
+ * incident that is not an outage, so that many finished jobs cannot clear an alert.
  *
  * <p>Thread-safe. Writers of the registry call it under their locks, so no action may read the registry.
  */
@@ -21,10 +21,10 @@ final class Incidents {
     private final long maxBytes;
     private final Map<StoredName, Incident> all = new ConcurrentHashMap<>();
 
-    /** Those that are no outage, oldest first. */
+    /** The applications whose incident is not an outage and may be evicted, oldest first. */
     private final Set<StoredName> dispensable = new LinkedHashSet<>();
 
-    /** Those that have changed since {@link #takeChanged}. */
+    /** The applications whose incident has changed since {@link #takeChanged}. */
     private final Set<StoredName> changed = new LinkedHashSet<>();
 
     private long bytes;
@@ -54,11 +54,11 @@ final class Incidents {
         }
     }
 
-    /** Like {@link #open}, but counts as no change, and forgets an incident that is over. */
+    /** Like {@link #open}, but does not mark the incident as changed, and removes it if it is over. */
     synchronized void update(StoredName application, long now, Consumer<Incident> action) {
         Incident incident = findOrAdd(application, now);
         apply(incident, action);
-        // The caller has read the registry before a change that is waiting.
+        // Keep an incident with a pending change, because the caller read the registry before that change.
         if (incident.isOver(now) && !changed.contains(application)) {
             remove(application);
         }
@@ -106,7 +106,10 @@ final class Incidents {
         failureBytes += sign * incident.failures.bytes();
     }
 
-    /** Single instances get half of the memory, so that a mass expiry leaves room for its applications. They displace no outage. */
+    /**
+     * Failures of individual instances may use half of the memory, so that a mass expiry leaves room for the incidents
+     * themselves. They never evict an outage.
+     */
     synchronized boolean hasRoomForFailures() {
         return failureBytes < maxBytes / 2 && (bytes < maxBytes / 2 || !dispensable.isEmpty());
     }

@@ -10,21 +10,23 @@ import org.jspecify.annotations.Nullable;
 
 /** The recent failures of the instances of one application. Times are in nanoseconds. Guarded by {@link Incidents}. */
 final class InstanceFailures {
-    /** An instance is forgotten this long after its last failure or return. Kubernetes restarts a pod within 5 minutes. */
+    /**
+     * An instance is forgotten this long after its last failure or return. Kubernetes restarts a pod within 5 minutes.
+     */
     static final Duration KEPT = Duration.ofMinutes(10);
 
-    /** A deployment returns each instance once, and its rollback a second time. */
+    /** An instance is flapping after this many returns. A deployment and its rollback cause only two. */
     private static final int FLAPPING_RETURNS = 3;
 
-    /** Instances that expire closer together at one address have run side by side. */
+    /** Two instances at one address that expire within this time ran concurrently, so they are not a crash loop. */
     private static final Duration SHORTEST_RUN = Duration.ofSeconds(2);
 
-    /** A trace with its entry in the map, without the characters. */
+    /** The heap of a trace with its entry in the map, without the characters. */
     private static final int TRACE_BYTES = 200;
 
     enum State {
         BACK,
-        /** It is not UP, or its connection has closed. */
+        /** The instance is not UP, or its connection has closed. */
         FAILED,
         EXPIRED
     }
@@ -67,7 +69,7 @@ final class InstanceFailures {
                 new Trace(id, State.EXPIRED, (last == null ? 0 : last.returns) + (isNextRun ? 1 : 0), now));
     }
 
-    /** Takes an expiry back. */
+    /** Withdraws the recorded expiry of an instance. */
     void excuse(String id) {
         byId.computeIfPresent(
                 id,

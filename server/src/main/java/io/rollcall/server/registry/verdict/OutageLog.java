@@ -14,19 +14,22 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs when applications become unavailable, and when that ends. Confined to the thread of {@link VerdictUpdates#update}. */
+/**
+ * Logs when applications become unavailable, and when that ends. Confined to the thread of
+ * {@link VerdictUpdates#update}.
+ */
 final class OutageLog {
     private static final Logger log = LoggerFactory.getLogger(OutageLog.class);
 
-    /** A Eureka client reports DOWN a moment before it cancels, which is no outage. */
+    /** Shorter outages are not logged, because a Eureka client reports DOWN just before a normal shutdown. */
     private static final Duration DELAY = Duration.ofSeconds(5);
 
-    /** More changes in one update share a line. */
+    /** If one update has more changes than this, they are logged in a single line. */
     private static final int MOST_LINES = 5;
 
     private static final int MOST_NAMES = 20;
 
-    /** When each application became unavailable, before and after its line. */
+    /** When each application became unavailable. Its entry moves to {@link #logged} once the outage is logged. */
     private final Map<StoredName, Long> waiting = new HashMap<>();
 
     private final Map<StoredName, Long> logged = new HashMap<>();

@@ -4,7 +4,7 @@ import io.rollcall.client.model.InstanceKey;
 import java.util.List;
 
 /**
- * What the peers need for the same verdicts, and replication does not carry.
+ * The facts that peers need to reach the same verdicts, and that replication does not carry.
  *
  * @param cleanEnds see {@link CleanEnds}
  */

@@ -16,14 +16,17 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /**
- * Notes when outages begin and end, finds their callers, and writes the log. An update examines the changed applications, and
- * from time to time those with an incident. One thread calls {@link #update}, and any thread the other methods.
+ * Notes when outages begin and end, finds their callers, and writes the log. An update examines the changed
+ * applications, and from time to time those with an incident. One thread calls {@link #update}, and any thread the
+ * other methods.
  */
 public final class VerdictUpdates {
-    /** Each update tells the peers of the clean ends up to this age. */
+    /** Each update sends the peers the {@link CleanEnds} that are at most this old. */
     private static final Duration FRESH = Duration.ofSeconds(2);
 
-    /** A crash is prolonged several times before it would end, because a peer may miss a message. */
+    /**
+     * A crash is extended once less than this time remains. That leaves several attempts if a peer misses a message.
+     */
     private static final Duration PROLONGED_BELOW = Incident.CRASH_KEPT.minusMinutes(10);
 
     private final Verdicts verdicts;
@@ -64,7 +67,7 @@ public final class VerdictUpdates {
     }
 
     /**
-     * Returns what the peers must hear.
+     * Updates the incidents, and returns the news to send to the peers.
      *
      * @param held the ids of the instances that any node holds; the map must not change afterwards
      * @param changed the applications whose instances or holds have changed
@@ -145,7 +148,7 @@ public final class VerdictUpdates {
                 .toList();
     }
 
-    /** All that a starting peer has missed, the outages first. */
+    /** Returns the full state for a starting peer, with the outages first. */
     public OutageNews known() {
         return new OutageNews(
                 absences(incidents.applications(), nanos.getAsLong()).stream()
@@ -155,7 +158,7 @@ public final class VerdictUpdates {
                 List.of());
     }
 
-    /** Takes the news of a peer. */
+    /** Merges the news from a peer. */
     public void hear(OutageNews news) {
         if (!verdicts.isReady()) {
             return;

@@ -24,14 +24,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verdicts of all applications. A read applies the rule of {@link Facts} to the current list, so a healthy application
- * takes no memory. {@link VerdictUpdates} keeps the rest up to date. Thread-safe.
+ * The verdicts of all applications. A read applies the rule of {@link Facts} to the current list, so a healthy
+ * application takes no memory. {@link VerdictUpdates} keeps the rest up to date. Thread-safe.
  */
 public final class Verdicts {
     /** How often a node examines its incidents, and searches for the callers of absent applications. */
     static final Duration REVIEW_INTERVAL = Duration.ofSeconds(10);
 
-    /** The incidents have this part of the heap, outside the budget, so that a full registry cannot displace them. */
+    /**
+     * The incidents may use the heap divided by this number. That is outside the budget, so a full registry cannot
+     * displace them.
+     */
     private static final int HEAP_PART = 100;
 
     private static final long MAX_BYTES = 32 << 20;
@@ -107,7 +110,7 @@ public final class Verdicts {
                 .orElse(null);
     }
 
-    /** The applications that callers of a namespace get or miss, also the borrowed ones; the worst first. */
+    /** The verdicts that callers in a namespace see, including absent and borrowed applications; the worst first. */
     public List<ApplicationVerdict> in(Namespace namespace) {
         return judge(Stream.concat(
                 views.current(namespace).applications().names().stream().map(name -> StoredName.of(namespace, name)),

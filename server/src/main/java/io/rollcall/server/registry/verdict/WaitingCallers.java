@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /** Finds the absent applications that a client of this node asks for. One search serves all of them. */
 record WaitingCallers(CallerTable callers, RegistryReader reader, Services services) {
-    /** An absence is noticed up to a second late, and the table notes a repeated read once a second. */
+    /** Allows for two delays of up to a second each: in noticing an absence, and in recording a repeated read. */
     private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
     /** Readers of the whole list or of a prefix do not count, because they say nothing about what they call. */
@@ -42,7 +42,7 @@ record WaitingCallers(CallerTable callers, RegistryReader reader, Services servi
         Set<StoredName> asked = new TreeSet<>(Comparator.comparing(StoredName::text));
         BiConsumer<CallerTable.Interest, Duration> examine = (interest, age) -> {
             for (Absence absence : byName.getOrDefault(interest.name(), List.of())) {
-                // A caller that has stopped together with the application does not miss it.
+                // Ignore a caller whose last read was before the application disappeared.
                 if (age.compareTo(absence.length().plus(TOLERANCE)) <= 0
                         && !asked.contains(absence.application())
                         && misses(interest, absence.application())) {
@@ -55,7 +55,7 @@ record WaitingCallers(CallerTable callers, RegistryReader reader, Services servi
         return asked;
     }
 
-    /** Finds those whose namespace has a reader of the whole list, or lends to one that has. */
+    /** Returns the absent applications that a reader of a whole list would see, directly or through a fallback. */
     List<StoredName> inWholeLists(List<Absence> absences) {
         if (absences.isEmpty()) {
             return List.of();

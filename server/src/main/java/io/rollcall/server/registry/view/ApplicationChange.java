@@ -6,14 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two versions of one application, which may have different origins. The version of a list without the application is null.
+ * Two versions of one application, which may have different origins. The version of a list without the application is
+ * null.
  *
  * @param name without the namespace
  */
 public record ApplicationChange(String name, @Nullable ApplicationView before, @Nullable ApplicationView now) {
     /**
-     * The ids of the instances that differ. Removed ones come last, so that a watcher has instances between two frames of a
-     * switch.
+     * The ids of the instances that differ. Removals come last, so that a watcher's list is never empty while a
+     * failover arrives in several frames.
      */
     public List<String> ids() {
         List<LiveInstance> earlier = new ArrayList<>();

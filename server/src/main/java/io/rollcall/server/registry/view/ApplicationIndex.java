@@ -47,7 +47,10 @@ public final class ApplicationIndex implements ListVersion {
         return counts;
     }
 
-    /** An object that each change in a row replaces; null if the row is empty. It keeps the row's instances in memory. */
+    /**
+     * An object whose identity changes with each change of a row; null if the row is empty. A reference to it keeps the
+     * row's instances in memory.
+     */
     public @Nullable Object versionOfRow(int row) {
         return rows[row].length == 0 ? null : rows[row];
     }
@@ -128,7 +131,8 @@ public final class ApplicationIndex implements ListVersion {
     }
 
     /**
-     * Returns an index with other versions of some applications. If none differs, that is this one, so cached lists stay valid.
+     * Returns an index with other versions of some applications. Returns this index if none differs, so cached lists
+     * stay valid.
      *
      * @param similar supplies the rows that are equal, to save memory
      */

@@ -41,7 +41,7 @@ public final class ApplicationView implements ListVersion {
         return instances.size() == 1 ? one : one.with(instances);
     }
 
-    /** The same for instances by id; null if there are none. */
+    /** Creates a view of instances that are keyed by id; null if there are none. */
     public static @Nullable ApplicationView ofAny(SortedMap<String, LiveInstance> instances) {
         return instances.isEmpty() ? null : of(List.copyOf(instances.values()));
     }

@@ -23,7 +23,9 @@ import org.jspecify.annotations.Nullable;
 public record RegistryView(long version, ApplicationIndex applications, RecentChanges recent) implements ListVersion {
     public static final RegistryView EMPTY = new RegistryView(1, ApplicationIndex.EMPTY, RecentChanges.NONE);
 
-    /** One application in the list, and its removed and changed instances in the deltas. Each is null if there are none. */
+    /**
+     * One application in the list, and its removed and changed instances in the deltas. Each is null if there are none.
+     */
     public record Part(
             @Nullable ApplicationView listed, @Nullable ApplicationView gone, @Nullable ApplicationView changed) {}
 
@@ -34,7 +36,10 @@ public record RegistryView(long version, ApplicationIndex applications, RecentCh
                 recent.shown().get(application));
     }
 
-    /** The sorted names, without the namespace, of the applications whose {@link Part} differs from that of another view. */
+    /**
+     * The sorted names, without the namespace, of the applications whose {@link Part} differs from that of another
+     * view.
+     */
     public Set<String> partsChangedSince(RegistryView before) {
         Set<String> names = new TreeSet<>();
         applications.changesSince(before.applications).forEach(change -> names.add(change.name()));
@@ -82,7 +87,7 @@ public record RegistryView(long version, ApplicationIndex applications, RecentCh
         return found == null ? null : Namespace.ofStored(found.name());
     }
 
-    /** A hash of all instances. Nodes that show the same have the same hash. */
+    /** A hash of all instances. It is equal on nodes that list the same instances. */
     public long digest() {
         return applications.all().stream().mapToLong(ApplicationView::digest).sum();
     }

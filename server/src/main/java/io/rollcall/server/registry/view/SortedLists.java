@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class SortedLists {
     private SortedLists() {}
 
-    /** Passes on both versions of each key that has another object now. The version of a list without that key is null. */
+    /** Calls the action with the old and the new element of each changed key. A missing element is null. */
     @SuppressWarnings("ReferenceEquality") // the elements are immutable, so a change has a new identity
     static <T> void forEachDifference(
             List<T> before, List<T> now, Function<T, String> key, BiConsumer<@Nullable T, @Nullable T> action) {

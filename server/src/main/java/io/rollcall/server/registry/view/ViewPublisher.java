@@ -69,7 +69,10 @@ public final class ViewPublisher implements ChangeListener {
         composition = others;
     }
 
-    /** Sets who gets each changed instance. It runs under the locks of this class, so it must neither block nor read a view. */
+    /**
+     * Sets the listener for changed instances. It runs under this class's locks, so it must neither block nor read a
+     * view.
+     */
     public void onPublished(Consumer<LiveInstance> next) {
         observer = next;
     }

@@ -44,6 +44,9 @@ public interface Audience {
 
     int watchers();
 
-    /** Counts the subscribers of a namespace until all have every change that reads include now, or until {@code atMost} is over. */
+    /**
+     * Counts the subscribers of a namespace until all have every change that reads include now, or until {@code atMost}
+     * is over.
+     */
     Progress deliver(Namespace namespace, Duration atMost);
 }

@@ -21,8 +21,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows which clients of this node ask for which names: the subscribers, and those that have read lately. Thread-safe. A
- * repeated read takes no lock.
+ * Knows which clients of this node ask for which names: the subscribers, and those that have read lately. Thread-safe.
+ * A repeated read takes no lock.
  *
  * <p>In a full table, a named read displaces readers of the whole list, because those say nothing about what they call.
  */
@@ -39,7 +39,9 @@ public final class CallerTable {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
     private static final long SWEEP_INTERVAL = 10 * SECOND;
 
-    /** The table has a hundredth of the heap outside the budget, up to this size, so a full registry cannot empty it. */
+    /**
+     * The table has a hundredth of the heap outside the budget, up to this size, so a full registry cannot empty it.
+     */
     private static final long MAX_BASE_BYTES = 32 << 20;
 
     private final Reads named = new Reads();
@@ -172,7 +174,7 @@ public final class CallerTable {
     private final class Reads {
         final Map<Interest, Read> last = new ConcurrentHashMap<>();
 
-        /** Kept between calls, because a new iterator would pass all emptied slots again. */
+        /** The iterator is reused, because a new one would scan all emptied slots again. */
         private Iterator<Interest> nextToDrop = Collections.emptyIterator();
 
         void forgetOld(long now) {

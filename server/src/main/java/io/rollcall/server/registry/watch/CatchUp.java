@@ -61,7 +61,10 @@ final class CatchUp {
         }
     }
 
-    /** Each follower has another position, so thousands of them would search after the end of a node. */
+    /**
+     * Whether the watcher is new and follows only some names. No search for missed changes runs for it: each such
+     * watcher has its own position, so a node failure would cause thousands of searches.
+     */
     private static boolean isNewFollower(Watcher watcher) {
         return watcher.group.filter.interest() != null && watcher.isNew();
     }

@@ -22,11 +22,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lists that watchers follow, with their position in every write stream. Thread-safe, except for {@link #capture} and
- * {@link #log}, which are confined to the hub's loop.
+ * The lists that watchers follow, with their position in every write stream. Thread-safe, except for {@link #capture}
+ * and {@link #log}, which are confined to the hub's loop.
  */
 public final class WatchSource {
-    /** A derived list stays in the rounds after its last watcher, so that the log has what a long poll misses in a pause. */
+    /**
+     * How long changes of a derived list are still logged after its last watcher has left. A long-polling client needs
+     * them to catch up between two requests.
+     */
     private static final int MINUTES_WITHOUT_WATCHERS = 2;
 
     private static final int MAX_WITHOUT_WATCHERS = 64;
@@ -96,10 +99,10 @@ public final class WatchSource {
         return log;
     }
 
-    /** Takes the lists and their position at one moment, at which {@code catchUp} also searches for missed changes. */
+    /** Captures the lists and their position atomically. {@code catchUp} searches the same state for missed changes. */
     Round capture(
             @Nullable Round before, Map<Namespace, GroupIndex> watched, CatchUp catchUp, long minute, long nanos) {
-        // This first read does the work of a large switch, so that writers do not wait for it.
+        // Read once outside the locks, so that writers do not wait while a large failover is computed.
         Map<Namespace, CallerList> lists = read(watched.keySet(), minute);
         Map<Namespace, WatchedList> next = new HashMap<>();
         Round[] captured = new Round[1];

@@ -34,7 +34,7 @@ public record WatchToken(int filter, long minute, ReaderPosition position, long 
     private static final int EMPTY_VERSION = 0;
 
     private static final int CHECKSUM_BYTES = 4;
-    /** All releases reject tokens with more. */
+    /** All releases reject a token with more writers. */
     private static final int MAX_WRITERS = 256;
 
     private static final int MAX_VARINT_SHIFT = 56;
@@ -58,8 +58,8 @@ public record WatchToken(int filter, long minute, ReaderPosition position, long 
     }
 
     /**
-     * Adds the hash of a whole derived list, in a field that such a token does not need. Earlier releases therefore read the
-     * token. Without a filter, the field stays 0, as they write it.
+     * Stores the hash of a whole derived list in a field that such tokens do not use, so that earlier releases can
+     * still parse the token. Without a filter, the field stays 0, as in their tokens.
      */
     WatchToken withListHash(long hash) {
         var marked = new ReaderPosition(

@@ -149,7 +149,10 @@ final class WatcherGroup {
         }
     }
 
-    /** A watcher that cannot catch up from the shared snapshot would otherwise get it again and again. */
+    /**
+     * Drops the shared snapshot if it has this token. A watcher that cannot catch up from it would otherwise receive it
+     * again and again.
+     */
     void dropSnapshotAt(@Nullable WatchToken token) {
         if (snapshot != null && snapshot.token.equals(token)) {
             dropSnapshot();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The check has a limit in real time. */
+/** This is a system test, because the check's timeout runs in real time. */
 @Tag("system")
 class IssuerCheckTest {
     @Test

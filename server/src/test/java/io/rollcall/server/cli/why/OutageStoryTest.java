@@ -83,7 +83,7 @@ class OutageStoryTest {
         "1,east, 3,east, vm-1,null",
         "1,east, 1,east, null,null"
     })
-    void a_place_is_shared_if_all_lost_instances_have_it_and_a_living_one_does_not(
+    void a_host_or_zone_is_blamed_if_all_lost_instances_share_it_and_a_living_one_does_not(
             int lostHost, String lostZone, int livingHost, String livingZone, String host, String zone) {
         report(on(1, "east", "PAY", "p-1"), InstanceStatus.DOWN);
         report(on(livingHost, livingZone, "PAY", "p-3"), InstanceStatus.UP);

@@ -54,7 +54,7 @@ class ListSpellingTest {
     }
 
     @Test
-    void a_variable_that_was_misread_is_a_list_and_one_that_was_ignored_prevents_no_start() {
+    void a_list_in_a_variable_is_parsed_and_an_unusable_one_does_not_stop_the_start() {
         Map<String, String> environment = Map.of(
                 "ROLLCALL_FALLBACK_EXCEPT", "['*-DB', KAFKA]",
                 "ROLLCALL_EUREKA_PEERS", "http://a:1/eureka/",

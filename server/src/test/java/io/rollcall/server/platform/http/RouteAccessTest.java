@@ -252,7 +252,7 @@ class RouteAccessTest {
         }
     }
 
-    /** The strong role in another namespace must change no answer. */
+    /** Each caller is also an operator of another namespace, which must not affect any answer. */
     @ParameterizedTest
     @EnumSource
     void each_kind_of_proof_has_the_rights_of_a_password(TestProofs.Kind proof, @TempDir Path folder) throws Exception {

@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The setting {@code issuers} in flags, files and variables. */
 class IssuerSettingTest {
     @Test
-    void a_file_has_the_same_options_and_finds_files_beside_itself(@TempDir Path folder) throws IOException {
+    void a_yaml_file_takes_the_same_options_and_resolves_paths_against_its_folder(@TempDir Path folder)
+            throws IOException {
         for (String name : List.of("secret", "token", "keys.json")) {
             Files.createFile(folder.resolve(name));
         }

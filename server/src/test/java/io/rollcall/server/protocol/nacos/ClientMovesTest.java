@@ -93,7 +93,7 @@ class ClientMovesTest {
     }
 
     @Test
-    void a_node_that_is_behind_asks_once_unless_all_are_behind(@TempDir Path folder) {
+    void a_lagging_node_asks_its_clients_to_move_once_unless_all_nodes_lag(@TempDir Path folder) {
         try (VirtualCluster cluster =
                         new VirtualCluster(folder, 3).set("nacos.port=0").start();
                 NacosNode a = new NacosNode(cluster.node("a"))) {

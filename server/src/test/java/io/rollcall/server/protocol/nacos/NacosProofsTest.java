@@ -143,7 +143,7 @@ class NacosProofsTest {
     }
 
     @Test
-    void the_token_of_another_name_does_not_prolong_a_connection() {
+    void a_token_of_another_identity_does_not_keep_a_connection_open() {
         GrpcClient client = registered();
         client.token = proofs.issuer.token("cart", Duration.ofHours(1));
         client.query("orders", "");
@@ -170,7 +170,7 @@ class NacosProofsTest {
     }
 
     @Test
-    void one_connection_keeps_few_identities() {
+    void the_number_of_identities_on_one_connection_is_limited() {
         GrpcClient client = registered();
         for (String name : List.of("a", "b", "c")) {
             client.token = token(name);

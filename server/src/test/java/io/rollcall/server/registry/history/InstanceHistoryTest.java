@@ -176,7 +176,7 @@ class InstanceHistoryTest {
     }
 
     @Test
-    void an_address_counts_until_its_event_is_forgotten() {
+    void the_heap_of_an_address_is_counted_until_its_event_expires() {
         addDetail(EventType.EXPIRED, new EventDetail.Loss(new InstanceAddress("h".repeat(250), "", 80, "")));
         assertThat(history.bytes()).isGreaterThan(InstanceHistory.BYTES_PER_EVENT + 500);
 

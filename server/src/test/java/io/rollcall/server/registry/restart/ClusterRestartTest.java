@@ -155,7 +155,7 @@ class ClusterRestartTest {
         stop(both.get(1));
         both.get(0).cancel(ONE);
         both.get(0).cancel(new InstanceKey("SHOP", "two"));
-        // No tombstone is left then.
+        // Wait until all tombstones have expired.
         time.pass(ofMinutes(16));
         LocalNode b = beginAndLoseTheSource();
         time.pass(ofSeconds(3));
@@ -184,7 +184,7 @@ class ClusterRestartTest {
         b.register(LocalNode.instance("SHOP", "one").withLease(new LeaseTerms(30, 3_600)));
         b.clearOverride(ONE, UP);
         b.cancel(new InstanceKey("SHOP", "two"));
-        // No tombstone is left then.
+        // Wait until all tombstones have expired.
         time.pass(ofMinutes(16));
 
         LocalNode a = start("a");

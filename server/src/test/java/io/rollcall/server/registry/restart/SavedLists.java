@@ -16,7 +16,9 @@ import java.util.Map;
 public final class SavedLists {
     private SavedLists() {}
 
-    /** Gives a recorded list the present time and another port, because a node ignores it otherwise. The entries stay. */
+    /**
+     * Gives a recorded list the present time and another port, because a node ignores it otherwise. The entries stay.
+     */
     public static void adopt(Path file, int port) throws IOException {
         ListFormat.Header old;
         try (InputStream in = Files.newInputStream(file)) {

@@ -153,7 +153,7 @@ class VerdictsInClusterTest {
     }
 
     @Test
-    void remembered_instances_live_and_their_end_is_an_outage_only_for_a_caller() {
+    void remembered_instances_are_healthy_and_their_expiry_is_an_outage_only_with_a_caller() {
         cluster.node("a").register("ORDERS", "1");
         at("a").pass(20);
         cluster.members().forEach(VirtualNode::stop);
@@ -193,7 +193,7 @@ class VerdictsInClusterTest {
     }
 
     @Test
-    void a_failover_to_a_remote_has_its_own_kind_and_copies_have_no_series() {
+    void a_failover_to_a_remote_is_labelled_remote_and_copied_applications_have_no_metrics() {
         try (LocalNode west = new LocalNode()) {
             west.register("ORDERS", "w");
             west.register("BORROWED", "w");

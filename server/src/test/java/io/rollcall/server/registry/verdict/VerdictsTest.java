@@ -111,7 +111,7 @@ class VerdictsTest {
     }
 
     @Test
-    void neither_the_application_itself_nor_a_reader_of_all_nor_another_namespace_misses_it() {
+    void self_look_ups_full_list_reads_and_unrelated_namespaces_do_not_count_as_callers() {
         node.cancel(scene.run("1", UP));
         scene.ask("/eureka/apps/ORDERS", "Rollcall-Application", "orders");
         scene.ask("/eureka/apps");

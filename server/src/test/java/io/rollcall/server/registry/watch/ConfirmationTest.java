@@ -65,7 +65,7 @@ class ConfirmationTest {
     }
 
     @Test
-    void only_a_drain_asks_and_only_after_news() {
+    void a_receipt_is_requested_only_by_a_drain_and_only_for_unconfirmed_changes() {
         rig.register("SHOP", "shop-1");
         rig.pass(ofSeconds(60));
         assertThat(receipts(watcher)).isEmpty();

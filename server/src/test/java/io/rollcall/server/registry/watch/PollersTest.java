@@ -59,7 +59,7 @@ class PollersTest {
     }
 
     @Test
-    void old_addresses_make_room_for_a_new_one_without_a_count() throws UnknownHostException {
+    void a_new_poller_evicts_expired_addresses_from_a_full_table() throws UnknownHostException {
         for (int i = 0; i < Pollers.MAX_ADDRESSES; i++) {
             pollers.polled(InetAddress.getByAddress(new byte[] {10, 0, (byte) (i >> 8), (byte) i}));
         }

@@ -227,7 +227,7 @@ class WatchHubTest {
     }
 
     @Test
-    void present_busy_and_later_streams_hear_the_standing_once() {
+    void idle_busy_and_new_streams_each_receive_the_standing_once() {
         ScriptedConnection present = rig.settledStream();
         ScriptedConnection busy = rig.settledStream();
         ScriptedConnection poll = rig.poll(present.token(), Duration.ofSeconds(30));

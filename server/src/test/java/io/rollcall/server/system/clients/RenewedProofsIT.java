@@ -35,7 +35,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real clients whose tokens and certificates end and are renewed. They run together, so that the test waits only once. */
+/**
+ * Real clients whose tokens and certificates end and are renewed. They run together, so that the test waits only once.
+ */
 @Tag("system")
 class RenewedProofsIT {
     /** Longer than a lease, and than the 30 s that a Nacos client has to replace its connection. */
@@ -230,7 +232,7 @@ class RenewedProofsIT {
                 url, app, transport, Stream.concat(trust, properties.stream()).toArray(String[]::new)));
     }
 
-    /** Returns the lines of the manual's example that begins so, with the files and the issuer of this test. */
+    /** Returns the manual's example with this beginning, adapted to the files and the issuer of this test. */
     private List<String> example(String page, String beginning) throws IOException {
         String text = Files.readString(DOCS.resolve(page));
         int start = text.indexOf("\n" + beginning) + 1;

@@ -15,7 +15,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** An issuer and a CA whose tokens and certificates for {@code shop} end soon. It renews their files until it is closed. */
+/**
+ * An issuer and a CA whose tokens and certificates for {@code shop} end soon. It renews their files until it is closed.
+ */
 final class ShortProofs implements AutoCloseable {
     static final Duration LIFE = Duration.ofSeconds(25);
 

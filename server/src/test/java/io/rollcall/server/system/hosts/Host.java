@@ -37,7 +37,7 @@ final class Host implements AutoCloseable {
     /** Returns the process id that identifies the namespaces. */
     long pid() {
         if (!holder.isAlive()) {
-            // A process in the machine's own namespaces may have that id by now.
+            // The process id may have been reused by a process outside the test's namespaces.
             throw new IllegalStateException("the host " + name + " is closed");
         }
         return holder.pid();

@@ -141,7 +141,7 @@ final class HostCluster implements AutoCloseable {
         awaitDoctor((status, output) -> assertThat(output).containsPattern(regex));
     }
 
-    /** The same, and the output must not deny that the two other nodes take persistent writes. */
+    /** Like {@link #awaitDoctorSays}, but the output must not deny that the other nodes accept persistent writes. */
     void awaitDoctorBlamesOnly(RollcallProcess faulty, String regex) {
         awaitDoctor((status, output) -> assertThat(output)
                 .containsPattern(regex)

@@ -60,7 +60,7 @@ public final class JavaShopClient implements ShopClient {
 
     @Override
     public RollcallProcess awaitNode() {
-        // The nodes' metric of watchers also counts Nacos subscribers.
+        // Read the client's log, because the nodes' metric of watchers also counts Nacos subscribers.
         String host = Eventually.present("a watch", () -> WATCHING.matcher(process.output())
                 .results()
                 .map(match -> match.group(1))

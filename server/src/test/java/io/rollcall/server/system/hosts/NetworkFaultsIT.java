@@ -193,7 +193,7 @@ class NetworkFaultsIT {
     @LongRun
     void members_elect_a_leader_without_dns() {
         shop.assertNothingLostDuring(() -> {
-            // The old leader asks its Nacos client to move, which finds no other node without DNS.
+            // Make the Nacos client's node the leader. It will ask the client to move, which fails without DNS.
             RollcallProcess leader = shop.nacos.awaitNode();
             cluster.makeLeader(leader);
             breakDnsAndConnections(NameServer.State.HANGS);
@@ -229,7 +229,7 @@ class NetworkFaultsIT {
     @Test
     @LongRun
     void peers_and_clients_follow_changed_addresses() {
-        // All nodes move, so that no client can do with an old address.
+        // All nodes change their addresses, so that no client can keep using an old one.
         for (RollcallProcess node : cluster.nodes) {
             network.changeAddress(node.name());
             cluster.awaitWhole();

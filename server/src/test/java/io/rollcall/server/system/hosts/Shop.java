@@ -82,7 +82,7 @@ final class Shop implements AutoCloseable {
         assertNothingLostDuring(cluster.nodes, scenario);
     }
 
-    /** The same for a scenario that only these nodes survive. */
+    /** Asserts that no instance is lost during a scenario that only these nodes survive. */
     void assertNothingLostDuring(List<RollcallProcess> survivors, Runnable scenario) {
         Set<String> living = new TreeSet<>(List.of(java.id(), nacos.id()));
         survivors.forEach(node -> living.add(instanceAt(node).id()));
@@ -96,11 +96,11 @@ final class Shop implements AutoCloseable {
         earlier.forEach((client, count) -> assertThat(client.lists().stream().skip(count))
                 .as("the lists of %s", client)
                 .allSatisfy(list -> assertThat(list).containsAll(living)));
-        // The watch ignores a node that refuses reads.
+        // Check the lists again, because the background check skips a node that refuses reads.
         survivors.forEach(node -> node.awaitListed(living));
     }
 
-    /** Runs steps, and returns only when an instance without renewals since their start would be gone. */
+    /** Runs the steps, and then waits until an instance without renewals since their start would have expired. */
     static void forOneLease(Runnable steps) {
         long start = System.nanoTime();
         steps.run();

@@ -4,7 +4,9 @@ import io.rollcall.server.process.RollcallProcess;
 import java.util.List;
 import java.util.Set;
 
-/** A real client on its own host that knows all nodes. It registers one instance of the {@link Shop}, and watches all. */
+/**
+ * A real client on its own host that knows all nodes. It registers one instance of the {@link Shop}, and watches all.
+ */
 interface ShopClient extends AutoCloseable {
     /** Returns the id of its own instance. */
     String id();

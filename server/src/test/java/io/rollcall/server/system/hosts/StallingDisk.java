@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 /** A file system of one host, whose writes the test can stall. It ends with the host. */
 final class StallingDisk {
     /**
-     * A process that waits for a frozen disk cannot be killed. So a subshell thaws the disk when its input closes, which
-     * happens even if this JVM is killed. Without the mount, fsfreeze would freeze the machine's own disk.
+     * A process that waits for a frozen disk cannot be killed. So a subshell thaws the disk when its input closes,
+     * which happens even if this JVM is killed. Without the mount, fsfreeze would freeze the machine's own disk.
      */
     private static final String FREEZE =
             """

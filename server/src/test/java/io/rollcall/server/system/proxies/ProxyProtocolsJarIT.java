@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What DNS and the catalog mean for the jar and the demo. */
+/** Tests DNS and the Consul catalog with the packaged jar and the demo. */
 @Tag("system")
 class ProxyProtocolsJarIT {
 

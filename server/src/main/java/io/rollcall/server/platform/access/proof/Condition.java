@@ -14,7 +14,7 @@ public final class Condition {
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\s\\p{Cntrl}]", Pattern.UNICODE_CHARACTER_CLASS);
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(app|ns)}");
 
-    /** Without stars, commas and other signs of a role, so that a value cannot widen its role. */
+    /** The characters that a placeholder matches. They exclude stars and commas, so a claim cannot widen its role. */
     private static final String CHARACTER = "[A-Za-z0-9_-]";
 
     private final String text;

@@ -10,7 +10,7 @@ public sealed interface ProofStanding {
         IN_GRACE
     }
 
-    /** The cause is for the caller and the log, so it must contain no token */
+    /** The cause goes to the caller and the log, so it must contain no token. */
     record Invalid(String cause) implements ProofStanding {}
 
     /** Runs for each request, on any thread. It must be quick, and must not keep a token or its claims. */

@@ -9,7 +9,7 @@ public interface TokenVerifier {
     /** A cause is for the caller and the log, so it must contain no token. */
     sealed interface Result {}
 
-    /** The check decides on each use, also the first, whether the token has expired or has lost its key */
+    /** A token with a valid signature. Each use, even the first, must run {@code check} for expiry and removed keys. */
     record Verified(Proof proof, ProofStanding.Check check) implements Result {}
 
     record Invalid(String cause) implements Result {}

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * accepts {@link AnyClientChain any chain}. Each connection is checked, also one that resumes a session. Thread-safe.
  */
 public final class ClientCertificates {
-    /** A request with one of these headers comes from a proxy, which must not lend its certificate to its clients. */
+    /** These headers mark a request from a proxy. The proxy's certificate must not authenticate its clients. */
     public static final List<String> PROXY_HEADERS = List.of("forwarded", "x-forwarded-for");
 
     private static final Attribute<ProofLogins.Held> PROOF =
@@ -92,7 +92,7 @@ public final class ClientCertificates {
         }
     }
 
-    /** Parsing multiplies the size, most of all for a long list of short names. */
+    /** Estimates the heap of a parsed chain. It is many times the encoded size, especially with many short names. */
     private static int heapBytes(X509Certificate[] chain) throws CertificateEncodingException {
         int bytes = 0;
         for (X509Certificate certificate : chain) {

@@ -18,7 +18,7 @@ final class HandshakeFailures {
     /** The alerts with which clients refuse a certificate (RFC 8446, 6.2). */
     private static final Pattern REFUSAL = Pattern.compile("fatal alert: (.*certificate.*|unknown_ca)");
 
-    /** What Java reports of any alert without encryption: a refusal by OpenSSL, or the end of a client's time-out. */
+    /** The JDK's message for any unencrypted TLS alert, as when OpenSSL rejects a certificate or a client times out. */
     private static final String UNREADABLE_ALERT = "Insufficient buffer remaining for AEAD";
 
     private final Supplier<X509Certificate> own;

@@ -76,7 +76,7 @@ final class TlsFilter extends SSLBaseFilter {
         private final IdentityFiles identity;
         private final @Nullable TrustedFile clientAuthorities;
 
-        /** The version of those CAs that the handshakes of the current context have named. */
+        /** The client CAs that the current TLS context advertises in its handshakes. */
         private @Nullable X509TrustManager named;
 
         Engines(IdentityFiles identity, @Nullable TrustedFile clientAuthorities) {
@@ -93,7 +93,10 @@ final class TlsFilter extends SSLBaseFilter {
             return super.createSSLEngine(peerHost, peerPort);
         }
 
-        /** A client whose CA was missing has sent no certificate, and would never send it in a resumed session. */
+        /**
+         * Discards the TLS sessions when the CAs change. A client whose CA was missing has sent no certificate, and
+         * would never send one in a resumed session.
+         */
         private synchronized void forgetSessionsBefore(X509TrustManager authorities) {
             if (!authorities.equals(named)) {
                 named = authorities;

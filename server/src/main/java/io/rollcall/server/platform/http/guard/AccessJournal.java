@@ -67,7 +67,7 @@ record AccessJournal(AccessControl access, boolean speaksTls) {
                             Objects.requireNonNullElse(request.getHeader(Header.UserAgent), ""),
                             isPlain));
         }
-        // A drain of a host can reach beyond the namespace of its path.
+        // The role counts in any namespace, because a host drain can change namespaces other than that of its path.
         boolean isOperator = sender == null
                 ? route.role() == Role.OPERATE || route.role() == Role.ADMIN
                 : sender.identity().hasSomewhere(Role.OPERATE);

@@ -5,8 +5,8 @@ import java.io.OutputStream;
 import org.glassfish.grizzly.Connection;
 
 /**
- * The body of an answer on its way to the client. A failed write closes the connection and drops the rest. Jersey would log
- * the exception as an error, but a client that hangs up is no fault of the node.
+ * The body of an answer on its way to the client. A failed write closes the connection and drops the rest. Jersey would
+ * log the exception as an error, but a client that hangs up is no fault of the node.
  */
 final class ClientStream extends OutputStream {
     private final OutputStream out;

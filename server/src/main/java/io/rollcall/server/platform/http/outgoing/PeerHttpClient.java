@@ -57,7 +57,7 @@ public final class PeerHttpClient {
 
     public record Failed(HttpFailure failure) implements Result {}
 
-    /** The times from the call until the head of the answer, and until the end of its reading. */
+    /** The timeouts for the answer's headers and for the whole answer. Both start with the call. */
     public record Timeouts(Duration head, Duration whole) {}
 
     /** Reads an answer on the thread of its request. */
@@ -160,7 +160,7 @@ public final class PeerHttpClient {
                     report.run();
                 }
             } catch (RuntimeException | Error fault) {
-                // The task would hide the fault.
+                // Log the exception here, because the FutureTask would swallow it.
                 log.error("a request to {} failed on a fault of this server; please report it", to.getHost(), fault);
             }
         }

@@ -7,7 +7,9 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** The value of the {@code Date} header. Grizzly's cached date stands still after the clock was set back. Thread-safe. */
+/**
+ * The value of the {@code Date} header. Grizzly's cached date stands still after the clock was set back. Thread-safe.
+ */
 public final class DateHeader {
     private static final DateTimeFormatter FORMAT = DateTimeFormatter.ofPattern(
                     "EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)

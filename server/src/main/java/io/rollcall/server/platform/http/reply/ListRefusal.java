@@ -6,8 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The {@link Problem} with which a node refuses a Eureka list. Higress decodes the body whatever the status is, and panics
- * if the list is missing. A string in place of the list makes its decoder report an error instead. Pure functions.
+ * The {@link Problem} with which a node refuses a Eureka list. Higress decodes the body whatever the status is, and
+ * panics if the list is missing. A string in place of the list makes its decoder report an error instead. Pure
+ * functions.
  */
 public final class ListRefusal {
 

@@ -1,6 +1,9 @@
 package io.rollcall.server.platform.http.reply;
 
-/** The kind of a {@link Problem}. Programs read the names, so a name must never change. {@code openapi.json} explains each. */
+/**
+ * The kind of a {@link Problem}. Programs read the names, so a name must never change. {@code openapi.json} explains
+ * each.
+ */
 public enum ProblemCode {
     BAD_REQUEST(400, "Bad request"),
     CREDENTIALS_NEEDED(401, "Credentials needed"),

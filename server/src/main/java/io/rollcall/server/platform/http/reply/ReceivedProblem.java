@@ -33,7 +33,7 @@ public final class ReceivedProblem {
                     .orElse(ProblemCode.OTHER);
         }
         String body = new String(answer, StandardCharsets.UTF_8);
-        // Nacos's format and earlier releases have no code. These words stay, whatever later messages say.
+        // Nacos errors and earlier releases have no code. Keep these strings even if today's messages change.
         if (body.contains("this port speaks TLS: ")) {
             return ProblemCode.TLS_REQUIRED;
         }

@@ -171,7 +171,7 @@ public final class RequestHead {
         ByteChunk bytes = value.getByteChunk();
         byte[] buffer = bytes.getBuffer();
         int i = bytes.getStart();
-        // A token has about 1,000 bytes.
+        // Check eight bytes at a time, because a header with a token has about 1,000 bytes.
         while (i + Long.BYTES <= bytes.getEnd() && isPrintable((long) EIGHT_BYTES.get(buffer, i))) {
             i += Long.BYTES;
         }

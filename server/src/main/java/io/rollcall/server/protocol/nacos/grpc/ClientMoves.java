@@ -41,7 +41,10 @@ public final class ClientMoves {
     /** Confined to the thread of {@link #tick}. */
     private long ticks;
 
-    /** Whether the clients were asked since the node fell behind. A client that returns knows no better node. */
+    /**
+     * Whether the clients were asked to move since the node fell behind. They are asked only once, because a client
+     * that returns has found no better node.
+     */
     private final AtomicBoolean hasAsked = new AtomicBoolean();
 
     private ClientMoves(GrpcSessions sessions, BooleanSupplier mayBeRead, OwnStanding standing, Peers peers) {
@@ -85,7 +88,7 @@ public final class ClientMoves {
         if (standing.announced() == Standing.CUT_OFF) {
             askAllOnce();
         } else if (!hasAsked.get() && sessions.count() > 0) {
-            // All nodes may have old entries at once.
+            // Move the clients only if a peer is up to date, because all nodes may be behind at once.
             peers.questions().ask(QUESTION, PeerQuestion.None.NONE, Runnable::run, current -> {
                 if (!current.byNode().isEmpty()) {
                     askAllOnce();

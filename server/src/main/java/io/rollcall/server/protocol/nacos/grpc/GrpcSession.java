@@ -50,7 +50,7 @@ final class GrpcSession implements PushChannel {
 
     final UsedLogins used = new UsedLogins();
 
-    /** The ticks that have found a proof of this connection ended, in a row. */
+    /** The number of consecutive ticks at which this connection's token or certificate was no longer valid. */
     final AtomicInteger unprovenTicks = new AtomicInteger();
 
     /** The ticks of {@link GrpcSessions} since the last message, and since the start. */
@@ -63,10 +63,10 @@ final class GrpcSession implements PushChannel {
 
     final AtomicBoolean hasStream = new AtomicBoolean();
 
-    /** The heap of the certificates and proofs, as far as it is taken from the budget. */
+    /** The bytes that this connection's certificates and proofs have taken from the heap budget. */
     final AtomicInteger proofBytes = new AtomicInteger();
 
-    /** Null if the handshake has brought none. */
+    /** Null if the client sent no certificate. */
     volatile ClientCertificates.@Nullable Shown certificate;
 
     /** Whether a call had the header of a proxy. */

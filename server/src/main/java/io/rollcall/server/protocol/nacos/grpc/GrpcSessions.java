@@ -43,7 +43,7 @@ public final class GrpcSessions {
     private static final int SILENT_TICKS = 5;
     private static final int SETUP_TICKS = 2;
 
-    /** The time in which a client whose proof has ended must move, or show a new proof. */
+    /** How many ticks a client has to reconnect or send a new token, once its token or certificate is invalid. */
     private static final int UNPROVEN_TICKS = 6;
 
     /** Clients wait 3 s for the answer to their first request. */
@@ -156,7 +156,7 @@ public final class GrpcSessions {
         }
     }
 
-    /** Only a new connection brings the renewed certificate, and it must do so before requests are refused. */
+    /** Whether the certificate expires soon. The client must reconnect before then to present a renewed one. */
     private boolean hasExpiringCertificate(GrpcSession session) {
         ClientCertificates.Shown shown = session.certificate;
         return shown != null && logins.endsWithin(shown.proof(), TICK.multipliedBy(2));
@@ -231,7 +231,7 @@ public final class GrpcSessions {
         boolean isUnproven = state == UsedLogins.State.PROOF_ENDED || session.needsNewCertificate;
         int unproven = session.unprovenTicks.updateAndGet(ticks -> isUnproven ? ticks + 1 : 0);
         if ((unproven > 0 || hasExpiringCertificate(session)) && !session.isMoving()) {
-            // An idle client sends no new token. On a new connection it does, and its instances stay meanwhile.
+            // An idle client sends a new token only when it reconnects. Its instances stay listed meanwhile.
             session.askToMove();
         }
         if (silent > SILENT_TICKS) {

@@ -63,7 +63,7 @@ public record Payload(String type, String token, String app, byte[] body) {
                 .build();
     }
 
-    /** gRPC would copy another stream through a new buffer of 8 KiB. */
+    /** Implements {@link Drainable}, because gRPC copies any other stream through a new buffer of 8 KiB. */
     private static final class Outgoing extends ByteArrayInputStream implements Drainable {
         Outgoing(byte[] message) {
             super(message);

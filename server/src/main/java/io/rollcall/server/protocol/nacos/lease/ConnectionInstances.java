@@ -225,7 +225,10 @@ public final class ConnectionInstances {
         }
     }
 
-    /** The client has left as this node asked it to. Beyond a split, this node does not see its next registration. */
+    /**
+     * Records that the client has left at this node's request. During a partition, this node may not see it register at
+     * another node.
+     */
     public synchronized void moved() {
         forEach(owned -> leases.naming.registry().clientMoved(owned.versioned().key()));
         abandon();

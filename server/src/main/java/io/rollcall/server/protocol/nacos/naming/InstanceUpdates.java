@@ -35,9 +35,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes parts of registered instances. An instance keeps its mode, its lease and its version, and thereby its owner. An
- * update becomes an override and values. It neither brings back a removed instance nor overwrites a newer registration.
- * Thread-safe.
+ * Changes parts of registered instances. An instance keeps its mode, its lease and its version, and thereby its owner.
+ * An update becomes an override and values. It neither brings back a removed instance nor overwrites a newer
+ * registration. Thread-safe.
  */
 public final class InstanceUpdates {
     private static final int ATTEMPTS = 3;

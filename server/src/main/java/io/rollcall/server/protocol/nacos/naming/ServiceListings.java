@@ -65,7 +65,7 @@ public final class ServiceListings {
      */
     public record Summary(int instances, int healthy, boolean ephemeral, SortedSet<String> clusters) {}
 
-    /** @param unhealthy the ids of an application that are unhealthy in any status */
+    /** @param unhealthy returns the ids of an application's instances that are unhealthy whatever their status */
     public ServiceListings(
             RegistryReader reader,
             InstantSource wall,

@@ -55,7 +55,7 @@ public record DrainDocument(
     private static Node node(String name, Optional<Watching> answer, DeliveryTracker.Report report) {
         if (answer.isEmpty()) {
             boolean isDead = report.dead().containsKey(name);
-            // The command names no wait without a poller.
+            // Report one poller for a dead node, because the command prints a waiting time only if there are pollers.
             int pollers = isDead && !assumedPoll(name, report).isZero() ? 1 : 0;
             return new Node(name, "UNANSWERED", isDead, 0, 0, 0, pollers);
         }

@@ -100,7 +100,7 @@ public final class NodeRules {
                 : Optional.empty();
     }
 
-    /** Such a link is up most of the time, so the mesh does not count it as missing. */
+    /** Reports links that lose large messages. They are up most of the time, so no other rule reports them. */
     private static List<Finding> lostLargeMessages(ClusterDocument cluster) {
         return cluster.peers().stream()
                 .filter(peer -> "LARGE_MESSAGES_LOST".equals(peer.cause()))
@@ -119,7 +119,7 @@ public final class NodeRules {
                 .orElse("");
     }
 
-    /** A host without a last address has a broken link, which has its own finding. */
+    /** Reports unresolved hosts whose last known addresses are in use. The others are reported as broken links. */
     private static Optional<Finding> lastAddresses(ClusterDocument cluster) {
         List<String> hosts = cluster.unresolvedHosts().entrySet().stream()
                 .filter(host -> !host.getValue().isEmpty())

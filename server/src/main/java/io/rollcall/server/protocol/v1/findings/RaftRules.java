@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Judges the Raft group as one node sees it. Each sentence names that node, because the others may be a working majority.
- * A group that works, but has no member to spare, gets only a note.
+ * Judges the Raft group as one node sees it. Each sentence names that node, because the others may be a working
+ * majority. A group that works, but has no member to spare, gets only a note.
  */
 public final class RaftRules {
     private static final Set<String> WITHOUT_GROUP = Set.of("NONE", "ASLEEP");
@@ -29,7 +29,7 @@ public final class RaftRules {
     /** Leaves out the links to the {@code stalled} members, whose hanging disks explain their silence. */
     static List<Finding> of(RaftDocument raft, Set<String> stalled) {
         if (raft.hasStalledDisk()) {
-            // Its view of the other members stands still.
+            // A node with a stalled disk has an outdated view of the other members.
             return refusedWrites(raft).stream().toList();
         }
         List<RaftDocument.Member> judged = raft.members().stream()
@@ -80,7 +80,7 @@ public final class RaftRules {
                 : Optional.empty();
     }
 
-    /** Present if more is known than that the member does not answer. */
+    /** Explains a broken link to a member; empty if its cause is unknown. */
     private static Optional<Finding> link(RaftDocument raft, RaftDocument.Member member) {
         String self = "node " + raft.self();
         String other = member.name();

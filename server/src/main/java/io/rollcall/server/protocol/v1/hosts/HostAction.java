@@ -22,7 +22,7 @@ enum HostAction {
         };
     }
 
-    /** Whether the operator must hear of an instance that does not get the change. */
+    /** Whether the operator must be warned if this instance is not changed. */
     boolean isNeededBy(LiveInstance instance) {
         return step(instance) == Step.CHANGE && (this == UNDRAIN || instance.status() != InstanceStatus.OUT_OF_SERVICE);
     }

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 
 /**
  * Plans and applies the drains and undrains of hosts. It does so under one lock, so that two drains at this node cannot
- * each count on the other host's instances. Thread-safe.
+ * each assume that the other host's instances stay up. Thread-safe.
  */
 final class HostDrains {
     private final Registry registry;
@@ -68,7 +68,7 @@ final class HostDrains {
         synchronized (this) {
             plan = plan(request, found);
             approval.accept(plan);
-            // Real changes go first, so that a repetition makes progress if the log's queue has overflowed.
+            // Real changes go first, so that a retry makes progress if the Raft log's queue has overflowed.
             results = plan.items().stream()
                     .sorted(Comparator.comparing(Item::step))
                     .map(item -> apply(request, item))

@@ -33,7 +33,7 @@ record HostPlan(HostRequest request, List<Item> items, List<StoredName> lastOf) 
             return instance.key();
         }
 
-        /** Also true if this node has the wanted state, because another node may lack it. */
+        /** Whether to write the change. It is written even if this node has it, because another node may lack it. */
         boolean isWritten() {
             return step == Step.CHANGE || step == Step.ALREADY;
         }
@@ -59,7 +59,7 @@ record HostPlan(HostRequest request, List<Item> items, List<StoredName> lastOf) 
         return items.stream().filter(item -> item.step == step).map(Item::key);
     }
 
-    /** Equal at all nodes for the same changes with the same consequences. */
+    /** A hash of the planned changes and of {@code lastOf}. All nodes compute the same id for the same plan. */
     String id() {
         MessageDigest digest = Sha256.newDigest();
         Stream.concat(

@@ -35,7 +35,7 @@ record HostRequest(HostAction action, String host, Namespace namespace, boolean 
         return allows(Identity::mayReadAll);
     }
 
-    /** For the preview. The registry checks each change itself. */
+    /** Predicts for the preview whether the sender may change an instance. The registry enforces the rights. */
     boolean mayChange(InstanceKey key) {
         return allows(identity -> identity.mayChange(StoredName.of(key)));
     }

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /**
  * The instances of a host in some namespaces.
  *
- * @param neighbours instances that have not registered the host, but share a host name or an IP address with one that has.
- *     They may run elsewhere, because containers on different machines can have the same address
+ * @param neighbours instances that have not registered the host, but share a host name or an IP address with one that
+ *     has. They may run elsewhere, because containers on different machines can have the same address
  */
 record HostSearch(List<LiveInstance> onHost, List<LiveInstance> neighbours) {
 

@@ -115,7 +115,7 @@ public final class HostsResource {
         return drains.perform(asked, approval, wait).thenApply(Documents::response);
     }
 
-    /** Also writes the forbidden instances to the audit log. */
+    /** Throws if the request can change no instance. Writes the forbidden instances to the audit log. */
     private void requireInstances(HostPlan plan) {
         HostRequest asked = plan.request();
         Set<InstanceKey> forbidden = registry.permissions().refused(asked.caller(), plan.keys(Step.FORBIDDEN));

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 public final class InstanceSelector {
     private InstanceSelector() {}
 
-    /** Takes conditions {@code NAME=VALUE}, all of which must hold */
+    /** Parses conditions of the form {@code NAME=VALUE}, all of which must hold. */
     public static Predicate<LiveInstance> parse(List<String> where) {
         List<Predicate<Instance>> conditions =
                 where.stream().map(InstanceSelector::condition).toList();

@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Searches the instances that namespaces have themselves, without borrowed ones. A search decodes each instance, because
- * an index by host would slow down all registrations for a rare question. Thread-safe.
+ * Searches the instances that namespaces have themselves, without borrowed ones. A search decodes each instance,
+ * because an index by host would slow down all registrations for a rare question. Thread-safe.
  *
  * @param isHeld whether any node keeps an instance beyond its lease
  */

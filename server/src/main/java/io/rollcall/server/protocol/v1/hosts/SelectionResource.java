@@ -55,7 +55,7 @@ public final class SelectionResource {
                 found.subList(0, Inventory.MAX_LISTED), encode(last.app()) + "." + encode(last.id())));
     }
 
-    /** A page starts after a name, so that a cancel between two requests makes the client miss no instance. */
+    /** The cursor is a name and not an offset, so that a removal between two pages makes the client skip nothing. */
     private static Predicate<LiveInstance> follows(String after) {
         String[] names = after.split("\\.", -1);
         if (names.length != 2) {

@@ -21,7 +21,7 @@ import java.util.concurrent.Semaphore;
 
 /** Turns a provider's code into the proof of a person. Failures are {@link ProblemException}s. Thread-safe. */
 final class CodeExchange {
-    /** A caller needs no login to send a code, and each code causes a request to the provider. */
+    /** Limits concurrent sign-ins, because each one calls the provider and needs no login. */
     private static final int MOST_RUNNING = 4;
 
     private final Semaphore running = new Semaphore(MOST_RUNNING);
@@ -81,7 +81,7 @@ final class CodeExchange {
         Map<String, Object> claims = new HashMap<>(ofToken);
         if (Objects.equals(ofToken.get("sub"), userinfo.get("sub"))) {
             if (ofToken.get("email") == null && userinfo.get("email_verified") != null) {
-                // The flag must come from the same document as the address.
+                // The claims email and email_verified must come from the same document.
                 claims.remove("email_verified");
             }
             userinfo.forEach(claims::putIfAbsent);

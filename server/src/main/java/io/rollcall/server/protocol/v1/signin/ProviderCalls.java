@@ -57,7 +57,7 @@ record ProviderCalls(IssuerKeys source) {
                 + encoded(code.verifier()) + "&redirect_uri=" + encoded(code.redirectUri());
         Optional<String> secret = source.provider().clientSecret();
         if (secret.isPresent()) {
-            // RFC 6749 encodes both parts before Basic does.
+            // RFC 6749 requires the client id and the secret to be URL-encoded inside Basic credentials.
             request = request.with("Authorization", CredentialsFile.basic(clientId() + ":" + encoded(secret.get())));
         } else {
             form += "&client_id=" + clientId();

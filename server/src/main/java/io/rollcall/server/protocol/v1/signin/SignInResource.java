@@ -33,7 +33,9 @@ import java.util.concurrent.Executor;
 import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
-/** Names the provider, and exchanges its code for a token. A node keeps nothing between the two, so any node can answer. */
+/**
+ * Names the provider, and exchanges its code for a token. A node keeps nothing between the two, so any node can answer.
+ */
 @Path("api/v1/login")
 public final class SignInResource {
     private static final String REQUEST = "POST /api/v1/login";
@@ -75,7 +77,7 @@ public final class SignInResource {
     }
 
     private CodeExchange exchange(Request request) {
-        // HttpsGate lets all routes without a login pass.
+        // Check for TLS here, because HttpsGate skips routes that need no login.
         if (needsTls && !request.isSecure()) {
             throw new ProblemException(ProblemCode.TLS_REQUIRED, "this port speaks TLS: use https");
         }

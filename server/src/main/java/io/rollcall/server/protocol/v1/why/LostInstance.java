@@ -75,7 +75,7 @@ record LostInstance(
                 .map(end -> gone(key, end, events.subList(0, events.lastIndexOf(end))));
     }
 
-    /** The loss has begun earlier if the instance was DOWN or hidden when it went. */
+    /** If the instance was DOWN or hidden before its removal, the loss dates from that earlier event. */
     private static LostInstance gone(InstanceKey key, InstanceEvent end, List<InstanceEvent> earlier) {
         Optional<InstanceEvent> before = last(earlier, InstanceEvent::changesAvailability);
         boolean wasDrained = before.filter(event -> event.status() == InstanceStatus.OUT_OF_SERVICE)

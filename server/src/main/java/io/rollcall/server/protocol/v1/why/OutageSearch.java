@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds an application's outage in the lists and the history of this node. Serves one request. */
 final class OutageSearch {
-    /** An instance that went this much earlier belongs to another outage, and has probably been replaced. */
+    /** An instance that was lost this much earlier belongs to another outage, and has probably been replaced. */
     private static final Duration WINDOW = Duration.ofMinutes(10);
 
     /** Limits the instances of other applications that one request decodes. */
@@ -76,7 +76,7 @@ final class OutageSearch {
                 neighbors);
     }
 
-    /** Also collects the living instances. */
+    /** Returns the lost instances, and adds the living ones to {@link #living}. */
     private List<LostInstance> lost() {
         List<LostInstance> lost = new ArrayList<>();
         Set<InstanceKey> listed = new HashSet<>();
@@ -98,13 +98,13 @@ final class OutageSearch {
         lost.sort(Comparator.comparing(LostInstance::since, Comparator.nullsLast(Comparator.<Instant>naturalOrder()))
                 .thenComparing(each -> each.key().id()));
 
-        // Without a living instance, the outage lasts, however old its losses are.
+        // Without a living instance, the outage is still going on, so the window ends at the last loss.
         Instant start = (living.isEmpty() ? lastLoss(lost) : now).minus(WINDOW);
         lost.removeIf(each -> each.wentBefore(start));
         return withoutDeployments(lost);
     }
 
-    /** Cancelled and drained instances count only if no instance lives, and only if they did not go before a failure. */
+    /** Drops cancelled and drained instances. If no instance is alive, drops only those before the first failure. */
     private List<LostInstance> withoutDeployments(List<LostInstance> lost) {
         if (!living.isEmpty()) {
             return lost.stream().filter(each -> !each.isPlanned()).toList();
@@ -121,7 +121,7 @@ final class OutageSearch {
                 .orElse(now);
     }
 
-    /** Only the instance's home knows it. */
+    /** Returns null unless this node is the instance's home, because only the home knows the last renewal. */
     private @Nullable Instant lastRenewal(LiveInstance held) {
         return held.lease().isHome() ? now.minus(registry.leases().sinceRenewal(held.lease())) : null;
     }

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports each visible change, from any node and in either mode, to any number of subscribers. A renewal is
- * not a change. A switch to or from a fallback reports at least one instance of the application. Readers of a list use the
+ * Reports each visible change, from any node and in either mode, to any number of subscribers. A renewal is not a
+ * change. A switch to or from a fallback reports at least one instance of the application. Readers of a list use the
  * feed only to wake up, and find in the list what has changed. Thread-safe.
  */
 public final class ChangeFeed {

@@ -6,15 +6,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts how many of its messages one watcher has confirmed. A receipt follows the messages in the stream, so its return
- * confirms all of them. Confined to the hub's loop.
+ * Counts how many of its messages one watcher has confirmed. A receipt follows the messages in the stream, so its
+ * return confirms all of them. Confined to the hub's loop.
  */
 public final class Confirmation {
 
-    /** A client returns a receipt only once, and that request may fail. */
+    /** The node asks again after this time, because a client does not retry a receipt that it failed to send. */
     private static final Duration REPEAT_AFTER = Duration.ofSeconds(2);
 
-    /** A client replaces a silent stream after 25 s, so it has left this one by then. */
+    /** After this time without a receipt, the client has left: it replaces a silent stream after 25 s. */
     private static final Duration OVERDUE_AFTER = Duration.ofSeconds(30);
 
     private final Receipts receipts;

@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 
 /**
- * The receipts that this node has sent to watchers, and that they have not returned yet. A receipt is a random number that
- * only its watcher sees, so no other caller can return it. A watcher has at most one. Thread-safe.
+ * The receipts that this node has sent to watchers, and that they have not returned yet. A receipt is a random number
+ * that only its watcher sees, so no other caller can return it. A watcher has at most one. Thread-safe.
  */
 public final class Receipts {
 
@@ -39,7 +39,7 @@ public final class Receipts {
         return open.contains(receipt);
     }
 
-    /** Takes a receipt back. Returns false if this node does not wait for it. */
+    /** Accepts a receipt from a watcher. Returns false if this node is not waiting for it. */
     public boolean take(UUID receipt) {
         return open.remove(receipt);
     }

@@ -36,7 +36,7 @@ final class InstanceModel implements InstanceWriter.Listener {
     private Moment verdict = Moment.LONG_AGO;
     private boolean hasRenewedFirst;
 
-    /** Whether a restart or a hold has left the report or the settings open, until {@link #cleared}. */
+    /** Whether a restart or a hold has made the reported status or the settings undefined, until {@link #cleared}. */
     private boolean isOpen;
 
     /** Whether the last list of a stopped node may lack the last registration, or its end. */
@@ -68,7 +68,10 @@ final class InstanceModel implements InstanceWriter.Listener {
         return clock.getAsLong();
     }
 
-    /** What callers may see now. Near a deadline, these are the answers before and after it. Empty if the docs give none. */
+    /**
+     * What callers may see now. Near a deadline, these are the answers before and after it. Empty if the docs give
+     * none.
+     */
     Set<Answer> answers() {
         if (now() < differsUntil || (isOpen && isListed())) {
             return Set.of();
@@ -86,7 +89,7 @@ final class InstanceModel implements InstanceWriter.Listener {
         return answers;
     }
 
-    /** Whether only {@link #cleared} is missing for a definite answer. */
+    /** Whether the model would have a definite answer again after {@link #cleared}. */
     boolean needsClearing() {
         return isOpen && now() >= differsUntil;
     }
@@ -242,7 +245,10 @@ final class InstanceModel implements InstanceWriter.Listener {
         }
     }
 
-    /** An operator's request renews a running lease if it reaches the home. It never extends a hold or a stay. */
+    /**
+     * An operator's request renews a running lease if it reaches the home. It never postpones the end of a held or
+     * remembered instance.
+     */
     void operatorChanged() {
         isMissedByStoppedNode = true;
         if (isRemembered()) {

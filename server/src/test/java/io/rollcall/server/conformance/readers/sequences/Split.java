@@ -13,8 +13,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * A partition between one node and its peers. Each address changes on one side only, so its model holds for that side at
- * once, and for all nodes after the partition. The other side may give any answer that the model had during the partition.
+ * A partition between one node and its peers. Each address changes on one side only, so its model holds for that side
+ * at once, and for all nodes after the partition. The other side may give any answer that the model had during the
+ * partition.
  */
 final class Split {
     /** The steps that leave the registration alone, so that no request of its client competes with them. */
@@ -29,7 +30,10 @@ final class Split {
     private final Map<Address, Set<Answer>> earlier = new HashMap<>();
     private final Set<Address> open = new HashSet<>();
 
-    /** Their clients spread renewals, and have not used each node yet. Such a node takes them for moved, and can evict them. */
+    /**
+     * The addresses whose clients spread their renewals, but have not reached every node yet. A node that gets its
+     * first renewal assumes that the client has moved there, and can evict the instance.
+     */
     private final List<Address> strangers;
 
     /** @param lastStart the second in which a node last started */

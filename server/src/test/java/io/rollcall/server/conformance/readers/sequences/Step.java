@@ -19,7 +19,7 @@ record Step(Verb verb, int instance, Map<String, String> arguments) {
         REGISTER,
         /** The client cancels, or the operator if none runs. */
         CANCEL,
-        /** Removes the override and the values, and cancels. It ends a state that the docs leave open. */
+        /** Removes the override and the values, and cancels. This resets a state that the docs leave undefined. */
         CLEAR,
         CRASH,
         RECONNECT,

@@ -2,7 +2,9 @@ package io.rollcall.server.conformance.readers.sequences;
 
 import java.util.Set;
 
-/** Counts the comparisons of addresses by how much the model demanded, so that a model that demands nothing cannot pass. */
+/**
+ * Counts the comparisons of addresses by how much the model demanded, so that a model that demands nothing cannot pass.
+ */
 final class Tally {
     /** See docs/testing.md for the measured shares. */
     private static final int MOST_SKIPPED_PERCENT = 35;

@@ -99,7 +99,7 @@ class CertificateLoginTest {
     }
 
     @Test
-    void a_password_takes_precedence_and_a_proxy_lends_no_certificate() throws Exception {
+    void a_password_takes_precedence_and_the_certificate_of_a_proxy_is_ignored() throws Exception {
         ask(proofs.nodes.issue("foreign"), WHO.header("Authorization", AccessList.basic("ops")))
                 .expect(200);
         ask(orders(), WHO.header("Authorization", AccessList.basic("ops", "wrong")))

@@ -112,7 +112,7 @@ class NodeReportTest {
     }
 
     @Test
-    void a_blocked_log_is_a_problem_and_its_gaps_stay_a_note() {
+    void a_blocked_log_is_a_problem_and_earlier_dropped_lines_are_a_note() {
         assertThat(lines("{'ready':true,'log':{'blocked':true,'droppedLines':7}}", "{}"))
                 .containsExactly("PROBLEM The log of node a is blocked. Dropped lines since its start: 7.");
         assertThat(lines("{'ready':true,'log':{'droppedLines':7}}", "{}"))
@@ -137,7 +137,7 @@ class NodeReportTest {
                 "ONLY_INCOMING|false|PROBLEM One-way link: node a cannot call the Raft port of c (c:2), but c calls it.",
                 "ONLY_OUTGOING|true|NOTE Node c answers node a, but never calls its Raft port."
             })
-    void a_raft_link_has_its_cause(LinkState link, boolean reachable, String expected) {
+    void a_broken_raft_link_is_reported_with_its_cause(LinkState link, boolean reachable, String expected) {
         assertThat(lines(HEALTHY, group("true true " + reachable + ",'address':'c:2','link':'" + link + "'")))
                 .containsExactly(expected);
     }
@@ -151,7 +151,7 @@ class NodeReportTest {
                 "REFUSED|false|Node b (http://b:1) does not answer node a: why.",
                 "INVALID_CERTIFICATE|true|Node b (http://b:1) does not answer node a: why."
             })
-    void a_link_to_a_peer_has_its_cause(PeerReply.Cause cause, boolean calling, String expected) {
+    void a_broken_link_to_a_peer_is_reported_with_its_cause(PeerReply.Cause cause, boolean calling, String expected) {
         String fields = "'node':'b','cause':'%s','calling':%s,'detail'".formatted(cause, calling);
 
         assertThat(lines(link("DOWN", "why").replace("'detail'", fields), "{}")).containsExactly("PROBLEM " + expected);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Sets up a real Keycloak and a node with the code blocks of the manual, and logs in a person and a workload. */
 @LongRun
 class KeycloakBrowserTest extends HeadlessBrowserTest {
-    /** What a company has before it reads the manual. */
+    /** The realm that a company already has before it follows the manual. */
     private static final String REALM =
             """
             {"realm": "main", "enabled": true, "groups": [{"name": "team-shop"}], "users": [{

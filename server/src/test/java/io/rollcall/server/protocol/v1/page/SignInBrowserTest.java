@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the sign-in of the page and of {@code rollcall login} against npm's {@code oidc-provider}. */
 @Tag("system")
 class SignInBrowserTest extends HeadlessBrowserTest {
-    /** Has characters that Basic needs encoded. */
+    /** Contains characters that must be URL-encoded in Basic credentials. */
     private static final String SECRET = "a+secret:of/the%client";
 
     private static final int PROVIDER_PORT = Ports.free();

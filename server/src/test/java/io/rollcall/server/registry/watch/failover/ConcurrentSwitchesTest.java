@@ -76,7 +76,7 @@ class ConcurrentSwitchesTest {
                 () -> {
                     for (int i = 0; i < times; i++) {
                         action.accept(random);
-                        // Keeps pace with the hub, so that its rounds fall between and into the actions.
+                        // Wait for the hub's loop, so that its rounds interleave with the actions.
                         CompletableFuture.runAsync(() -> {}, loop::execute).join();
                     }
                 },

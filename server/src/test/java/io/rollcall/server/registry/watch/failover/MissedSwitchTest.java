@@ -38,7 +38,7 @@ class MissedSwitchTest {
         settle();
 
         Thread holding = new Thread(() -> node.hold(1));
-        // The report waits for this lock.
+        // Holding this lock keeps the change feed from reporting the switch.
         node.core.publisher().locked(() -> {
             holding.start();
             Eventually.until(() -> node.statusById(filter).containsKey("west0"));
@@ -67,7 +67,7 @@ class MissedSwitchTest {
 
     @ParameterizedTest
     @CsvSource({"2, 1", "4, 2"})
-    void the_only_long_poll_gets_changes_after_a_short_pause(int minutes, int snapshots) {
+    void a_lone_long_poll_gets_changes_instead_of_a_snapshot_after_a_short_pause(int minutes, int snapshots) {
         ListCopy watcher = node.watch(WatchFilter.ALL, true);
         settle();
 

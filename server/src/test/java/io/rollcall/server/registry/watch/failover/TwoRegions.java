@@ -25,7 +25,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A registry whose applications have one own instance and one in the remote {@code west}, all with a virtual address. */
+/**
+ * A registry whose applications have one own instance and one in the remote {@code west}, all with a virtual address.
+ */
 final class TwoRegions {
     static final WatchFilter ONE_APPLICATION =
             new WatchFilter(Namespace.PUBLIC, new TreeSet<>(Set.of("APP0")), new TreeSet<>(), new TreeSet<>());

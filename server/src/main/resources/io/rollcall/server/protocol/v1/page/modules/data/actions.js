@@ -62,7 +62,10 @@ const drains = new Map();
 /** @param {DrainReport} report */
 const beginning = (report) => ({ report, doneAt: Date.now() + report.slowestPollMillis });
 
-/** Says how far clients know of a drain that this page began; null without one. @param {InstanceName} instance */
+/**
+ * Returns the progress of a drain that this page began; null if it began none.
+ * @param {InstanceName} instance
+ */
 export function drainProgress(instance) {
   const drained = drains.get(pathOf(instance));
   return drained === undefined ? null : progressOf(drained);

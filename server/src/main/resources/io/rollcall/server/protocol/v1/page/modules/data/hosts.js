@@ -26,12 +26,12 @@ export function hostOf(name, instances, unlisted, { marks, verdicts }) {
   const groups = { ...listed.groups };
   const lost = unlisted.filter(({ status }) => status === null);
   const replaced = unlisted.filter(({ status }) => status !== null);
-  // A fallback replaces an instance that is up only if it is held.
+  // An UP instance that a fallback replaces must be held, so count it as HELD.
   for (const { status } of replaced) groups[status === "UP" ? "HELD" : String(status)]++;
   const registered = [...instances, ...replaced];
   // A process may come back with another id.
   const away = lost.filter(({ app }) => !registered.some((other) => other.app === app));
-  // Pods and drained machines also go without a cancellation, so the verdicts decide whether a loss matters.
+  // Pods and drained machines often stop without cancelling, so a loss counts only if an application is in trouble.
   const missing = away.some(({ app }) => isTrouble(verdicts.get(app))) ? away.length : 0;
   const flapping = marks.flapping.size && instances.filter((each) => marks.flapping.has(keyOf(each))).length;
   const up = groups.UP + groups.REMEMBERED + groups.UNCHECKED;

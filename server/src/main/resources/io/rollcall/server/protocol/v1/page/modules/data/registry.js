@@ -44,7 +44,7 @@ function fromEureka(sent) {
     status: sent.status,
     override: sent.overriddenStatus && sent.overriddenStatus !== "UNKNOWN" ? sent.overriddenStatus : null,
     host: hostNames.find((name) => !ANY_MACHINE.test(name)) ?? (hostNames[0] || hostNames[1]),
-    /** A drain of a host finds it by each of these. */
+    /** A host drain matches the instance by any of these names. */
     hostNames,
     ip: sent.ipAddr,
     addresses: addresses(sent.hostName),

@@ -27,7 +27,7 @@ export const offersSignIn = () =>
 
 /** Leaves the page for the provider. */
 export async function beginSignIn() {
-  // Elsewhere, browsers offer no SHA-256.
+  // Browsers offer SHA-256 only in a secure context.
   if (!isSecureContext) throw new SignInFailure("a sign-in needs HTTPS. Open this page with an https URL");
   const url = new URL((await read(PATH)).url);
   /** @type {Pending} */
@@ -44,7 +44,7 @@ export async function beginSignIn() {
 
 /** @param {URLSearchParams} answer @param {Pending | null} pending */
 async function redeem(answer, pending) {
-  // Otherwise a link could sign its reader in as somebody else, or show any text as the provider's.
+  // Without this check, a crafted link could sign the user in to another account, or fake a provider's error.
   if (pending === null || answer.get("state") !== pending.state) {
     throw new SignInFailure("this tab did not start that sign-in. Sign in again");
   }

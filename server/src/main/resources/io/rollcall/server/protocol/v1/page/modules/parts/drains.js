@@ -49,7 +49,7 @@ const checkbox = (name, checked, onChange, label) =>
 /** @param {{host: string, verb: Verb, close: import("./dialogs.js").Close}} props */
 function HostQuestion({ host, verb, close }) {
   const [isEverywhere, setEverywhere] = useState(/** @type {boolean | null} */ (null));
-  // An agreement holds only for the preview that the user has seen.
+  // The user's confirmation applies only to the preview that was shown.
   const [agreedPlan, agree] = useState("");
   const request = { host, verb, isEverywhere: isEverywhere === true };
   /** @type {import("../data/requests.js").Polled<HostChange>} */

@@ -10,7 +10,7 @@ import { nameOf } from "./callers.js";
 
 const MOST_NAMED = 10;
 
-/** The living instances come below the lost ones, and must stay in sight. */
+/** Lost instances get a short page, so that the living instances below them stay visible. */
 const LOST_ON_A_PAGE = 6;
 
 /** @param {Verdict | undefined} trouble @returns {Outage | null} */

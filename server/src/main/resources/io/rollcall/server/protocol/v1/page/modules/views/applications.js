@@ -18,7 +18,10 @@ import { Instances, originMark } from "../parts/instances.js";
 /** @typedef {import("../data/health.js").Health} Health */
 /** @typedef {import("./shell.js").World} World */
 
-/** Without a living instance, only the node can say what the verdict rests on. @param {Health} application */
+/**
+ * Shows the node's reason for the verdict if no instance is up, and otherwise the notes.
+ * @param {Health} application
+ */
 function notesCell({ trouble, notes, instances }) {
   if (trouble?.up === 0) return printable(trouble.reason);
   return instances[0]?.origin ? [originMark(instances[0].origin), " ", notes.join(" · ")] : notes.join(" · ") || null;

@@ -17,7 +17,11 @@ import { nothingMatches, searchField, zoneChoice, zonesOf } from "../parts/filte
 /** @typedef {import("../data/hosts.js").Host} Host */
 /** @typedef {import("./shell.js").World} World */
 
-/** Has a mark while clients may not know of a drain that this page began. @param {Host} host @param {number} now */
+/**
+ * Shows the state of a host, with a mark until all clients know of a drain that this page began.
+ * @param {Host} host
+ * @param {number} now
+ */
 export function hostState({ tone, word, registered, lostAt }, now) {
   const waiting = registered
     .map((each) => (each.override === "OUT_OF_SERVICE" ? drainProgress(each) : null))
