@@ -110,6 +110,15 @@ class QuestionTextsTest {
     }
 
     @Test
+    void the_questions_of_drains_are_answered_with_counts() throws MalformedMessageException {
+        cluster.start();
+        String receipt = "3f2b8c1e-7a54-4d09-9c66-0e1d5b7a2f48";
+
+        assertThat(answer("drain-confirmed 1f")).isEqualTo("0");
+        assertThat(answer("watch-receipts " + receipt + "," + receipt)).isEqualTo("2");
+    }
+
+    @Test
     void outages_travel_as_lines() throws MalformedMessageException {
         cluster.start().time.pass(Duration.ofSeconds(5));
         String absence = "absent DEV%2FORDERS 1000 60 50 30 900 MY+SHOP\n";
