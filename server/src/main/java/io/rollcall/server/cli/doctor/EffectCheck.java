@@ -34,13 +34,9 @@ record EffectCheck(Config config) implements Check {
             new Rule("eureka-peers-(certificates-file|delay)", isGiven(Keys.EUREKA_PEERS), "there are no eureka-peers"),
             new Rule("raft\\.(tls-.*|election-timeout)", HAS_MEMBERS, "there are no raft.members"),
             new Rule(
-                    "data-dir|persistent\\.applications|raft\\.(cluster|least-disk-mib|snapshot-entries)|health\\..*",
+                    "persistent\\.applications|raft\\.(cluster|least-disk-mib|snapshot-entries)|health\\..*",
                     HAS_MEMBERS.or(HAS_PEERS.negate()),
                     "a node with peers stores persistent entries only if there are raft.members"),
-            new Rule(
-                    "proxies\\.restart-grace",
-                    HAS_PEERS.or(isGiven(Keys.EUREKA_PEERS)).negate(),
-                    "a node with peers copies the instances from them"),
             new Rule(
                     "health\\.(checks|allow|parallel)",
                     config -> config.get(Keys.HEALTH_ENABLED),

@@ -30,7 +30,7 @@ public final class ServeCommand extends SettingsCommand {
     private static String dataDirectory(Config config) {
         String content = RaftConfig.settings(config)
                 .map(raft -> raft.hasLog() ? "has the log of the persistent entries" : "no persistent entries")
-                .orElse("not used without raft.members");
+                .orElse("no persistent entries without raft.members");
         return config.get(Keys.DATA_DIR).toAbsolutePath().normalize() + " (" + content + ")";
     }
 }

@@ -128,7 +128,7 @@ public final class Keys {
             "data-dir",
             "rollcall-data",
             "the path of a directory",
-            "Directory for persistent entries and the last list.",
+            "Directory for persistent entries, the last list and the keys of issuers.",
             text -> {
                 if (text.isBlank()) {
                     throw new IllegalArgumentException("blank");
@@ -226,7 +226,7 @@ public final class Keys {
     public static final Key<Optional<Boolean>> REMEMBER = add(
             Key.autoFlag(
                     "remember",
-                    "Whether the node saves its last list for a restart. `auto` means true with peers, DNS, the catalog, Nacos, or a `bind` beyond loopback."));
+                    "Whether the node saves its last list for a restart. `auto` means true with peers, Eureka servers, DNS, the catalog, Nacos, or a `bind` beyond loopback."));
 
     static {
         addAll(ReplicatorSettings.class);

@@ -35,11 +35,18 @@ class EffectCheckTest {
 
     @Test
     void persistent_entries_of_a_cluster_need_members() {
-        String[] cluster = {"peers=http://b:8761", "cluster-secret-file=x", "data-dir=data", "name=a"};
-        assertProblem(new EffectCheck(config(cluster)), "only if there are raft.members", "remove: --data-dir data");
+        String[] cluster = {"peers=http://b:8761", "cluster-secret-file=x", "raft.cluster=east", "name=a"};
+        assertProblem(
+                new EffectCheck(config(cluster)), "only if there are raft.members", "remove: --raft.cluster east");
         assertNoProblem(
                 new EffectCheck(config(cluster[0], cluster[1], cluster[2], cluster[3], "raft.members=a@127.0.0.1:1")));
-        assertNoProblem(new EffectCheck(config("data-dir=data")));
+        assertNoProblem(new EffectCheck(config("raft.cluster=east")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"data-dir=data", "proxies.restart-grace=5m"})
+    void the_settings_of_the_last_list_apply_to_a_cluster_without_members(String setting) {
+        assertNoProblem(new EffectCheck(config("peers=http://b:8761", "cluster-secret-file=x", setting)));
     }
 
     @Test
