@@ -81,7 +81,7 @@ dns:
 # Needs the Prometheus Operator.
 serviceMonitor:
   enabled: false
-  # A Secret with the username and password of a login with the role read.
+  # A Secret with the username and password of a login with the role read@*.
   secret: rollcall-metrics
   labels: {}
 # The alerts of prometheus-rules.yml, for the Prometheus Operator.

@@ -25,6 +25,28 @@ class ChartRolloutTest {
               [{"type": "Ready", "status": "True", "lastTransitionTime": "'$(date -u +%FT%TZ)'"}]}}'
             """;
 
+    /** Declares the two kinds of cert-manager that the chart uses, without their schemas. */
+    private static final String CERT_MANAGER_KINDS =
+            """
+            for kind in Certificate Issuer; do
+            kubectl create -f - <<END
+            apiVersion: apiextensions.k8s.io/v1
+            kind: CustomResourceDefinition
+            metadata: { name: ${kind,}s.cert-manager.io }
+            spec:
+              group: cert-manager.io
+              scope: Namespaced
+              names: { kind: $kind, plural: ${kind,}s }
+              versions:
+                - name: v1
+                  served: true
+                  storage: true
+                  schema: { openAPIV3Schema: { type: object, x-kubernetes-preserve-unknown-fields: true } }
+            END
+            done
+            until kubectl get certificates,issuers; do :; done
+            """;
+
     private static final String EARLIER_VALUES = "image.tag=old,minReadySeconds=1,secretPrefix=keys-,heap=512m,"
             + "storage.className=fast,env.ROLLCALL_LOG_FORMAT=json,nodeSelector.pool=a,nacos.enabled=true,dns.enabled=true,dns.allow=10.244.0.0/16";
 
@@ -116,6 +138,21 @@ class ChartRolloutTest {
                   --set tls.existingSecret=tls,access.existingSecret=keys,clusterSecret.existingSecret=keys <<<"$VALUES"
                 """);
         awaitTags("usual", "usual", "trial");
+    }
+
+    @Test
+    void the_commands_for_production_install_three_pods_and_change_their_logins() {
+        shell.run(CERT_MANAGER_KINDS);
+        shell.environment.put("VALUES", Chart.GUIDE.text("production"));
+        shell.run("mkdir rollcall-0.1.0; cp -r $DEPLOY rollcall-0.1.0; printenv VALUES >values.yaml");
+
+        shell.run(Chart.GUIDE.text("install"));
+        awaitTags("0.1.0", "0.1.0", "0.1.0");
+
+        shell.run("rollcall access add reports read --file access");
+        shell.run(Chart.GUIDE.text("change"));
+        assertThat(shell.run("kubectl get secret rollcall-secrets -o 'jsonpath={.data.access}' | base64 -d"))
+                .contains("ops", "clients", "reports");
     }
 
     @Test
