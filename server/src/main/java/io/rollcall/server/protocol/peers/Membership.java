@@ -92,7 +92,7 @@ final class Membership implements Feature.Part, Peers {
         if (secret != null && access != null) {
             access.credentials().useClusterSecrets(secret.all());
         }
-        transport = environment.peerTransport(transport(secret, tls));
+        transport = transport(secret, tls);
         replicator = new PeerReplicator(
                 replica,
                 transport,
@@ -122,8 +122,8 @@ final class Membership implements Feature.Part, Peers {
 
     private PeerTransport transport(@Nullable ClusterSecret secret, TlsFiles tls) {
         if (secret == null) {
-            return (to, kind, request, whenDone) ->
-                    whenDone.accept(new PeerReply.Failed("this node has no --cluster-secret-file"));
+            return environment.peerTransport((to, kind, request, whenDone) ->
+                    whenDone.accept(new PeerReply.Failed("this node has no --cluster-secret-file")));
         }
         HttpPeerTransport signed = new HttpPeerTransport(
                 new PeerHttpClient(environment, loop, tls.outgoing()),
@@ -131,8 +131,9 @@ final class Membership implements Feature.Part, Peers {
                 replica::self,
                 environment.random(),
                 HttpPeerTransport.MAX_ANSWER_BYTES);
-        signed.onUnnumberedRelease(new ReleaseProbe(signed, loop, replica::self)::schedule);
-        return signed;
+        PeerTransport toPeers = environment.peerTransport(signed);
+        signed.onUnnumberedRelease(new ReleaseProbe(toPeers, loop, replica::self)::schedule);
+        return toPeers;
     }
 
     @Override

@@ -74,10 +74,17 @@ class OlderPeersTest {
     @CsvSource({"'', 1", "{}, 0"})
     void a_node_warns_of_a_peer_that_does_not_know_the_question_for_a_history(String answer, int warnings) {
         history = answer;
+        // The virtual clock must wait for a slow answer. Otherwise the question would time out.
+        server.addMockServiceRequestListener((request, response) -> {
+            if (request.getUrl().equals(HttpPeerTransport.path(PeerRequest.Kind.INQUIRY))) {
+                Eventually.pass(Duration.ofMillis(500));
+            }
+        });
         try (LocalNode node = startWithPeerThatOmits(PeerHeaders.RELEASE)) {
             node.pass(Duration.ofSeconds(12));
 
-            Eventually.asserted(() -> assertThat(log.linesWith(REMEDY)).hasSize(warnings));
+            assertThat(peer.messages).anyMatch(message -> message.kind() == PeerRequest.Kind.INQUIRY);
+            assertThat(log.linesWith(REMEDY)).hasSize(warnings);
         }
     }
 }
