@@ -50,7 +50,10 @@ class ServiceAccountTest {
             String byDiscovery = ofChart.replaceFirst("keys=\\S+", "");
 
             for (String issuers : List.of(ofChart, byDiscovery)) {
-                try (LocalNode node = LocalNode.with("issuers=" + issuers, "access.file=" + folder.resolve("access"))
+                try (LocalNode node = LocalNode.with(
+                                "issuers=" + issuers,
+                                "access.file=" + folder.resolve("access"),
+                                "data-dir=" + Files.createTempDirectory(folder, "data"))
                         .on(new VirtualTime(Instant.now()))
                         .start()) {
                     register(node, token, "shop", "ORDERS").expect(204);

@@ -9,6 +9,7 @@ import io.rollcall.replication.eureka.EurekaTransport;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.peer.PeerTransport;
 import io.rollcall.server.protocol.peers.PeerHeaders;
+import io.rollcall.testkit.Eventually;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -169,8 +170,20 @@ final class TestEnvironment extends PatientEnvironment {
     @Override
     public ExecutorService threads(String name, int count) {
         ExecutorService pool = new Pool(this, name, count);
-        endings.add(pool::shutdown);
+        endings.add(name.startsWith("issuer-") ? () -> stopAndWait(pool) : pool::shutdown);
         return pool;
+    }
+
+    /** The pool of an issuer saves keys in the background. JUnit fails a test if files appear while it deletes their folder. */
+    private static void stopAndWait(ExecutorService pool) {
+        pool.shutdownNow();
+        try {
+            if (!pool.awaitTermination(Eventually.PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+                throw new AssertionError("the threads of an issuer do not end");
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Reports failed tasks, and forgets its environment when it ends. */

@@ -40,6 +40,7 @@ public final class TestProofs implements AutoCloseable {
     public final TestAuthority workloads;
     public final AccessList access;
     private final TestIdentity own;
+    private final Path data;
 
     /** Connections are reused, because handshakes would take most of the time. */
     private final Map<SSLContext, HttpConnection> open = new HashMap<>();
@@ -49,6 +50,7 @@ public final class TestProofs implements AutoCloseable {
         workloads = TestAuthority.create(folder, "workloads");
         access = new AccessList(folder);
         own = nodes.issue("node");
+        data = folder.resolve("data");
     }
 
     /** Gives a role to each kind of proof with this name. */
@@ -66,6 +68,8 @@ public final class TestProofs implements AutoCloseable {
         all.put("tls.client-trusted-file", workloads.certificate().toString());
         all.put("tls.required", "false");
         all.put("issuers", issuer.entry("sso"));
+        // In a shared directory, the node could find the saved keys of an earlier issuer with the same port.
+        all.putAll(LocalNode.settings("data-dir=" + data, "remember=false", "proxies.restart-grace=0s"));
         return LocalNode.with(all).on(time);
     }
 
