@@ -60,8 +60,8 @@ record NodeMetrics(NodeContext node) implements MetricGroup {
     private void readCertificates(MetricPage page, TlsReport tls) {
         Metric expiry = page.gauge(
                 "registry_tls_certificate_expiry_seconds",
-                "Time until the last day of the certificate for clients (server) or for the Raft port (raft) begins;"
-                        + " negative afterwards",
+                "Seconds until 00:00 UTC of the day on which the certificate for clients (server) or for the Raft port"
+                        + " (raft) expires",
                 "use");
         tls.certificate().ifPresent(certificate -> expiry.add(secondsUntil(certificate.end()), "server"));
         tls.raftEnd().ifPresent(end -> expiry.add(secondsUntil(end), "raft"));
