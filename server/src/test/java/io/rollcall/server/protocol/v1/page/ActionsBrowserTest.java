@@ -98,6 +98,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         press("Override status");
         choose("Status", "STARTING");
         seeCommand("override ORDERS o-1 STARTING");
+        read("dialog", "A restart of the instance can also end the override.");
         confirm();
         see("#outcome", "o-1 is set to starting.");
         assertThat(status()).isEqualTo(InstanceStatus.STARTING);

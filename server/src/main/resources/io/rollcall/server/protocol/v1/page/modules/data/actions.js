@@ -83,6 +83,10 @@ function progressOf(drained) {
     : { mark: "drained", text: "All clients were sent the change. You can stop it.", isDone: true };
 }
 
+/** A cancel or an expiry ends the override of an ephemeral instance. @param {Instance} instance */
+const restartNote = ({ mode }) =>
+  (mode === "ephemeral" ? " A restart of the instance can also end the override." : "");
+
 /**
  * Warns if the application has no other instance up.
  * @param {Instance} leaving
@@ -99,7 +103,7 @@ export function drain(instance, registry) {
   const query = `wait=${DRAIN_WAIT_SECONDS}s&ephemeral=${instance.mode === "ephemeral"}`;
   return {
     title: `Drain ${instance.id} of ${instance.app}?`,
-    effect: `Clients stop calling it until somebody undrains it.${lastOne(instance, registry)}`,
+    effect: `Clients stop calling it until somebody undrains it.${restartNote(instance)}${lastOne(instance, registry)}`,
     verb: "Drain",
     commands: [command("drain", instance.app, instance.id)],
     run: async () => {
@@ -158,7 +162,8 @@ export function changeHost(request, preview, takesLast) {
   const flags = [...(isEverywhere ? ["--all-namespaces"] : []), ...(takesLast ? ["--take-last"] : [])];
   return {
     title: `${capital(verb)} ${preview ? count(changes, "instance") : "the instances"} on ${host}?`,
-    effect: isDrain ? "Clients stop calling them until somebody undrains them."
+    effect: isDrain
+      ? "Clients stop calling them until somebody undrains them. A restart of an instance can also end its drain."
       : "This ends their drains. Each gets the status that it reports itself.",
     verb: `${capital(verb)} host`,
     isDestructive: takesAny,
@@ -204,7 +209,7 @@ export function setStatus(instance, status) {
   const path = pathOf(instance);
   return {
     title: `Override the status of ${instance.id} of ${instance.app}?`,
-    effect: "The override stays, also after a restart of the instance, until somebody removes it.",
+    effect: `The override stays until somebody removes it.${restartNote(instance)}`,
     verb: "Override status",
     commands: [command("override", instance.app, instance.id, status)],
     run: async () => {
