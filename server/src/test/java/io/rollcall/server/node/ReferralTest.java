@@ -69,6 +69,17 @@ class ReferralTest {
         assertThat(b.json("/eureka/apps").findValuesAsText("instanceId")).containsExactly("shop-1");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"FAILED", "JOINING", "DIVERGED"})
+    void it_exports_its_own_entries_only_if_it_has_diverged(Fault fault) {
+        startHealthy();
+        LocalNode b = start("b", fault);
+        time.pass(ofSeconds(10));
+
+        b.get("/api/v1/raft/entries").expect(fault == Fault.DIVERGED ? 200 : 503);
+        b.get("/api/v1/raft/entries?consistent=true").expect(503);
+    }
+
     @Test
     void it_takes_writes_and_renewals_and_answers_diagnoses() {
         LocalNode a = startHealthy();

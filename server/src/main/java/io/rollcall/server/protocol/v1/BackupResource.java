@@ -11,7 +11,9 @@ import io.rollcall.server.feature.http.Refusals;
 import io.rollcall.server.feature.http.RequestBodies;
 import io.rollcall.server.platform.access.AuditedChange;
 import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.NodeState;
 import io.rollcall.server.platform.http.guard.Admission;
+import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.BodyLimit;
@@ -43,14 +45,19 @@ import org.jspecify.annotations.Nullable;
 
 /** All persistent entries as one file, and their restoration. */
 @Path(NativeApiFeature.BASE + "/raft/entries")
-public record BackupResource(Registry registry, PersistentEntries entries, Pins pins, InstantSource wall) {
+public record BackupResource(
+        Registry registry, PersistentEntries entries, Pins pins, InstantSource wall, NodeState state) {
     /** Returns the entries at one moment. Blocks its worker while they are compressed. */
     @GET
-    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true, worksWithoutEntries = true)
     public Response save(@QueryParam("consistent") @Nullable String consistent, @Context Request request) {
         requireNoPrefix(request);
 
         PersistentStore store = RaftResource.store(entries);
+        // A diverged member refuses lists, but it may have the only copy of some entries.
+        if (!state.mayBeRead() && !store.status().group().diverged()) {
+            throw new ProblemException(Problem.notReady(state.whyNotReadable()));
+        }
         if (Parameters.flag("consistent", consistent).orElse(false)) {
             if (registry.catchUp().join() instanceof Outcome.Refused refused) {
                 return Refusals.ofRead(refused).response();

@@ -53,7 +53,7 @@ public final class NativeApiFeature implements Feature {
                 new VerdictsResource.OfApplication(node.verdicts()),
                 new RaftResource(node.core().entries()),
                 new BackupResource(
-                        registry, node.core().entries(), reader.pins().all(), wall),
+                        registry, node.core().entries(), reader.pins().all(), wall, node),
                 new ClusterResource(node),
                 new NamespacesResource(reader),
                 new IdentityResource(),
