@@ -47,7 +47,8 @@ public final class StartScript {
             environment.keySet().removeIf(name -> name.startsWith("ROLLCALL") || name.equals("XDG_CACHE_HOME"));
             environment.remove("HOME");
             environment.put("JAVA_HOME", folder.resolve("jdk").toString());
-            // The flags of the script depend on collector, heap and compilers. It would split other flags at spaces.
+            // The script chooses its flags by the collector, the heap size and the compilers, so pass it only those
+            // options. Other options may contain spaces, at which the script would split them.
             List<String> choices = more.stream()
                     .filter(flag -> flag.matches("-XX:\\+Use\\w*GC|-Xmx\\w+|-XX:[+-]?Tier\\S+"))
                     .toList();

@@ -35,7 +35,7 @@ final class Demand {
     private static final SafeLog log = SafeLog.of(Demand.class);
     private static final CompletableFuture<Void> NO_WAIT = CompletableFuture.completedFuture(null);
 
-    /** Stands for all applications. */
+    /** The name that stands for all applications. */
     static final String ALL = "*";
 
     /** Beyond this number of names, the client loads the whole registry, and new names share one wait. */
@@ -50,7 +50,7 @@ final class Demand {
         void waitExpired(String subject, Duration wait);
     }
 
-    /** @param name {@link #ALL} for a part that is not one name */
+    /** @param name the name that a look-up waits for; {@link #ALL} if it does not wait for a single name */
     private record Wait(String name, Extent part, CompletableFuture<Void> end) {}
 
     private final boolean isOnDemand;
@@ -103,12 +103,12 @@ final class Demand {
         return wanted;
     }
 
-    /** The names that this run has looked up on demand. */
+    /** The names that the client has looked up on demand since its start. */
     Set<String> lookedUp() {
         return isOnDemand ? waits.keySet() : Set.of();
     }
 
-    /** The time in which a new name should load. */
+    /** How long it should take at most to load a newly requested name. */
     Duration loadTime() {
         return longestWait.isZero() ? LookUpScope.USUAL_WAIT : longestWait;
     }
@@ -270,7 +270,8 @@ final class Demand {
 
     /** Ends the waits for all names that have been loaded. */
     void loaded(Extent answered) {
-        // Under the lock, so that each new wait either sees this value or is in the queue.
+        // The lock ensures that no new wait is missed: it either sees the new value of loaded, or is already in the
+        // queue that is searched below.
         synchronized (this) {
             loaded = answered;
             overdue.values().removeIf(wait -> answered.covers(wait.part));

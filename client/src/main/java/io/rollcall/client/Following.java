@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * and the one that is <i>opening</i>. After each event, {@link #decide} applies three rules:
  *
  * <ol>
- *   <li>A watch opens unless the live one has all wanted names. It replaces the live one only with its snapshot.
+ *   <li>A new watch opens unless the live watch covers all wanted names. It replaces the live watch only after its
+ *       snapshot has arrived.
  *   <li>The {@link Poller} takes over if that watch does not open.
  *   <li>The {@link NameLoader} asks other servers while look-ups wait.
  * </ol>
@@ -61,7 +62,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
     private volatile @Nullable RegistryWatch live;
     private @Nullable RegistryWatch opening;
 
-    /** The state of the newest watch. The next one continues from its token if it has the same names. */
+    /** The state of the newest watch. If the next watch follows the same names, it resumes from this state's token. */
     private WatchedState state;
 
     private boolean everLive;
@@ -167,7 +168,8 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
 
     private void startPolling() {
         if (opening != null && opening.stream.age().compareTo(POLLING_DELAY.dividedBy(2)) > 0) {
-            // The poll would otherwise wait for the same silent server.
+            // Mark the server as failed. Otherwise the poller would wait for the server that has not answered the
+            // watch.
             servers.silent(opening.server(), loop.nanos());
         }
         poller.resume();
@@ -331,7 +333,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
         polling.cancel();
     }
 
-    // Moves to a better server
+    // Moving to a better server
 
     @Override
     public void standingChanged(RegistryWatch watch) {

@@ -15,7 +15,8 @@ record MissingNames(Demand demand, RegistryCache cache, Poller poller) implement
     @Override
     public boolean load(Interest asked, RegistryReply reply) {
         Directory listed = cache.directoryOf(reply);
-        // A server that has just started lacks instances that another one knows.
+        // Reject an answer that lacks a name if the server's registry is suspiciously small. That server may have just
+        // started, and another server may know the missing instances.
         if (listed == null
                 || (cache.isDoubtful(listed.registrySize())
                         && !asked.names().stream().allMatch(listed::serves))) {

@@ -46,7 +46,7 @@ final class PeriodicSnapshot {
 
     /** Loads the wanted instances of the file into the cache. Blocks, and must run before {@link #start}. */
     void restore() {
-        // On demand, a look-up may ask for any name.
+        // In on-demand mode, a look-up may later ask for any name, so load everything that was saved.
         Extent wanted = demand.isOnDemand() ? Extent.EVERYTHING : demand.wanted();
         disk.read(wanted::includes).ifPresent(saved -> {
             Duration age = Duration.ofMillis(Math.max(0, environment.clock().millis() - saved.savedAtMillis()));

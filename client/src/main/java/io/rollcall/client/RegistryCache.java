@@ -90,7 +90,7 @@ final class RegistryCache {
         return Directory.of(instances, selection);
     }
 
-    /** Null unless the reply is a list. */
+    /** Returns the instances of a reply as a directory, or null if the reply is not a list of instances. */
     @Nullable
     Directory directoryOf(RegistryReply reply) {
         if (reply instanceof RegistryReply.Selected part) {

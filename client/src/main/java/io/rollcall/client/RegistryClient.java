@@ -123,8 +123,8 @@ public final class RegistryClient implements AutoCloseable {
     }
 
     /**
-     * Loads a name on demand, for callers that must not block. Completes when its look-up would not wait, and never
-     * fails. Attached actions run on a background thread, so no listener delays them.
+     * Loads a name on demand, for callers that must not block. The stage completes as soon as a look-up of the name
+     * would no longer block. It never fails. Attached actions run on a background thread, so no listener delays them.
      */
     public CompletionStage<Void> followAsync(String name) {
         return stages.ofLookUp(registry.follow(name));

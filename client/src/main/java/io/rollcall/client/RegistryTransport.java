@@ -55,8 +55,8 @@ public interface RegistryTransport {
     }
 
     /**
-     * Opens a watch that begins with a snapshot. The server refuses it unless its standing is better than the given
-     * one.
+     * Opens a watch that begins with a snapshot. The server refuses it unless its list is more up to date than
+     * {@code than} indicates.
      *
      * @param interest null for the whole registry
      */

@@ -48,7 +48,7 @@ final class Stages {
         if (!callbacksEnded) {
             executor.execute(once);
         }
-        // Read again: the executor may have ended just before it got the action.
+        // Check the flag again, because the executor may have ended just before it received the action.
         if (callbacksEnded) {
             once.run();
         }

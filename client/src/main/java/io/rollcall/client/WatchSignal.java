@@ -61,7 +61,7 @@ public sealed interface WatchSignal {
     /** Part of an event arrived. */
     record Heard() implements WatchSignal {}
 
-    /** The standing of the server has changed. Each stream begins with {@link Standing#CURRENT}. */
+    /** The server reports a change in how up to date its list is. Each stream begins with {@link Standing#CURRENT}. */
     record StandingChanged(Standing standing) implements WatchSignal {}
 
     /**

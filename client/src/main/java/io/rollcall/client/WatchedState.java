@@ -40,7 +40,7 @@ final class WatchedState {
         this.cache = cache;
     }
 
-    /** The standing of the current stream's server. */
+    /** How up to date the list of the watched server is, as that server has reported. */
     Standing standing() {
         return standing;
     }

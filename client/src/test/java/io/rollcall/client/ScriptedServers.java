@@ -126,7 +126,10 @@ public final class ScriptedServers implements RegistryTransport {
         return stream;
     }
 
-    /** The standing of each server that answers a search. The others are silent. */
+    /**
+     * How up to date each server claims to be when the client looks for a better one. Servers without an entry do not
+     * answer.
+     */
     final Map<String, Standing> standings = new HashMap<>();
 
     @Override

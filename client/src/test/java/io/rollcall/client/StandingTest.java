@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The watched server a says that it is behind. The client prefers a to b, and b to c. */
+/**
+ * Tests what the client does when its watched server, a, reports an outdated list. The client prefers server a to b,
+ * and b to c.
+ */
 class StandingTest {
     private static final Instance OLD = up("SHOP", "old");
     private static final Instance NEW = up("SHOP", "new");

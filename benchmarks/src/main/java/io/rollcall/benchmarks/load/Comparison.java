@@ -71,7 +71,10 @@ final class Comparison implements AutoCloseable {
         }
     }
 
-    /** Compares a password with no login, and a token and a certificate each with a password on the same transport. */
+    /**
+     * Compares requests with a password to requests without a login. Then compares tokens and certificates to
+     * passwords, each on the same transport.
+     */
     void ofCredentials() throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("logins");
         try {
@@ -96,7 +99,7 @@ final class Comparison implements AutoCloseable {
                     settings.connections(),
                     logins.withPassword(LoadRequest.registrations(settings.fleet())));
         }
-        // A node verifies the signature of a token only once.
+        // Send the tokens before measuring, because a node verifies a token's signature only on its first use.
         Load.send(plain.port(), settings.connections(), tokens);
         List<List<Pressure.Cost>> costs = measure(List.of(
                 new Way(open, Protocol.HTTP, Load.inTurns(renewals)),

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 
 /** A password, tokens and a certificate with which a fleet may renew, and the settings of a node that accepts them. */
 final class FleetLogins {
-    /** Never called, because the node has the keys in a file. */
+    /** This URL is never called, because the node reads the issuer's keys from a file. */
     private static final String ISSUER = "https://kubernetes.cluster.invalid";
 
     private static final String KEY_ID = "k".repeat(43);

@@ -12,9 +12,9 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.xbill.DNS.Rcode;
 
-/** Compares the CPU time of small requests, and of rest, between a fleet and one that is ten times as large. */
+/** Compares a fleet with one ten times as large, by the CPU time that a node uses for small requests and while idle. */
 final class ByStates {
-    /** Requests between two looks at the clock. */
+    /** The number of requests to send before the clock is read again. */
     private static final int BATCH = 100;
 
     private ByStates() {}
@@ -58,7 +58,7 @@ final class ByStates {
                 // Fails if leases have ended during the measurement.
                 small.awaitState();
                 large.awaitState();
-            } // A state takes minutes, and the next one may fail.
+            } // Print the results so far, because each state takes minutes to measure and the next one may fail.
             table.print();
         }
     }

@@ -32,10 +32,10 @@ import org.xbill.DNS.Type;
 
 /** A node whose fleet is in one {@link State}, with the small requests that {@link ByStates} measures. */
 final class FleetNode implements AutoCloseable {
-    /** The second compiler works for minutes, and would take more CPU time than the requests. */
+    /** These flags turn off the C2 compiler, which would work for minutes and use more CPU time than the requests. */
     private static final List<String> FLAGS = List.of("-Xms2g", "-Xmx2g", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=1");
 
-    /** Outlasts a measurement, so that nothing has to renew. */
+    /** This lease lasts longer than a measurement, so no instance has to renew. */
     private static final LeaseTerms LIVING = new LeaseTerms(600, 600);
 
     /** Long enough that self-preservation sees many missed renewals before the first lease ends. */
@@ -122,7 +122,7 @@ final class FleetNode implements AutoCloseable {
         }
     }
 
-    /** Fails unless the node is in its state soon. */
+    /** Waits until the node has reached the state to be measured, and fails if that takes too long. */
     void awaitState() throws IOException {
         server.awaitAnswer("/health/ready");
         Pace.await(
@@ -154,7 +154,7 @@ final class FleetNode implements AutoCloseable {
         return server.cpuMillis();
     }
 
-    /** Reads the first application, which is held, remembered or borrowed if any is. */
+    /** Reads the first application. If the state has held, remembered or borrowed applications, this is one of them. */
     void read(int times) throws IOException {
         try (HttpConnection http = server.connect()) {
             byte[] request = HttpConnection.get(applicationPath());

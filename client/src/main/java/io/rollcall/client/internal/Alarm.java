@@ -16,7 +16,7 @@ public final class Alarm {
         this.task = task;
     }
 
-    /** False once the task starts. */
+    /** Whether the task is scheduled and has not started yet. */
     public boolean isSet() {
         return timer != null;
     }

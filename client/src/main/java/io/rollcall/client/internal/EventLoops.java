@@ -14,8 +14,9 @@ public final class EventLoops {
     public static final String CLIENT_LOOP = "rollcall-client";
 
     /**
-     * Netty's loops, on which Reactor Netty, Vert.x and gRPC run. Netty 4.1 has one for each transport, and those of
-     * 4.2 end in {@code IoEventLoop}. A shaded copy has another package prefix.
+     * Matches the class names of Netty's event loops, on which Reactor Netty, Vert.x and gRPC run. Netty 4.1 has a
+     * class for each transport, and the names in 4.2 end in {@code IoEventLoop}. Any package prefix matches, because
+     * libraries include shaded copies of Netty.
      */
     private static final Pattern NETTY_LOOP =
             Pattern.compile(".*\\.channel\\..*(Nio|Epoll|KQueue|IOUring|Io)EventLoop");

@@ -3,7 +3,7 @@ package io.rollcall.client.model;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a node knows about the age of its own list. The best standing comes first. */
+/** How up to date a node believes its own list to be. The constants are ordered from best to worst. */
 public enum Standing {
     /** The node knows of no change that it misses. */
     CURRENT,

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A file with a Bearer token, which another program may renew. No message contains a part of it. Thread-safe. */
+/** A file with a Bearer token, which another program may renew. Error messages never quote the token. Thread-safe. */
 public final class TokenFile {
     /** A node limits all headers of a request together to this size. */
     private static final int MAX_LENGTH = 8 << 10;
@@ -13,7 +13,10 @@ public final class TokenFile {
     /** The byte order mark of UTF-8, as {@link PemFile} decodes it. */
     private static final String MARK = "\u00EF\u00BB\u00BF";
 
-    /** The syntax of RFC 6750. People also save the scheme, or the quotes of a JSON string. */
+    /**
+     * Matches a token in the syntax of RFC 6750. It tolerates a leading "Bearer" and surrounding quotes, because people
+     * often copy those along with the token.
+     */
     private static final Pattern TOKEN = Pattern.compile("(\"?)(?i:Bearer +)?([\\w.~+/-]++=*+)\\1");
 
     private static final Pattern JWT = Pattern.compile("[^.]+\\.[^.]+\\.[^.]+");

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** First look-ups while nodes fail, in virtual time. The client follows S0 at node a. */
+/** Tests first look-ups while nodes fail, in virtual time. The client follows the service S0 at node a. */
 class FirstLookUpTest {
 
     private final SimulatedNodes nodes = new SimulatedNodes();

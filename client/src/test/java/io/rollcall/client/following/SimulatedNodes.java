@@ -64,7 +64,7 @@ final class SimulatedNodes {
         return conditions.getOrDefault(host, Condition.HEALTHY);
     }
 
-    /** A node that was silent restarts, so its streams break. */
+    /** Changes a node's condition. A silent node recovers by restarting, which breaks its streams. */
     void set(String host, Condition next) {
         boolean breaks = next == Condition.DEAD
                 || next == Condition.EUREKA
@@ -154,7 +154,10 @@ final class SimulatedNodes {
         int polls;
         int streams;
 
-        /** The client prefers a to b, and b to c. Its callback thread never runs, as behind a listener that blocks. */
+        /**
+         * Starts a client that prefers node a to b, and b to c. Its callbacks never run, as if a listener were blocking
+         * their thread.
+         */
         RegistryClient start(ClientSettings.Builder settings, long seed) {
             HOSTS.forEach(host -> settings.serverOfZone(host, "http://" + host + "/"));
             Random random = new Random(seed);

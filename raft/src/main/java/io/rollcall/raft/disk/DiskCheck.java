@@ -4,8 +4,9 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disk work of a running member that is due once a second. The engine's own writes cannot be timed, so this class
- * probes the disk when one of them may be waiting. An idle member with a leader writes nothing. Belongs to one thread.
+ * Does the disk work that a running member needs once a second. The engine's own writes cannot be timed, so this class
+ * times a test write whenever one of them may be stuck. An idle member with a leader writes nothing. Belongs to one
+ * thread.
  */
 public final class DiskCheck {
     private final DiskWatch disk;

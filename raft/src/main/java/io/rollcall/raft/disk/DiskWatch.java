@@ -29,7 +29,10 @@ public final class DiskWatch {
     /** A disk counts as stalled after this time. A disk that is merely busy responds sooner. */
     static final Duration STALL = Duration.ofSeconds(5);
 
-    /** Only a metric shows the size of the files, and listing them costs more than the rest of a check. */
+    /**
+     * How often the size of the files is measured. It is done rarely, because only a metric needs the size, and listing
+     * the files costs more than the rest of a check.
+     */
     private static final Duration SIZE_INTERVAL = Duration.ofSeconds(10);
 
     private final Path directory;

@@ -63,8 +63,8 @@ public record HistoryGuard(String self, EntryMachine machine, Divergence diverge
     }
 
     /**
-     * Refuses entries that contradict what this member has applied, and stops the member: a current leader has every
-     * committed entry.
+     * Refuses log entries that contradict what this member has applied, and stops the member. Such entries mean that
+     * the histories have diverged, because a current leader always has every committed entry.
      */
     @Override
     public void check(AppendEntriesRequestProto request, RaftServer server) throws IOException {

@@ -49,7 +49,8 @@ final class LinkHistory {
         if (failure instanceof UnknownHostException) {
             return LinkState.UNRESOLVED;
         }
-        // A member that stops during the handshake causes the same exception.
+        // A member that stops during the handshake also causes an SSLHandshakeException. Its cause is then an
+        // IOException, and TLS is not at fault.
         if (failure instanceof SSLHandshakeException && !(failure.getCause() instanceof IOException)) {
             return LinkState.TLS_FAILED;
         }

@@ -144,7 +144,10 @@ public record GroupSurvey(
                                 + " of " + (others + 1) + " can be reached: " + String.join(", ", reasons));
     }
 
-    /** Why this member has no leader; empty if a majority can elect one. Members that it cannot reach may have one. */
+    /**
+     * Explains why this member has no leader; empty if a majority can elect one. The members that this member cannot
+     * reach may still have a leader.
+     */
     String whyNoLeader() {
         if (leader.isPresent()) {
             return "the leader, " + leader.get().id() + ", does not reach this member";

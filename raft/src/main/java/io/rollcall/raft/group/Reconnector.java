@@ -8,7 +8,7 @@ import java.util.Map;
 import org.apache.ratis.protocol.RaftPeerId;
 
 /**
- * Renews connections to members that do not answer, because the engine takes a dead connection for a slow one.
+ * Reconnects to members that do not answer, because the engine cannot tell a dead connection from a slow one.
  * Thread-safe; never blocks.
  */
 public final class Reconnector {

@@ -56,7 +56,7 @@ final class UnfitLeader {
         }
     }
 
-    /** Empty if this member leads well, or does not lead. */
+    /** Explains why this member should give up the leadership; empty if there is no reason, or it is not the leader. */
     private static Optional<String> whyUnfit(Engine running) {
         if (!running.group().leads()) {
             return Optional.empty();

@@ -20,7 +20,10 @@ public final class VoteFile {
 
     private final Path file;
 
-    /** The last content that was complete. A member checks the file each second, and it rarely changes. */
+    /**
+     * The last file content that was found to be complete. It is cached because the file is checked every second and
+     * rarely changes.
+     */
     private volatile @Nullable String complete;
 
     public VoteFile(Path group) {

@@ -1,6 +1,9 @@
 package io.rollcall.raft.model;
 
-/** The connections between this member and another one. Each opens its own. The names are part of the HTTP API. */
+/**
+ * The state of the two connections between this member and another member, one opened by each side. The constant names
+ * are part of the HTTP API.
+ */
 public enum LinkState {
     /** Each member calls the other one. */
     UP,

@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
  *
  * @param clock for the timestamps of entries; no decision depends on it
  * @param random two runs of any members must not draw the same number, so the seed must not be fixed
- * @param hosts outlives each engine, so that an engine starts again while DNS fails
+ * @param hosts keeps resolved addresses across restarts of the engine, so that it can restart while DNS fails
  * @param nodes returns the URL of a member's node, if known, for the commands that messages recommend
  */
 public record RaftEnvironment(

@@ -101,7 +101,10 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
         port = LinkPort.open(new InetSocketAddress(listeningAddress(settings, hosts), number), wire, requests);
     }
 
-    /** Blocks for seconds if DNS hangs and has never answered. */
+    /**
+     * Resolves the address on which this member listens. Blocks for seconds if DNS hangs and the host has never been
+     * resolved.
+     */
     public static InetAddress listeningAddress(RaftSettings settings, KnownHosts hosts) throws IOException {
         return hosts.addresses(settings.listeningHost(), FIRST_LOOK_UP).get(0);
     }
@@ -176,7 +179,10 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
         }
     }
 
-    /** Whether the member has sent a request since the last call. An open connection proves nothing: it may be dead. */
+    /**
+     * Whether the member has sent a request since this method was last called. Requests are tracked because a
+     * connection that looks open may be dead.
+     */
     public boolean takeCall(RaftPeerId member) {
         AtomicBoolean called = calls.get(member.toString());
         return called != null && called.getAndSet(false);

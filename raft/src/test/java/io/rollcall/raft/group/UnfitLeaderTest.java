@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** n0 leads. The followers start no election by themselves. */
+/**
+ * Tests when a leader hands its role over. Member n0 leads at first, and the followers start no election by themselves.
+ */
 @Tag("system")
 class UnfitLeaderTest {
     @AutoClose

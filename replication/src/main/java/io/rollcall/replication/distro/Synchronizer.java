@@ -125,7 +125,7 @@ public final class Synchronizer {
      */
     private void retry(PeerLink failed, Duration pause) {
         if (failed.runsOlderRelease() && !replica.isSynced()) {
-            // The peers would never list an instance that registers here.
+            // Refuse writes, because peers with an older release would never list an instance that registers here.
             replica.peering().refuseWritesUntilSynced("the peers of this node run an older release; ask one of them");
             waitOn();
         } else if (leaveClientsToCallers()) {

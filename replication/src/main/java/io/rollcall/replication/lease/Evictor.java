@@ -40,7 +40,7 @@ public final class Evictor {
     public interface Sparing {
         boolean spares(Lease lease);
 
-        /** False if no lease needs to be examined. */
+        /** Returns false if {@link #spares} is false for all leases, so that the caller can skip them. */
         default boolean maySpareAny() {
             return true;
         }

@@ -37,7 +37,7 @@ public final class HeldKeys extends AbstractSet<InstanceKey> {
                 : NONE.with(keys.stream().collect(Collectors.groupingBy(InstanceKey::app)));
     }
 
-    /** The parts must have no application in common. */
+    /** Merges several sets of keys, which must have no application in common. */
     static HeldKeys joined(List<HeldKeys> parts) {
         SortedMap<String, List<InstanceKey>> all = new TreeMap<>();
         parts.forEach(part -> all.putAll(part.byApplication));
@@ -60,13 +60,13 @@ public final class HeldKeys extends AbstractSet<InstanceKey> {
         return new HeldKeys(next);
     }
 
-    /** The stored names, sorted. */
+    /** The names of the applications, with their namespaces, in sorted order. */
     public Set<String> applications() {
         return Collections.unmodifiableSet(byApplication.keySet());
     }
 
     /** The applications whose keys differ. */
-    @SuppressWarnings("ReferenceEquality") // only a shortcut
+    @SuppressWarnings("ReferenceEquality") // comparing identity only saves work
     public Stream<String> changedSince(HeldKeys before) {
         return before == this
                 ? Stream.empty()

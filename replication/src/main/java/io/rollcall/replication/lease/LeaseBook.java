@@ -37,7 +37,10 @@ public final class LeaseBook {
     private final TreeMap<Long, Slot> wheel = new TreeMap<>();
     private final Map<Namespace, Integer> sizes = new HashMap<>();
 
-    /** Overdue leases that were renewed or have left the book. No tick needs to examine the other overdue leases. */
+    /**
+     * The overdue leases that have since been renewed or removed. A tick examines only these, instead of all overdue
+     * leases.
+     */
     private final Queue<Lease> changedOverdue = new ConcurrentLinkedQueue<>();
 
     private final long mostNanos;

@@ -9,7 +9,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Expired leases by application, each in the order of their expiry. Guarded by the replica's lock. */
+/**
+ * The expired leases, grouped by application and ordered by expiry within each group. Guarded by the replica's lock.
+ */
 final class OverdueLeases {
     private final Map<String, Set<Lease>> byApplication = new LinkedHashMap<>();
 
@@ -56,7 +58,7 @@ final class OverdueLeases {
         return List.copyOf(byApplication.getOrDefault(application, Set.of()));
     }
 
-    /** The same object until a lease is added or removed. */
+    /** Returns the keys of the leases. The result is the same object until a lease is added or removed. */
     HeldKeys keys() {
         keys = keys.with(changed.stream()
                 .collect(Collectors.toMap(

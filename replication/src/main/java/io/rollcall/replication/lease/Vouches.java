@@ -138,7 +138,10 @@ public final class Vouches {
         return Math.max(Math.max(vouchedAt(home) + lease.duration().toNanos(), aliveUntil(home)), lease.dueAt());
     }
 
-    /** When a beat last proved a home alive; 0 if this node knows the home only from records or from a copy. */
+    /**
+     * When a beat last showed that the given node was alive; 0 if that node is known only from records or from a copy
+     * of the registry.
+     */
     public long heardAt(NodeId home) {
         Home known = homes.get(home);
         return known == null || known.guessed ? 0 : known.aliveAt;
@@ -165,7 +168,10 @@ public final class Vouches {
         return silent;
     }
 
-    /** The earliest last vouch of the homes that have vouched since {@code since}; {@code now} if there is none. */
+    /**
+     * Takes the time at which each node last confirmed its instances, and returns the earliest that is not before
+     * {@code since}. Returns {@code now} if there is none.
+     */
     public long oldestVouch(long since, long now) {
         long oldest = now;
         for (Home home : homes.values()) {

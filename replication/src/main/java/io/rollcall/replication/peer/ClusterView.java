@@ -62,10 +62,14 @@ public record ClusterView(
 
     /** The state of a peer that does not answer. */
     public enum Life {
-        /** It refuses connections, and no sign of life has arrived for some seconds, not even through another node. */
+        /**
+         * The peer refuses connections, and no sign of life has arrived for some seconds, not even through another
+         * node.
+         */
         DEAD,
         /**
-         * Its own requests still arrive: only this node cannot call it. {@link Link#ONE_WAY} is the other direction.
+         * The peer's requests still arrive, but this node cannot call the peer. {@link Link#ONE_WAY} is the opposite
+         * case.
          */
         CALLING,
         UNKNOWN

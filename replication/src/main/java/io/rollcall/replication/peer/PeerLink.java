@@ -80,8 +80,8 @@ public final class PeerLink {
     }
 
     /**
-     * Whether a stopping node waits for this peer: it has answered before, does not refuse, and has not failed for
-     * long.
+     * Whether this node should wait for the peer before it stops. That requires that the peer has answered before, does
+     * not refuse connections, and has been failing only briefly, if at all.
      */
     public boolean isWorthWaitingFor(long now) {
         return isPeer()

@@ -205,7 +205,8 @@ public final class PeerLinks {
                 if (reply instanceof PeerReply.Answered answered) {
                     link.received(kind, answered.answer().length);
                 }
-                // Replication does not need these two kinds, so their failure must not delay its requests.
+                // Replication works without claims and inquiries. Their results do not change the link's state, so that
+                // their failure cannot delay replication.
                 if (kind != PeerRequest.Kind.CLAIM && kind != PeerRequest.Kind.INQUIRY) {
                     link.largeMessages.ended(kind, bytes.length, reply, loop.nanos());
                     update(link, kind, reply, decoded);

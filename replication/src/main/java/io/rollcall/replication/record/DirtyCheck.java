@@ -8,7 +8,9 @@ public enum DirtyCheck {
     SAME,
     /** The sender has a newer registration. The answer 404 makes it send that registration. */
     NEWER_404,
-    /** The sender has an older registration. The answer 409 makes it pull the stored one back. */
+    /**
+     * The sender has an older registration. The answer 409 makes the sender adopt the registration that is stored here.
+     */
     OLDER_409;
 
     public static DirtyCheck of(long sent, long stored) {

@@ -38,8 +38,8 @@ public final class Expiry {
     }
 
     /**
-     * The time until the next tick is needed, at most {@link #LONGEST_SLEEP}. No lease is shorter than that, so a
-     * registration does not have to end the sleep.
+     * The time until the next tick is needed, at most {@link #LONGEST_SLEEP}. No lease is shorter than that, so a lease
+     * that starts meanwhile cannot expire before that tick.
      */
     public Duration untilDue() {
         synchronized (replica) {
@@ -103,21 +103,24 @@ public final class Expiry {
         return parts.preservation.heldHere();
     }
 
-    /** Whether {@link #protection()} has an instance. Takes no lock. */
+    /** Whether the instance stays listed although its lease has expired, as in {@link #protection()}. Takes no lock. */
     public boolean isHeld(InstanceKey key) {
         return heldHere().contains(key)
                 || untilHeldForSilence(key).filter(Duration::isZero).isPresent();
     }
 
     /**
-     * The time until an instance is listed only because its home is silent; empty if that home is not silent. Takes no
-     * lock.
+     * If the node that keeps an instance's lease is silent, returns the time until the instance counts as held because
+     * of that silence. Otherwise returns empty. Takes no lock.
      */
     public Optional<Duration> untilHeldForSilence(InstanceKey key) {
         return parts.silentHomes.untilHeld(key);
     }
 
-    /** The silent homes whose instances stay listed, each with the running time of its last vouch. Takes no lock. */
+    /**
+     * The silent nodes whose instances stay listed, each with the running time at which it last confirmed them. Takes
+     * no lock.
+     */
     public Map<NodeId, Long> silences() {
         Map<NodeId, Long> silences = new HashMap<>();
         for (NodeId home : parts.silentHomes.held()) {
@@ -136,8 +139,8 @@ public final class Expiry {
     }
 
     /**
-     * The instances that stay listed although their leases have expired. Takes no lock, but examines all while a home
-     * is silent.
+     * The instances that stay listed although their leases have expired. Takes no lock, but examines all instances
+     * while a node is silent.
      */
     public Protection protection() {
         return parts.preservation.report();

@@ -44,7 +44,7 @@ public final class LeaseReport {
         return Duration.ofNanos(Math.max(end - state.now(), 0));
     }
 
-    /** Returns the running time since another home last vouched for its instances. */
+    /** Returns the running time that has passed since another node last confirmed that its instances are alive. */
     public Duration sinceVouch(NodeId home) {
         return Duration.ofNanos(state.now() - state.vouches().vouchedAt(home));
     }

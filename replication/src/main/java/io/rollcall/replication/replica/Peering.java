@@ -131,7 +131,10 @@ public final class Peering {
         }
     }
 
-    /** Records the first refused connection after an answer. */
+    /**
+     * Records that a peer has refused a connection for the first time since its last answer, and so has probably
+     * stopped.
+     */
     public void peerRefusedConnection(NodeId peer) {
         synchronized (replica) {
             parts.silentHomes.seemsStopped(peer);

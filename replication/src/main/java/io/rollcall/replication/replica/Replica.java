@@ -158,8 +158,8 @@ public final class Replica {
      *
      * @param dirty the lastDirtyTimestamp that the sender knows, if it sent one
      * @param claimed the override that a Eureka peer has, null if none
-     * @return not found if there is no such instance, if the sender's statement is newer than the stored one (it must
-     *     register again), or if the status is UNKNOWN (its override was removed, and only the instance knows its
+     * @return not found if there is no such instance, if the sender's registration is newer than the stored one (it
+     *     must register again), or if the status is UNKNOWN (its override was removed, and only the instance knows its
      *     present status); not ready if this node cannot know yet
      */
     public RequestOutcome renew(

@@ -9,7 +9,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * How a node treats the instances of a home that no longer vouches for them.
+ * How a node treats the instances of another node (their home) that has stopped confirming that they are alive.
  *
  * <p>A summary has no field for this. It repeats the entry of such a home: once for {@link #HELD}, twice for
  * {@link #RELEASED}, three times for {@link #STOPPED}.

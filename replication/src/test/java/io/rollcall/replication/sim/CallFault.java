@@ -3,7 +3,10 @@ package io.rollcall.replication.sim;
 import io.rollcall.replication.peer.PeerReply;
 import java.time.Duration;
 
-/** Why one node cannot call another that runs. Calls in the other direction, and their answers, still pass. */
+/**
+ * The reasons why one node cannot call another running node. Calls in the other direction, and their answers, still
+ * pass.
+ */
 public enum CallFault {
     FAILED_LOOKUP(PeerReply.Cause.UNKNOWN_HOST, 0),
     HANGING_LOOKUP(PeerReply.Cause.UNKNOWN_HOST, 2),

@@ -60,7 +60,7 @@ public final class ClusterHolds {
     private volatile boolean isKnown;
     private final List<BooleanSupplier> followersHaveWork = new ArrayList<>();
 
-    /** Null while the loop ticks. */
+    /** The state of the sleeping loop; null while the loop is awake and ticks. */
     private volatile @Nullable Sleep sleep;
 
     private record Sleep(HoldTracker tracker, Loop loop) {}
@@ -122,7 +122,8 @@ public final class ClusterHolds {
         Loop loop = environment.loop("held-instances");
         HeldReports reports = new HeldReports(peers, loop);
         HoldTracker tracker = new HoldTracker(core, reports);
-        // The replica reports new homes, and the feed reports persistent entries.
+        // Both sources are needed: the replica reports when a lease moves to another node, and the feed reports changes
+        // of persistent entries.
         core.replica().expiry().onChange(tracker::note);
         core.reader().changes().subscribe(tracker::note);
         peers.questions().answer(HeldReports.QUESTION, reports::answer);

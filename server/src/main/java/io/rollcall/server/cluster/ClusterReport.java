@@ -150,7 +150,7 @@ public record ClusterReport(
             return "the setting 'peers' of " + there + ", which must name " + self + ", and the firewall between them";
         }
         String setting = here(String.join(", ", entries(peer.address())));
-        // An earlier answer shows that the setting has the right address.
+        // If the peer has ever answered, its configured address is right.
         boolean hasAnswered = peer.node().isPresent();
         return switch (peer.cause()) {
             case WRONG_SECRET -> "the setting 'cluster-secret-file' of both nodes: the files must be equal";

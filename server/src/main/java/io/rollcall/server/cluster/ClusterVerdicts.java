@@ -33,7 +33,9 @@ public final class ClusterVerdicts {
         hasPeers = !config.get(Keys.PEERS).isEmpty();
     }
 
-    /** Must precede {@link ClusterHolds#start}. */
+    /**
+     * Subscribes to the held instances, and begins to answer the peers. Call this before {@link ClusterHolds#start}.
+     */
     public void follow(ClusterHolds holds) {
         questions.answer(KNOWN, none -> Optional.of(updates.known()));
         questions.answer(NEWS, news -> {

@@ -52,7 +52,7 @@ final class HeldReports {
         this.loop = loop;
     }
 
-    /** Replaces this node's report. */
+    /** Updates this node's report of its held instances, if they have changed. */
     void report(HeldKeys heldHere, Predicate<StoredName> isHeldWhole) {
         HeldReport now = HeldReport.of(stampStart(peers.view().self()) + ++reports + ">", heldHere, isHeldWhole);
         if (!now.hasContentOf(own)) {
@@ -63,7 +63,7 @@ final class HeldReports {
     /**
      * Asks for newer reports, and returns all known ones by their home.
      *
-     * @param isInUse whether this node still lists an instance of a report with that home
+     * @param isInUse tests whether this node still lists any instance of a report as belonging to the node that sent it
      */
     Map<NodeId, HeldReport> update(BiPredicate<NodeId, HeldReport> isInUse) {
         ClusterView view = peers.view();
@@ -121,7 +121,10 @@ final class HeldReports {
         }
     }
 
-    /** Answers a peer on any thread. */
+    /**
+     * Returns this node's report for a peer, or {@link HeldReport#NONE} if the peer already has it. Any thread may call
+     * this.
+     */
     Optional<HeldReport> answer(String knownStamps) {
         return Optional.of(own)
                 .filter(report -> !report.stamp().isEmpty())

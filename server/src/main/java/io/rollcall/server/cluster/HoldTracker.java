@@ -67,7 +67,7 @@ final class HoldTracker {
         }
     }
 
-    /** False if an update would find nothing. Another thread may call this while the loop sleeps. */
+    /** Whether an update could find any change. Another thread may call this while the loop sleeps. */
     boolean hasWork() {
         return !noted.isEmpty()
                 || lacksNotes.get()
@@ -120,7 +120,7 @@ final class HoldTracker {
         }
     }
 
-    /** Adds the applications whose holds have changed at this node. */
+    /** Updates this node's report, and adds the applications whose held instances have changed to {@code changed}. */
     private void updateOwnReport(Set<StoredName> changed) {
         HeldKeys before = here;
         here = expiry.heldHere();
@@ -143,7 +143,9 @@ final class HoldTracker {
                         .allMatch(here::contains);
     }
 
-    /** Adds the applications for which a report has changed. */
+    /**
+     * Updates the reports of the nodes, and adds the applications in which they differ from before to {@code changed}.
+     */
     private void updateReports(Set<StoredName> changed) {
         Map<NodeId, HeldReport> before = byHome;
         byHome = reports.update(this::isInUse);
@@ -175,7 +177,10 @@ final class HoldTracker {
                 .isPresent();
     }
 
-    /** Adds the instances that are listed only because their home is silent, and notes when the next one will be. */
+    /**
+     * Returns the reported ids, plus those of the instances that are held because the node with their lease is silent.
+     * Also records when the next instance will reach that state.
+     */
     private Set<String> withSilentHomes(Set<String> reported, List<LiveInstance> instances, long nanos) {
         Set<String> all = new HashSet<>(reported);
         for (LiveInstance instance : instances) {

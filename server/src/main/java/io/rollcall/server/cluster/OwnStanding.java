@@ -31,12 +31,18 @@ public final class OwnStanding {
         this.whenChanged = whenChanged;
     }
 
-    /** What the node tells its watchers. */
+    /**
+     * The best of the recent results. The node sends it to its watchers, so that a brief fault does not make them
+     * leave.
+     */
     public Standing announced() {
         return Collections.min(results);
     }
 
-    /** What the node tells a client that looks for a better node. */
+    /**
+     * The worst of the recent results. It applies to clients that look for a better node, so that they move here only
+     * if this node is stable.
+     */
     public Standing offered() {
         return Collections.max(results);
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
  * Nodes of the last release use the same texts, so a name and its codecs must stay compatible.
  */
 public record PeerQuestion<Q, A>(String name, TextCodec<Q> parameters, TextCodec<A> answer) {
-    /** The name of the one question whose whole text is a JSON object. */
+    /** A special name for the one question that is sent as a bare JSON object. Its opening brace serves as its name. */
     public static final String JSON_OBJECT = "{";
 
     /** The parameters of a question whose text is only its name. */

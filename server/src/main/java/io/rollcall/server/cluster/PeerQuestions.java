@@ -47,7 +47,7 @@ public final class PeerQuestions {
         }
     }
 
-    /** Returns the answer to the text of a peer. */
+    /** Passes a peer's question to its handler, and returns the answer; an empty text if the question is unknown. */
     public String dispatch(String text) {
         return handlers.getOrDefault(PeerQuestion.nameIn(text), unknown -> "").apply(text);
     }

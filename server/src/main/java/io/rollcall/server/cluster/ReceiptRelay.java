@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * Takes the receipts that watchers return. A balancer may send a receipt to any node, so unknown receipts go to all
- * peers, in batches. A lost receipt only delays a drain, because its node asks the watcher again. Thread-safe.
+ * peers, in batches. A lost receipt only delays a drain, because the node that issued the receipt asks the watcher
+ * again. Thread-safe.
  */
 public final class ReceiptRelay {
 
@@ -55,7 +56,9 @@ public final class ReceiptRelay {
         });
     }
 
-    /** Returns false if too many receipts wait for the peers. */
+    /**
+     * Accepts a receipt of this node, or queues any other receipt for the peers. Returns false if that queue is full.
+     */
     public boolean take(UUID receipt) {
         return receipts.take(receipt) || enqueue(receipt);
     }

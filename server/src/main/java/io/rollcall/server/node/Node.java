@@ -198,7 +198,7 @@ public final class Node implements NodeContext, AutoCloseable {
             throw failed;
         }
         tls.watch(environment.loop("certificates"));
-        // This check may wait for DNS.
+        // The check of the certificates has its own loop, because it may wait for DNS.
         certificates.start(environment.loop("certificate-warnings"));
         readiness.started();
     }

@@ -13,7 +13,7 @@ import org.slf4j.event.Level;
 final class NodeClock {
     private static final Logger log = LoggerFactory.getLogger(Node.class);
 
-    /** A lease ends at most slightly more than this after it expires. */
+    /** The interval between ticks. It is roughly the longest delay between a lease's expiry and its removal. */
     private static final long TICK_MILLIS = 200;
 
     private static final int TICKS_A_SECOND = 5;
@@ -61,7 +61,8 @@ final class NodeClock {
                 checks.run();
             }
 
-            // A slow process skips no tick: each long sleep could count as a pause, and then no lease would end.
+            // Skip ticks only while the process runs at normal speed. In a slow process, each long sleep could be
+            // mistaken for a pause of the process, and then no lease would ever end.
             if (stoodStill.isZero() && Duration.ofNanos(loop.nanos() - begin).toMillis() < TICK_MILLIS) {
                 untilNext = Math.min(
                         Math.max(1, expiry.untilDue().toMillis() / TICK_MILLIS),

@@ -63,7 +63,10 @@ public interface Environment extends AutoCloseable {
     /** Creates a pool for I/O that ends with the node. Its queue has no limit. */
     ExecutorService threads(String name, int count);
 
-    /** Creates a pool with a thread for each task, so the caller limits the tasks. The node's end interrupts them. */
+    /**
+     * Creates a pool that gives each task its own thread, so the caller must limit the number of tasks. The tasks are
+     * interrupted when the node stops.
+     */
     ExecutorService threadPerTask(String name);
 
     /** The addresses of the servers that this node calls. */

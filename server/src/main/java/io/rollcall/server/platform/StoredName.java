@@ -4,8 +4,9 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 
 /**
- * The name of an application with its {@link Namespace}, such as {@code DEV/ORDERS}. In {@code public}, it has the same
- * text as the name that callers see, so only this type prevents a mix-up.
+ * The name of an application with its {@link Namespace}, such as {@code DEV/ORDERS}. In the namespace {@code public},
+ * the stored name equals the name that callers see. Confusing the two would go unnoticed there, so the stored name has
+ * its own type.
  */
 public record StoredName(String text) {
     /** Takes a name without a namespace, in any letter case. */

@@ -63,7 +63,8 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
                     set.status() == InstanceStatus.UP ? replica.entryKeys().noted(set.key()) : null;
             InstanceStatus shown = StatusRules.shown(EncodedInstance.of(state.stated()), status.override(), health);
             return status.overriddenAsAtEureka(set.status(), shown)
-                    // A drain must outlast the next registration, which can report UP.
+                    // Store OUT_OF_SERVICE as an override, so that the drain survives the next registration, which may
+                    // report UP.
                     .or(() -> Optional.of(shown)
                             .filter(InstanceStatus.OUT_OF_SERVICE::equals)
                             .map(status::overridden))
@@ -109,7 +110,10 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
         return ConsistencyRules.persistent(instance, registrar == null ? null : registrar.getHostAddress());
     }
 
-    /** A caller who changes the check chooses its target, so {@code health.allow} must judge that caller's address. */
+    /**
+     * Records the caller as the registrar if it has changed the health check. That caller chooses what the check
+     * connects to, so {@code health.allow} must be applied to its address.
+     */
     private static InstanceState withRegistrarOfCheck(InstanceState before, InstanceState after, Caller caller) {
         return check(before).equals(check(after)) ? after : after.with(registeredBy(caller, after.registered()));
     }
@@ -129,7 +133,8 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
         state.values().forEach(value -> unregistered.remove(value.name()));
         Instance registered = Marks.without(state.registered(), unregistered);
         Map<String, String> surplus = edit.surplus(state.values());
-        // An operator who repeats the registered weight becomes its author.
+        // Drop the values of other authors that this edit sets again. An operator thus becomes the author of a weight
+        // even if it equals the registered weight.
         List<OperatorValue> kept = state.values().stream()
                 .filter(value -> value.author().equals(author) || !edit.set().containsKey(value.name()))
                 .toList();

@@ -71,7 +71,7 @@ public final class Permissions {
     }
 
     /**
-     * Null if the caller may make a change.
+     * Returns the reason why the caller may not make a change, or null if the change is allowed.
      *
      * @param stored finds the present instance of a key
      */

@@ -219,7 +219,10 @@ public final class Registry {
         return entry != null ? entry : replica.own(key);
     }
 
-    /** The operator's values of an instance, sorted by name. Those of a persistent entry name no login. */
+    /**
+     * The operator's values of an instance, sorted by name. The values of a persistent entry do not record which login
+     * set them.
+     */
     public List<OperatorValue> values(InstanceKey key) {
         PersistentEntry entry = entries.entry(key);
         return entry == null ? replica.values(key) : EntryValues.of(entry);
@@ -269,7 +272,7 @@ public final class Registry {
         return replica.expiry().protection();
     }
 
-    /** Whether {@link #protection()} has an instance. */
+    /** Whether the instance stays listed although its lease has expired, as in {@link #protection()}. */
     public boolean isHeld(InstanceKey key) {
         return replica.expiry().isHeld(key);
     }

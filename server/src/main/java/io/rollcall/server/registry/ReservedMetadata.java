@@ -95,7 +95,7 @@ public enum ReservedMetadata {
     /**
      * Turns the pair {@code rollcall.weight} into an operator's weight, which a Eureka server may not set.
      *
-     * @throws InvalidInstanceException if the change is meant to write another mark
+     * @throws InvalidInstanceException if the change tries to write other reserved metadata
      */
     static Change admit(Change change, Caller caller) {
         if (!(change instanceof Change.PutMetadata put)) {

@@ -20,7 +20,10 @@ public final class ValueRules {
 
     private ValueRules() {}
 
-    /** An edit that sets and removes metadata. A Nacos update lingers, and may name the settings of a health check. */
+    /**
+     * Creates an edit that sets and removes metadata. The values of a Nacos update outlast their instance by a minute,
+     * and may include the settings of a health check.
+     */
     public static ValueEdit metadata(Map<String, String> set, Set<String> removed, boolean isOfNacos) {
         Stream.concat(set.keySet().stream(), removed.stream())
                 .filter(name -> !(isOfNacos && CheckSpec.isSetting(name)))
@@ -65,7 +68,8 @@ public final class ValueRules {
     }
 
     /**
-     * Translates the metadata {@code rollcall.weight}. An empty text removes the weight. Empty if the text is invalid.
+     * Converts the metadata {@code rollcall.weight} to an edit. An empty text or {@code none} removes the weight.
+     * Returns no edit if the text is invalid.
      */
     static Optional<ValueEdit> ofWeight(String text) {
         try {

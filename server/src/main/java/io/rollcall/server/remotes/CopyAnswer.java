@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** The answer to a {@link CopyQuestion}. */
 sealed interface CopyAnswer permits CopyAnswer.State, CopyPage {
-    /** Whether the remote answers the peer itself. */
+    /** The state of the peer's own connection to the remote. */
     enum Link {
         /** The first request has not ended. */
         NEW,
@@ -19,7 +19,7 @@ sealed interface CopyAnswer permits CopyAnswer.State, CopyPage {
     record State(Duration age, Link link) implements CopyAnswer {
         private static final Pattern FORM = Pattern.compile("(\\d{1,12}) (current|stale|new)");
 
-        /** Rounds the age up, so that a copy never gets younger. */
+        /** Encodes the state. The age is rounded up, so that passing a copy between nodes never makes it seem newer. */
         @Override
         public String text() {
             return (age.toMillis() + 1) + " " + link.name().toLowerCase(Locale.ROOT);

@@ -57,7 +57,7 @@ final class NacosTransport implements RegistryTransport {
     private final List<Future<?>> open = new ArrayList<>();
     private long startNanos;
 
-    /** Of the current reading. The threads of its requests add to it. */
+    /** The number of bytes that the current reading has received. The threads of its requests add to it. */
     private AtomicLong bytesRead = new AtomicLong();
 
     NacosTransport(

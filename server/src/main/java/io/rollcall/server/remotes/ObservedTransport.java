@@ -77,7 +77,10 @@ final class ObservedTransport implements RegistryTransport {
         return tracked(transport.watch(server, since, observed(server, signals)));
     }
 
-    /** A failed attempt is no failure of the remote, because the present watch goes on. */
+    /**
+     * A failed attempt to find a better server is not reported as a failure of the remote, because the current watch
+     * continues.
+     */
     @Override
     public Stream watchIfBetter(
             ServerAddress server, Standing than, @Nullable Interest interest, Consumer<WatchSignal> signals) {

@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the copy of a remote from the peer with the newest one, while this node cannot read the remote. All nodes then
- * choose alike, also one with a broken link or a new disk. Confined to the remote's loop, except for
- * {@link #answer}.
+ * While this node cannot read a remote, fetches the remote's instances from the peer that has the newest copy. All
+ * nodes then make the same failover choices, even a node with a broken link or an empty disk. Confined to the remote's
+ * loop, except for {@link #answer}.
  */
 final class PeerCopies {
     private final NodeContext node;
@@ -30,7 +30,7 @@ final class PeerCopies {
     /** The peers that the remote answers, and when each said so last. */
     private final Map<String, Long> readers = new HashMap<>();
 
-    /** The state that peers get. */
+    /** The state of this node's connection to the remote, as it is reported to peers. */
     private volatile CopyAnswer.Link standing = CopyAnswer.Link.NEW;
 
     private long retryNanos;
@@ -148,7 +148,7 @@ final class PeerCopies {
         hasAsked = true;
     }
 
-    /** Returns empty for another remote, and while this node has no copy. */
+    /** Answers a peer. Returns empty if the question is about another remote, or if this node has no copy yet. */
     Optional<CopyAnswer> answer(CopyQuestion asked) {
         Optional<Duration> age = copy.age();
         if (age.isEmpty() || !asked.remote().equals(namespace.name().name())) {

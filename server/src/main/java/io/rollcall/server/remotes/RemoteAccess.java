@@ -135,7 +135,10 @@ record RemoteAccess(
             return failure.why() + (failure.cause() == HttpFailure.Cause.TOO_LARGE ? MORE_HEAP : "");
         }
 
-        /** The status 403 alone would hide that the URL has the wrong scheme. */
+        /**
+         * If the remote requires TLS, reports that the URL needs https. A bare status 403 would not tell the operator
+         * that.
+         */
         @Override
         public RegistryReply refused(int status, byte[] body) {
             return ReceivedProblem.codeOf(body) == ProblemCode.TLS_REQUIRED

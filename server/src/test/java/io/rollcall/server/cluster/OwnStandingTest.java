@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the nodes of a cluster say of themselves during faults. */
+/** Tests how up to date the nodes of a cluster claim to be during faults. */
 class OwnStandingTest {
     private final Path folder;
 
@@ -22,7 +22,7 @@ class OwnStandingTest {
         this.folder = folder;
     }
 
-    /** Returns each node that is behind at any of the next seconds. */
+    /** Lets the given seconds pass, and returns the nodes that reported an outdated list at any time during them. */
     private static Set<String> behindWithin(int seconds, VirtualCluster cluster) {
         Set<String> behind = new TreeSet<>();
         for (int i = 0; i < seconds; i++) {

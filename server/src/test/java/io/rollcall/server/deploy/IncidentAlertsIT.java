@@ -23,9 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Plays five incidents with three nodes and a real Prometheus, and checks all alerts that fire during each.
  *
- * <p>A minute of the rules takes 5 s, and a lease 8 s in place of 90 s. The nodes keep their own times. So the flapping
- * comes last, because its verdict lasts for minutes. {@code DeployedQueriesTest} checks the rules with their real
- * times.
+ * <p>The test shortens each minute in the alert rules to 5 s, and a lease from 90 s to 8 s. The nodes' other timers are
+ * not shortened. The flapping incident therefore comes last, because its verdict lasts for minutes.
+ * {@code DeployedQueriesTest} checks the rules with their real times.
  */
 @Tag("system")
 class IncidentAlertsIT {
@@ -34,7 +34,10 @@ class IncidentAlertsIT {
     private static final Duration LEASE = Duration.ofSeconds(8);
     private static final Pattern MINUTES = Pattern.compile("\\b(\\d+)m\\b");
 
-    /** The job and the label namespace are those of the chart. The label application collides with ours. */
+    /**
+     * The job name and the label "namespace" are as in the Helm chart. The target's label "application" collides with
+     * Rollcall's label of that name.
+     */
     private static final String CONFIG =
             """
             global: { scrape_interval: 2s, evaluation_interval: 1s }
@@ -110,7 +113,10 @@ class IncidentAlertsIT {
             payment.forEach(client -> client.report("UP"));
         }
 
-        /** One application has no other instance, one has a fallback, and SHOP also runs elsewhere. */
+        /**
+         * Loses a host with three applications: MAIL has no other instance, SEARCH has a fallback, and SHOP also runs
+         * elsewhere.
+         */
         void lostHost() {
             String host = "10.0.2.3";
             workload.start("public", "MAIL", host);
@@ -161,7 +167,7 @@ class IncidentAlertsIT {
 
             incident.run();
 
-            // By then, the leases have ended, and each rule has seen its condition.
+            // After this time, the leases have ended, and each rule has seen its condition.
             Eventually.pass(LEASE.plus(MINUTE));
             Eventually.asserted(
                     () -> assertThat(alerts("ALERTS{alertstate='firing'}")).containsAll(List.of(expected)));

@@ -25,7 +25,10 @@ public interface ClusterNetwork extends AutoCloseable {
     /** Ends the connections between two nodes, and refuses new ones. */
     void cut(String one, String other);
 
-    /** Lets peers see the refusals of a node that has ended for good. A proxy would go on accepting connections. */
+    /**
+     * Makes connections to a permanently stopped node fail as refused. Otherwise the proxy in front of it would keep
+     * accepting them.
+     */
     default void passRefusalsOf(String node) {}
 
     /** Ends all connections between nodes once, with a reset. */

@@ -34,7 +34,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import reactor.core.publisher.Mono;
 
-/** Which services an application follows before its first call. */
+/** Tests which services an application follows before its first call. */
 @WithRollcall
 @Tag("system")
 class DeclaredServicesIT {

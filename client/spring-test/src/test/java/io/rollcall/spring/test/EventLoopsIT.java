@@ -16,7 +16,8 @@ import reactor.core.scheduler.Schedulers;
 import reactor.netty.resources.LoopResources;
 
 /**
- * Which real threads skip the wait of a first look-up. Spring Boot 3 has Netty 4.1, and Spring Boot 4 has Netty 4.2.
+ * Tests which real threads skip the wait of a first look-up. Spring Boot 3 has Netty 4.1, and Spring Boot 4 has Netty
+ * 4.2.
  */
 @Tag("system")
 class EventLoopsIT {

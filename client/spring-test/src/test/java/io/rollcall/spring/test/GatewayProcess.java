@@ -27,7 +27,7 @@ final class GatewayProcess {
 
     @EnableAutoConfiguration
     static class Routing {
-        /** The event's package depends on the version of Spring Boot. */
+        /** The event is matched by its simple name, because its package depends on the version of Spring Boot. */
         @Bean
         ApplicationListener<ApplicationEvent> report(RegistryClient client) {
             return event -> {

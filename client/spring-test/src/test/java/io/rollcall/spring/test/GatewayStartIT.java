@@ -27,7 +27,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The start of a real gateway that follows on demand. Three proxies in front of one registry play its nodes. */
+/**
+ * Tests the start of a real gateway that loads services on demand. Three proxies in front of one registry act as three
+ * registry nodes.
+ */
 @WithRollcall
 @Tag("system")
 class GatewayStartIT {
@@ -77,7 +80,7 @@ class GatewayStartIT {
         }
     }
 
-    /** Spring Boot 3.3 has one lock for the creation of all beans. */
+    /** Guards against a deadlock: Spring Boot 3.3 uses a single lock for the creation of all beans. */
     @ParameterizedTest
     @ValueSource(strings = {"on-demand=true", "applications=users"})
     void a_gateway_with_a_feign_client_and_the_locator_starts(String following, TestRegistry registry) {
@@ -117,7 +120,10 @@ class GatewayStartIT {
         }
     }
 
-    /** Returns each call's status or failure. New names come faster than a watch opens. */
+    /**
+     * Calls each service, and returns each call's status or failure. The calls ask for new names faster than the client
+     * can open a watch.
+     */
     private static List<String> callEachService(int port) {
         HttpClient http =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

@@ -30,7 +30,10 @@ final class FeignClients implements Declarations {
         return services;
     }
 
-    /** A controller may implement the interface of a client, but does not call that service. */
+    /**
+     * Only an interface or a proxy can be a Feign client. A controller may implement a client's interface, but does not
+     * call that service.
+     */
     private boolean mayBeClient(String bean) {
         Class<?> type = beans.getType(bean, false);
         return type != null && (type.isInterface() || Proxy.isProxyClass(type));

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A copy of the registry in a file, for a start while no server answers. It has a header line (format, time of
- * creation, length and checksum) and then the gzipped JSON of a full list. Its first field has the {@link SavedNames},
- * which earlier releases skip.
+ * creation, length and checksum) and then the gzipped JSON of a full list. The first field of the JSON has the
+ * {@link SavedNames}, which earlier releases skip.
  *
  * <p>Performs blocking I/O, and only one thread may use it at a time. Two processes must not share a file. If they do,
  * the checksum reveals a mixed file.

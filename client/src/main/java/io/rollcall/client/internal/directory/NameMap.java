@@ -22,7 +22,7 @@ public final class NameMap<V> {
 
     private final Comparator<String> order;
 
-    /** In order. None is empty. */
+    /** The pages, sorted by name. No page is empty. */
     private final List<Page<V>> pages;
 
     /** Computed on first use. */
@@ -39,7 +39,7 @@ public final class NameMap<V> {
         this.pages = pages;
     }
 
-    /** Allocates nothing. */
+    /** Returns the value of a name, or {@code absent}, without allocating memory. */
     V getOrDefault(String name, V absent) {
         return pages.isEmpty() ? absent : pages.get(place(name)).entries.getOrDefault(name, absent);
     }
@@ -61,7 +61,8 @@ public final class NameMap<V> {
 
     /** Returns a copy with the changes applied. A name is removed if its new value matches {@code isEmpty}. */
     NameMap<V> with(Map<String, V> changed, Predicate<V> isEmpty) {
-        // From the last page to the first, so that a split does not move the pages that are still to change.
+        // Process the pages from last to first, so that splitting a page does not shift the indexes of the remaining
+        // ones.
         Map<Integer, SortedMap<String, V>> copies = new TreeMap<>(Comparator.reverseOrder());
         changed.forEach((name, value) -> copies.computeIfAbsent(
                         place(name),
@@ -105,7 +106,7 @@ public final class NameMap<V> {
         }
     }
 
-    /** Unmodifiable, in natural order. */
+    /** Returns all names as an unmodifiable set, in natural order. */
     public NavigableSet<String> names() {
         NavigableSet<String> known = names;
         if (known == null) {

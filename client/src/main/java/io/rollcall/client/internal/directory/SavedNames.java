@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The names that a client has looked up on demand, as the snapshot file keeps them.
  *
- * @param lastUse when a run that looked up the name last wrote the file, in milliseconds since the epoch
+ * @param lastUse for each name, the last time that the file was written by a process that had looked it up, in
+ *     milliseconds since the epoch
  */
 public record SavedNames(Map<String, Long> lastUse) {
 
@@ -30,7 +31,10 @@ public record SavedNames(Map<String, Long> lastUse) {
         lastUse = Map.copyOf(lastUse);
     }
 
-    /** Adds the names of this run, and drops those that no run has used lately. */
+    /**
+     * Returns a copy that marks the looked-up names as used now, and omits the names that have been unused for too
+     * long.
+     */
     public SavedNames after(Set<String> lookedUp, long nowMillis) {
         Map<String, Long> next = new HashMap<>(lastUse);
         next.values().removeIf(used -> nowMillis - used > KEPT.toMillis());

@@ -9,7 +9,7 @@ import io.rollcall.client.RegistryReply;
 public interface FailureListener {
     FailureListener NONE = new FailureListener() {};
 
-    /** Returns the reason for the reply or signal. */
+    /** Returns the text that describes the failure in the reply to a request, or in the signal of a watch. */
     default String failed(HttpFailure failure) {
         return failure.why();
     }

@@ -42,7 +42,9 @@ public record HttpFailure(Cause cause, TlsFailure.@Nullable Cause tls, String wh
         this(cause, null, why);
     }
 
-    /** Searches the whole chain of causes, because parsers, futures and TLS wrap a failure. */
+    /**
+     * Classifies a failure. It searches the whole chain of causes, because parsers, futures and TLS wrap exceptions.
+     */
     public static HttpFailure of(Throwable failure) {
         SSLException tls = TlsFailure.find(failure);
         if (tls != null && !isLostConnection(tls)) {

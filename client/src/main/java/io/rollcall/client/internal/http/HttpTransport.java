@@ -45,7 +45,7 @@ public final class HttpTransport implements RegistryTransport {
     /** Names the application of a reader, URL-encoded in UTF-8. */
     public static final String APPLICATION_HEADER = "Rollcall-Application";
 
-    /** Says whether a watcher returns the receipts of drains. */
+    /** The header by which a watcher says whether it confirms drains, by sending their receipts back to the server. */
     public static final String CONFIRMS_HEADER = "Rollcall-Confirms";
 
     /** Largest accepted answer to a write. */
@@ -289,7 +289,8 @@ public final class HttpTransport implements RegistryTransport {
     }
 
     /**
-     * Reads a problem document, or the plain text with which an older node refuses a list and Eureka a registration.
+     * Returns the server's explanation of an error. The body is usually a problem document. It is plain text if an
+     * older node refuses a list, or a Eureka server refuses a registration.
      */
     private static String explanation(WholeAnswer response) {
         if (response.status() < 400) {

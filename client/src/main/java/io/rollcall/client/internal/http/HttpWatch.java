@@ -53,7 +53,7 @@ public final class HttpWatch implements RegistryTransport.Stream {
 
     private boolean emitted;
 
-    /** Creates a watch. {@code receipts} returns the receipt of a drain to the server. */
+    /** Creates a watch. It calls {@code receipts} to send the receipt of a drain back to the server. */
     public HttpWatch(
             Loop loop,
             long maxSnapshotBytes,
@@ -155,7 +155,7 @@ public final class HttpWatch implements RegistryTransport.Stream {
         }
     }
 
-    /** Signals the events that the next piece of the body completes. */
+    /** Decodes the next piece of the body, and emits a signal for each event that is now complete. */
     public void decode(ByteBuffer piece) {
         emitted = false;
         try {

@@ -47,7 +47,7 @@ final class ReceiptSender {
         return !refusing.contains(server);
     }
 
-    /** Ends the watch if the server refuses its receipt. */
+    /** Sends a receipt to the server. If the server refuses it for a lasting reason, the watch is ended. */
     void send(ServerAddress server, String receipt, HttpWatch watch) {
         if (!room.tryAcquire()) {
             return;

@@ -160,7 +160,10 @@ final class RollcallJson {
         return Excerpt.of(Json.readObject(json, parser -> textField(parser, "why")), 200);
     }
 
-    /** Reads a {@code standing} event. An unknown standing of a newer server is no reason to move. */
+    /**
+     * Reads a {@code standing} event. An unknown value from a newer server counts as up to date, so that the client
+     * does not leave that server.
+     */
     static Standing readStanding(byte[] json) {
         return Standing.named(Json.readObject(json, parser -> textField(parser, "standing")))
                 .orElse(Standing.CURRENT);

@@ -7,7 +7,9 @@ import java.io.InputStream;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The body of one answer, by the rules of RFC 9112, section 6.3. A body that is cut off throws. For one thread. */
+/**
+ * The body of one answer, by the rules of RFC 9112, section 6.3. A read throws if the body is cut off. Not thread-safe.
+ */
 final class AnswerBody extends InputStream {
     private static final Pattern LENGTH = Pattern.compile("[0-9]{1,18}");
     private static final Pattern CHUNK = Pattern.compile("([0-9A-Fa-f]{1,16})[ \t]*(;.*)?");
@@ -23,7 +25,7 @@ final class AnswerBody extends InputStream {
     private final InputStream in;
     private State state = State.LAST_BYTES;
 
-    /** Bytes of the body, or of its current chunk. */
+    /** The number of unread bytes in the body, or in its current chunk. */
     private long remaining;
 
     AnswerBody(AnswerHead head, InputStream in) throws IOException {

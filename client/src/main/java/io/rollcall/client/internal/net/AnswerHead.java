@@ -85,7 +85,7 @@ public record AnswerHead(int status, boolean isHttp11, Map<String, String> heade
         return Collections.unmodifiableMap(fields);
     }
 
-    /** Reads a line without its end. The caller limits the input. */
+    /** Reads a line, and returns it without the line break. The caller must limit the size of the input. */
     static String line(InputStream in) throws IOException {
         StringBuilder line = new StringBuilder();
         for (int next = in.read(); next != '\n'; next = in.read()) {

@@ -25,7 +25,8 @@ public final class BlockingHttp implements AutoCloseable {
      *
      * @param connectTimeout for a connection, and for each step of its TLS handshake
      * @param requestTimeout the caller's usual time limit
-     * @param tls asked before each https request, which uses only a connection of that context; empty for the JVM's
+     * @param tls supplies the TLS context before each https request, or empty for the JVM's default. A request reuses
+     *     only connections that were opened with the same context
      * @param proxies null to use no proxy
      */
     public record Options(
@@ -61,7 +62,10 @@ public final class BlockingHttp implements AutoCloseable {
         this.idle = new IdleConnections(loop);
     }
 
-    /** Looks up the hosts of these servers, or of their proxy, now and then regularly. So a failover needs no DNS. */
+    /**
+     * Resolves the host names of these servers, or of their proxy, immediately and at regular intervals. The client can
+     * then switch to another server even while DNS is down.
+     */
     public void keepResolved(List<URI> servers) {
         Runnable lookUp = () -> servers.forEach(
                 server -> hosts.prepare(ServerRoute.of(server, options.proxies).firstHost()));

@@ -14,14 +14,19 @@ import org.jspecify.annotations.Nullable;
 
 /** A pool of idle keep-alive connections. Thread-safe. */
 final class IdleConnections {
-    /** Longer than the 30 s between two renewals, and shorter than the 60 s after which many balancers close. */
+    /**
+     * How long an unused connection is kept. This is longer than the 30 s between two renewals, and shorter than the 60
+     * s after which many load balancers close idle connections.
+     */
     static final Duration KEEP = Duration.ofSeconds(50);
 
     private record Idle(ServerConnection connection, long sinceNanos) {}
 
     private final Loop loop;
 
-    /** The most recently used one is the first, so that the connections of a past burst expire. */
+    /**
+     * The most recently used connection comes first and is reused first, so surplus connections expire after a burst.
+     */
     private final Deque<Idle> idle = new ArrayDeque<>();
 
     private Loop.@Nullable Timer expiry;
@@ -42,7 +47,10 @@ final class IdleConnections {
         }
     }
 
-    /** Removes and returns a usable connection of this context to one of the addresses; null if there is none. */
+    /**
+     * Removes and returns a usable connection that has this route and TLS context, and leads to one of the addresses.
+     * Returns null if there is none.
+     */
     synchronized @Nullable ServerConnection take(
             ServerRoute route, Optional<SSLContext> tls, List<InetAddress> addresses) {
         for (Iterator<Idle> all = idle.iterator(); all.hasNext(); ) {

@@ -39,7 +39,7 @@ public final class KnownHosts {
     /** A look-up that takes longer counts as failed. */
     private static final Duration HANGING = Duration.ofSeconds(5);
 
-    /** A host without a look-up in this time is no longer reported. */
+    /** A host that has not been looked up for this long is left out of {@link #failures}. */
     private static final Duration UNUSED = Duration.ofMinutes(2);
 
     /** The addresses of a host share the timeout of a connection, but each gets at least this time. */
@@ -91,7 +91,7 @@ public final class KnownHosts {
      * Returns at least one address. The one that accepted the last connection is the first.
      *
      * @param host a name or an IP address
-     * @param wait for the first answer about this host; its look-up goes on afterwards
+     * @param wait how long to wait if the host has never been resolved; the look-up continues after that time
      * @throws UnknownHostException if DNS has never answered for this host
      */
     public List<InetAddress> addresses(String host, Duration wait) throws IOException {
@@ -106,7 +106,7 @@ public final class KnownHosts {
     /**
      * Connects to the first of the host's {@link #addresses} that accepts. An interrupt closes the channel.
      *
-     * @param timeout for the first look-up, and again for the connection
+     * @param timeout applies once to the host's first DNS look-up, and once more to connecting
      * @throws IOException the failure of the first address; a {@link java.net.ConnectException} if that refused
      */
     public SocketChannel connect(String host, int port, Duration timeout) throws IOException {
@@ -211,7 +211,10 @@ public final class KnownHosts {
             }
         }
 
-        /** Loads the logger late, because a command that logs nothing starts faster without it. */
+        /**
+         * Resolves the host. The logger is loaded only when needed, because a command that logs nothing then starts
+         * faster.
+         */
         private void lookUp(Attempt attempt) {
             boolean wasKnown = !addresses.isEmpty();
             boolean hadFailed = hasFailed;

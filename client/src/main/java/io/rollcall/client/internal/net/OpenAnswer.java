@@ -3,7 +3,7 @@ package io.rollcall.client.internal.net;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** An HTTP answer whose body is still to be read. It occupies its connection until it is closed. For one thread. */
+/** An HTTP answer whose body is still to be read. It occupies its connection until it is closed. Not thread-safe. */
 public final class OpenAnswer implements AutoCloseable {
     private final AnswerHead head;
     private final AnswerBody body;
@@ -22,7 +22,7 @@ public final class OpenAnswer implements AutoCloseable {
         return head;
     }
 
-    /** Has no limit in bytes. */
+    /** Returns the body as a stream, without a limit on its size. */
     public InputStream body() {
         return body;
     }

@@ -26,7 +26,10 @@ import javax.net.ssl.SSLSocketFactory;
 
 /** One connection for HTTP/1.1. One thread uses it at a time, and an interrupt of that thread closes it. */
 final class ServerConnection {
-    /** The JDK keeps a buffer outside the heap for each thread, as large as its largest write. */
+    /**
+     * Writes are split into pieces of this size, because the JDK keeps an off-heap buffer for each thread that is as
+     * large as the thread's largest write.
+     */
     private static final int MAX_WRITE_BYTES = 16 << 10;
 
     private final ServerRoute route;
@@ -133,7 +136,8 @@ final class ServerConnection {
         try {
             write(request);
         } catch (IOException closed) {
-            // A server may refuse a large body and close the connection. The read finds its answer, or fails too.
+            // A server may refuse a large body and close the connection. The read below then either finds the server's
+            // answer or fails too.
         }
         if (!answerBegins()) {
             throw new UnansweredException();

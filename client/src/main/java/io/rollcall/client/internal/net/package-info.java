@@ -1,5 +1,6 @@
 /**
- * Connections that need no DNS once they have worked, and HTTP/1.1 over them. The server uses them too. No public API.
+ * An HTTP/1.1 client, and connections that use the last known addresses of a host while DNS fails. The server uses this
+ * package too. It is not a public API.
  */
 @NullMarked
 package io.rollcall.client.internal.net;

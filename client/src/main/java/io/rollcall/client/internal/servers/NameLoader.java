@@ -17,8 +17,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the names that look-ups wait for, if no watch brings them in time. Each server gets a <i>turn</i>, an equal
- * share of the wait. Then the next server is asked too, and the first answer counts. Confined to the loop.
+ * Fetches the names that look-ups are waiting for, if no watch delivers them in time. The waiting time is divided
+ * equally among the servers, and each server's share is its <i>turn</i>. When a turn ends without an answer, the next
+ * server is asked as well, and the first answer is used. Confined to the loop.
  */
 public final class NameLoader {
 
@@ -27,9 +28,9 @@ public final class NameLoader {
     /** A second read is useful if the URL leads to a load balancer, which may pick another node. */
     private static final int MOST_READS_PER_SERVER = 2;
 
-    /** The owner of the names. */
+    /** Tells the loader which names are missing, and receives the replies. */
     public interface Names {
-        /** Null if no look-up waits. */
+        /** Returns the names that look-ups are waiting for, or null if there are none. */
         @Nullable
         Interest missing();
 
@@ -73,12 +74,15 @@ public final class NameLoader {
         this.turn = new Alarm(loop, this::askNext);
     }
 
-    /** A request for a watch counts as the turn of its server. */
+    /** Records that the server was asked just now. A request for a watch also counts as the server's turn. */
     public void asked(ServerAddress server) {
         askedAt.put(server, loop.nanos());
     }
 
-    /** The server may still answer a poll. It can be asked at once, but after the servers that have had no turn. */
+    /**
+     * Records that a server has refused a watch. It may still answer a poll, so it can be asked again without delay,
+     * but only after the servers that have not been asked yet.
+     */
     public void refusedWatch(ServerAddress server) {
         askedAt.put(server, loop.nanos() - turnNanos());
     }
@@ -97,7 +101,7 @@ public final class NameLoader {
     }
 
     /**
-     * Asks servers until no look-up waits. A running turn keeps its end.
+     * Asks servers until no look-up waits. A turn that is already running is not extended.
      *
      * @param opening the server at which a watch is opening, whose turn comes first; null if there is none
      */

@@ -24,7 +24,10 @@ public final class ServerList {
     private final Map<ServerAddress, Quarantine> quarantines = new HashMap<>();
     private volatile List<ServerAddress> preferred;
 
-    /** The order since the client has left a server that was behind; null for the usual order. */
+    /**
+     * The order of the servers after the client has left one whose list was outdated; null while the usual order
+     * applies.
+     */
     private @Nullable List<ServerAddress> detour;
 
     /** {@code untilNanos} is a time of the loop's clock. */
@@ -48,7 +51,10 @@ public final class ServerList {
         detour = null;
     }
 
-    /** Sends all requests to the server that the watch has moved to, and last to the one that it has left. */
+    /**
+     * Reorders the servers after the watch has moved: requests try the new server first and the old server last. If the
+     * new server is the most preferred one, the usual order applies again.
+     */
     public void moved(ServerAddress from, ServerAddress to) {
         quarantines.remove(to);
         detour = to.equals(preferred.get(0))

@@ -17,9 +17,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for a server with a better {@link Standing}, while the client keeps its watch. Each attempt is a watch that
- * only a better server accepts. The client goes on with that very stream, so the search also works through a balancer.
- * Confined to the loop.
+ * Looks for a server whose list is more up to date (see {@link Standing}), while the client keeps its current watch.
+ * Each attempt requests a watch that only such a server accepts. The client then keeps the accepted stream instead of
+ * reconnecting, so the search also works through a load balancer. Confined to the loop.
  */
 public final class ServerSearch {
 

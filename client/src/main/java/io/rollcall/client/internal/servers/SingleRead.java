@@ -17,8 +17,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads some names once from one server. It prefers the snapshot of a stream, because after a poll the node would make
- * drains wait for this client's next poll. Confined to the loop.
+ * Reads some names once from one server. It prefers to open a stream and take its snapshot. A poll would make the node
+ * count this client as a poller, and drains would then wait for its next poll. Confined to the loop.
  */
 final class SingleRead {
 
@@ -49,7 +49,7 @@ final class SingleRead {
         transport.exchange(server, request, loop.callback(answer -> whenAnswered.accept(this, answer)));
     }
 
-    /** Polls if the server refuses the stream. */
+    /** Requests the names as a stream. If the server refuses the stream, this read falls back to a poll. */
     void openStream(Duration snapshotLimit) {
         stream = new OpenWatch(server, loop, snapshotLimit, (from, signal) -> handle(signal));
         stream.connect(transport, request.interest(), null);
@@ -79,7 +79,7 @@ final class SingleRead {
         whenAnswered.accept(this, new Answer(reply, ""));
     }
 
-    /** The answer to a poll may still arrive. */
+    /** Closes the stream, if there is one. A poll is not cancelled, so its answer may still arrive. */
     void close() {
         if (stream != null) {
             stream.close();

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a server sees of the token and the certificate of a client. */
+/** Tests what a server sees of the token and the certificate of a client. */
 class ClientAccessTest {
     private final MountedSecret secret;
     private final TestAuthority authority;

@@ -33,7 +33,10 @@ public final class MemberLink implements Closeable {
     private final Consumer<byte[]> notices;
     private final Supplier<byte[]> payload;
 
-    /** Not resolved: each attempt asks {@link #hosts}, because a member may have moved. */
+    /**
+     * This address is unresolved. Each connection attempt resolves it through {@link #hosts}, because the member's IP
+     * address may have changed.
+     */
     private volatile InetSocketAddress address;
 
     private final AtomicLong progress = new AtomicLong();

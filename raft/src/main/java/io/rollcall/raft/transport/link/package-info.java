@@ -1,4 +1,7 @@
-/** Connections between members: requests with answers, and notices without. This package knows nothing of Raft. */
+/**
+ * Connections between members. They carry requests, which are answered, and notices, which are not. This package knows
+ * nothing of Raft.
+ */
 @NullMarked
 package io.rollcall.raft.transport.link;
 

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * changed, or that wait for a time or a verdict. Guarded by the {@code Replica}'s lock.
  */
 public final class HeldInstances {
-    /** A round may examine all listed instances, so the pause between two grows with their number. */
+    /** A round may examine all listed instances, so the pause between rounds grows by this much for each instance. */
     private static final Duration PAUSE_PER_INSTANCE = Duration.ofNanos(10_000);
 
     /** How many instances of other homes one round asks about, to find one of an application that renews. */

@@ -102,7 +102,7 @@ public final class SelfPreservation {
         silentHomes.release();
     }
 
-    /** Any thread may call this. */
+    /** The held instances whose leases this node keeps. Any thread may call this. */
     public HeldKeys heldHere() {
         return evictor.protection().held();
     }

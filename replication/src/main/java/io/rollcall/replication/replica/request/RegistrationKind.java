@@ -2,7 +2,7 @@ package io.rollcall.replication.replica.request;
 
 /** What a registration says about the status and the process of its instance. */
 public enum RegistrationKind {
-    /** Cannot move a listed ephemeral instance between UP and OUT_OF_SERVICE. */
+    /** A registration of this kind cannot switch a listed ephemeral instance between UP and OUT_OF_SERVICE. */
     EUREKA,
 
     /** Sets the status that the instance reports, as do all further kinds. */

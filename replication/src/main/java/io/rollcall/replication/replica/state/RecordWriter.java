@@ -43,7 +43,7 @@ public final class RecordWriter {
         publisher.publish(key, lease, action);
     }
 
-    /** Writes a changed statement, with a version above that of the stored record. */
+    /** Writes a changed registration, with a higher version than that of the stored record. */
     public void writeEncoded(
             InstanceKey key,
             EncodedInstance encoded,
@@ -84,8 +84,9 @@ public final class RecordWriter {
     }
 
     /**
-     * Returns the timestamp that orders a statement. One further ahead than {@link ReplicaSettings#maxClockSkew} would
-     * win for ever. It is replaced by the present time, or by the successor of the stored one if that is later.
+     * Returns the timestamp by which a registration is ordered against others. A timestamp that is more than
+     * {@link ReplicaSettings#maxClockSkew} in the future would beat all later registrations. It is therefore replaced
+     * by the present time, or by the successor of the stored timestamp if that is later.
      */
     public long limitTimestamp(long dirty, @Nullable InstanceRecord stored, boolean changed) {
         long now = state.wallMillis();

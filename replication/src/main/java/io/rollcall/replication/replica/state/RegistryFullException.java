@@ -4,7 +4,7 @@ package io.rollcall.replication.replica.state;
 public final class RegistryFullException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** The limits of the registry. The native API has the names. */
+    /** The limits of the registry. The constant names are part of the native API. */
     public enum Limit {
         INSTANCES,
         NAMESPACE_INSTANCES,

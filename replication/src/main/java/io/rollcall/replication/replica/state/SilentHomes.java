@@ -22,10 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether a home that no longer vouches is dead or silent. It is dead only by evidence: right after its last
- * vouch, it refused a connection or was started again. Otherwise it is silent, whatever the fault is. Its clients may
- * still renew there, or wait for an answer, for minutes with the defaults of Spring. The instances of a silent home
- * therefore stay listed for {@link ReplicaSettings#silentHome} after its last vouch.
+ * Decides whether a home (the node that keeps an instance's lease) is dead or only silent, once it has stopped
+ * confirming its instances. It counts as dead only if it refused a connection or was restarted right after its last
+ * confirmation. After any other fault it counts as silent. Its clients may then still renew there, or wait for an
+ * answer, which takes minutes with Spring's defaults. The instances of a silent home therefore stay listed for
+ * {@link ReplicaSettings#silentHome} after its last confirmation.
  *
  * <p>A node judges only the homes among its peers. Every node also believes the other nodes, so that nodes without a
  * link to the home, and nodes that start later, list the same instances.
@@ -51,7 +52,10 @@ public final class SilentHomes {
     private final Map<NodeId, Ended> ended = new TreeMap<>();
     /** Homes that the log has reported, because some instances are listed only due to their silence. */
     private final Set<NodeId> reported = new TreeSet<>();
-    /** When the evidence of each home's death arrived. A later sign of life disproves it: a firewall can refuse too. */
+    /**
+     * For each node, when the evidence arrived that it has stopped. A later sign of life cancels that evidence, because
+     * a refused connection may also come from a firewall.
+     */
     private final Map<NodeId, Long> stopped = new TreeMap<>();
 
     private LinkedNodes linked = LinkedNodes.NONE;
@@ -76,8 +80,8 @@ public final class SilentHomes {
     }
 
     /**
-     * Records evidence that the process of a home has ended. A silence that began more than {@link #LATE_BEATS} ago
-     * continues: a host that hung may be restarted while its clients still wait.
+     * Records evidence that a node's process has ended. The evidence is ignored if the node has already been silent for
+     * longer than {@link #LATE_BEATS}, because a host that hung may be restarted while its clients still wait for it.
      */
     public void seemsStopped(NodeId home) {
         if (state.now() - vouches.vouchedAt(home) <= LATE_BEATS.toNanos()) {
@@ -164,7 +168,7 @@ public final class SilentHomes {
         linked.known().stream().sorted().forEach(peer -> lease.renewsThrough(peer, state.now()));
     }
 
-    /** False if {@link #silentSince} finds no silence for any node. */
+    /** Whether any node is silent or was silent recently. If not, callers can skip {@link #silentSince}. */
     public boolean hasRecentSilence() {
         return !found.isEmpty() || !ended.isEmpty();
     }

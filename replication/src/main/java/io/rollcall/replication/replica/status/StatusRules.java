@@ -74,7 +74,9 @@ public final class StatusRules {
         };
     }
 
-    /** Restores the status that the weight 0 has replaced. */
+    /**
+     * If the instance is OUT_OF_SERVICE only because its weight is 0, restores the status that it would otherwise have.
+     */
     private static Instance ignoringWeight(Instance instance) {
         Map<String, String> metadata = instance.metadata();
         if (instance.status() != OUT_OF_SERVICE) {

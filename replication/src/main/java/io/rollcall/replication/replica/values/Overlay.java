@@ -6,7 +6,7 @@ import io.rollcall.client.wire.EncodedInstance;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Lays values over the metadata of an instance, and reads the resulting weight. Pure functions. */
+/** Applies an operator's values on top of an instance's metadata, and reads the resulting weight. Pure functions. */
 public final class Overlay {
     private Overlay() {}
 
@@ -18,7 +18,7 @@ public final class Overlay {
         return instance.withMetadata(metadata);
     }
 
-    /** Reads only an operator's weight and a Nacos weight, not the metadata {@code weight}. */
+    /** Whether the operator's weight, or else the Nacos weight, is 0. The metadata entry {@code weight} is ignored. */
     public static boolean hasWeightZero(Map<String, String> metadata) {
         String weight = metadata.getOrDefault(Destination.OPERATOR_WEIGHT, metadata.get(Destination.NACOS_WEIGHT));
         return weight != null && Destination.registeredWeight(Map.of(Destination.WEIGHT, weight)) == 0;

@@ -37,7 +37,7 @@ public record ValueEdit(Map<String, String> set, Set<String> removed, boolean li
         return new ValueEdit(more, removed, lingers);
     }
 
-    /** The same edit, which removes these names instead of setting them. */
+    /** Returns a copy of this edit that removes the given names instead of setting them. */
     public ValueEdit removing(Set<String> names) {
         Map<String, String> fewer = new LinkedHashMap<>(set);
         fewer.keySet().removeAll(names);

@@ -17,7 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nodes that run but cannot call each other. Each node is the home of one instance, which has the node's name. */
+/**
+ * Tests nodes that run but cannot call each other. Each node keeps the lease of one instance, which is named after that
+ * node.
+ */
 class FailedCallsHistoriesTest {
     private static final int LEASE = 90;
     private static final int HELD = (int) SimSettings.SILENT_HOME.toSeconds();

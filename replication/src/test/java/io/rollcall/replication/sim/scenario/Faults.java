@@ -229,7 +229,10 @@ final class Faults {
         }
     }
 
-    /** Fails the calls to one node, those from it, or both. Or it fails all calls between nodes. */
+    /**
+     * Makes calls fail. A random choice selects the calls to one node, the calls from it, both, or all calls between
+     * nodes.
+     */
     void failCalls() {
         Machine one = chance.oneOf(cluster.machines());
         CallFault fault = chance.oneOf(List.of(CallFault.values()));

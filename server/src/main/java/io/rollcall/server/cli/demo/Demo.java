@@ -79,7 +79,7 @@ public final class Demo {
 
     /**
      * @param reads receives the look-ups of the sample callers
-     * @param databasePort that of the {@link SampleDatabase}; empty for a demo without persistent entries
+     * @param databasePort the port of the {@link SampleDatabase}; empty for a demo without persistent entries
      */
     public Demo(
             Registry registry,

@@ -17,7 +17,10 @@ import java.util.function.Consumer;
 final class FailingHost {
     private static final SampleFleet.Host HOST = new SampleFleet.Host(2, SampleFleet.HOSTS_PER_ZONE + 1);
 
-    /** The leases end before the first zone is cut off, so users can tell the two outages apart. */
+    /**
+     * The host fails early, so that its leases end before the demo first cuts off a zone. Users can then tell the two
+     * outages apart.
+     */
     private static final Duration FIRST_FAILURE = Duration.ofSeconds(5);
 
     /** The host stays down long enough that its applications do not count as flapping. */

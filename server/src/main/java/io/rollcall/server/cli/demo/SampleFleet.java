@@ -37,7 +37,7 @@ final class SampleFleet {
             new Service("shipping", 4),
             new Service("stock", 3));
 
-    /** Only these fail at random. Otherwise nearly all applications would soon count as flapping. */
+    /** Only these applications fail at random. If all did, nearly all would soon count as flapping. */
     static final Set<String> UNSTABLE = Set.of("INVOICES", "REPORTS");
 
     private record Service(String name, int instances) {}

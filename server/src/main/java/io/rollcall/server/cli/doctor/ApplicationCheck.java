@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 record ApplicationCheck(List<VerdictDocument> reported) implements Check {
     private static final int MOST = 20;
 
-    /** From best to worst. */
+    /** The names of the verdicts, from best to worst. */
     private static final List<String> KINDS =
             Stream.of(VerdictKind.values()).map(VerdictKind::name).toList();
 

@@ -110,7 +110,7 @@ record HostChange(HostClient client, NodeOptions at, JsonOption json, Console co
         }
     }
 
-    /** An instance may have registered during the wait for watchers. */
+    /** Checks the host again, because a new instance may have registered there while the drain waited for watchers. */
     private void requireNoNewInstance(HostChangeDocument result) {
         HostChangeDocument now;
         try {

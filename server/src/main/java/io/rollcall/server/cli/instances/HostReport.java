@@ -49,7 +49,7 @@ record HostReport(String action, HostChangeDocument document) {
         }
     }
 
-    /** A newer node may name a step that this release lacks. */
+    /** Describes what happens to an instance. A step that only newer nodes know is shown by its name. */
     private String change(Row row) {
         return Stream.of(Step.values())
                 .filter(row::has)
@@ -88,7 +88,9 @@ record HostReport(String action, HostChangeDocument document) {
         }
     }
 
-    /** Names the instances that need the change and are out of reach, and says how to reach them. */
+    /**
+     * Returns warnings about the instances that need the change but do not get it, with advice on how to include them.
+     */
     List<String> warnings() {
         List<String> lines = new ArrayList<>();
         int omitted = document.remaining() - document.count(Step.FAILED);

@@ -80,7 +80,7 @@ final class Sidecar {
 
     private synchronized void register() {
         if (!cancelled) {
-            // A full pipe would otherwise stop the thread that renews.
+            // Queue the output. Otherwise a full pipe would block the thread that renews the lease.
             StandardStreams.queue();
             RegistryClient started = startClient.get();
             client = started;

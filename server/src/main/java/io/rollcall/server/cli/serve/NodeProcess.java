@@ -100,7 +100,7 @@ public final class NodeProcess {
     }
 
     public static void greet(Config config, int port, PrintWriter out) {
-        // On a terminal, the greeting follows the log lines of the start.
+        // Wait for the queued log lines, so that a terminal shows the greeting after them.
         StandardStreams.awaitWritten();
         String page = HttpAddress.url(config, port) + config.get(Keys.CONTEXT_PATH) + "/";
         out.println("Rollcall page:   " + page);

@@ -149,7 +149,7 @@ public final class AccessCommand {
             return new AccessFile.Rule(name, scopedRole().strip().replaceAll(" *([=,]) *", "$1"), when);
         }
 
-        /** The role with the namespaces of the option, which stand before its patterns. */
+        /** Returns the role with the namespaces of {@code --namespace} inserted before its application patterns. */
         private String scopedRole() {
             if (namespaces == null) {
                 return role;

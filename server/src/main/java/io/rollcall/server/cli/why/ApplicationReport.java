@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What several nodes list of an application, and what has happened to its instances lately.
  *
- * @param scope the option of its namespace, for suggested commands
+ * @param scope the command-line option that selects the namespace, for use in suggested commands
  * @param nodes at least one
  * @param others what further nodes remember
  * @param failures why others could not be asked

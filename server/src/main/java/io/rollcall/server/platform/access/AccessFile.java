@@ -66,7 +66,8 @@ public final class AccessFile {
     }
 
     /**
-     * A line that gives a role to each proof that meets a condition. The role may have the condition's placeholders.
+     * A line that gives a role to each caller whose token, certificate or sign-in meets a condition. The role may use
+     * the condition's placeholders.
      */
     public record Rule(String name, String role, Condition condition) implements Permit {
         /** @throws IllegalArgumentException if the name or the role is not allowed */
@@ -83,7 +84,10 @@ public final class AccessFile {
             return Identity.parse(name, condition.fillWithStars(role));
         }
 
-        /** The grant of this line for one value of its claim. */
+        /**
+         * Returns the rights that this line gives to a caller whose claim has this value; empty if the value does not
+         * match.
+         */
         Optional<RoleGrant> grant(String value) {
             try {
                 return condition.fill(role, value).map(RoleGrant::parse);
@@ -190,9 +194,9 @@ public final class AccessFile {
     }
 
     /**
-     * Returns this file if a node knows the sources of all its conditions.
+     * Checks that each condition names a source that the node knows, and returns this file.
      *
-     * @throws InvalidConfigException if it does not; names the line
+     * @throws InvalidConfigException if a source is unknown; the message names the line
      */
     AccessFile requireSources(Path file, Set<String> known) {
         for (int i = 0; i < lines.size(); i++) {

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a caller is, and what it may do. Grants add up, but never combine: one grant alone must permit an action.
+ * Who a caller is, and what it may do. A caller may have several grants. An action is allowed only if a single grant
+ * permits all of it.
  *
  * @param grants one for a password, and at least one for a proof
  * @param hasProof whether the caller has shown a token, a certificate or a sign-in
@@ -66,7 +67,10 @@ public record Identity(String name, List<RoleGrant> grants, boolean hasProof) {
         return false;
     }
 
-    /** Whether this caller has a right in some namespace. This permits nothing in a particular one. */
+    /**
+     * Whether this caller has a right in at least one namespace. Do not use this to authorize an action in a particular
+     * namespace.
+     */
     public boolean hasSomewhere(Role needed) {
         for (int i = 0; i < grants.size(); i++) {
             if (grants.get(i).has(needed)) {
@@ -76,13 +80,13 @@ public record Identity(String name, List<RoleGrant> grants, boolean hasProof) {
         return false;
     }
 
-    /** Whether this caller is an operator by a line that names no namespaces. */
+    /** Whether this caller has the rights of an operator through a line that is not limited to certain namespaces. */
     public boolean operatesWholeNode() {
         return grants.stream()
                 .anyMatch(grant -> grant.has(Role.OPERATE) && grant.namespaces().isEmpty());
     }
 
-    /** Whether this caller has each grant of another. */
+    /** Whether this caller has all the grants that the other caller has. */
     public boolean covers(Identity other) {
         return grants.containsAll(other.grants);
     }

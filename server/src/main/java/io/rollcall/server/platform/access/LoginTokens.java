@@ -36,9 +36,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The token of a sign-in contains a {@link Proof} instead, and has the rights of the lines that match it now.
  *
- * <p>The key never follows from the access file, whose readers could then make tokens. It follows from the cluster
- * secret, so a token is valid at every node. A node without one uses its TLS key, so tokens outlast a restart. A node
- * with neither draws a key.
+ * <p>The signing key is never derived from the access file, because anyone who can read that file could then forge
+ * tokens. It is derived from the cluster secret, so a token is valid at every node. A node without a cluster secret
+ * uses its TLS key, so tokens outlast a restart. A node with neither generates a random key.
  */
 public final class LoginTokens {
     /** Where a token is accepted. Nacos clients send theirs in URLs, so it must not open the other protocols. */
@@ -60,7 +60,10 @@ public final class LoginTokens {
     /** The use, the end in seconds since the epoch, the name, and the signature. No generated secret has a dot. */
     private static final Pattern FORM = Pattern.compile("[a-z]+\\.([0-9]{1,12})\\.([\\w-]{1,700})\\.[\\w-]{43}");
 
-    /** Differs from the prefix of each {@link Use}, so no signature fits both kinds of token. */
+    /**
+     * The prefix of sign-in tokens. It differs from the prefix of each {@link Use}, so no signature is valid for both
+     * kinds of token.
+     */
     static final String SIGN_IN = "signin.";
 
     private final InstantSource wall;

@@ -19,8 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns proofs into logins by the current access file. It remembers verified tokens within the heap budget, so that a
- * heartbeat needs no check of a signature. Thread-safe.
+ * Turns tokens, certificates and sign-ins into logins, with the rights that the current access file gives them. It
+ * remembers verified tokens within the heap budget, so that a heartbeat needs no check of a signature. Thread-safe.
  */
 public final class ProofLogins {
     /** Tokens need their own limit, because gRPC messages and forms can be longer than HTTP headers. */
@@ -116,7 +116,7 @@ public final class ProofLogins {
         }
     }
 
-    /** Decides what a proof may do now. */
+    /** Checks that a token, certificate or sign-in is still valid, and finds the rights that its owner has now. */
     public Verdict check(Held held) {
         ProofStanding standing = held.check.at(wall.instant());
         if (!(standing instanceof ProofStanding.Valid valid)) {
@@ -149,7 +149,7 @@ public final class ProofLogins {
         return held.proof.end().isAfter(now) && held.proof.end().isBefore(now.plus(time));
     }
 
-    /** Returns a proof with only the values that match a line now. */
+    /** Returns a copy of the proof with only those claim values that match a line of the current access file. */
     public Proof matching(Proof proof) {
         return rules.matching(proof);
     }

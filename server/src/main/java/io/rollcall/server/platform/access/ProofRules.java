@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The lines with a condition in one version of the access file. They decide the rights of a proof. Immutable. */
+/**
+ * The lines with a condition in one version of the access file. They decide the rights of callers with a token, a
+ * certificate or a sign-in. Immutable.
+ */
 final class ProofRules {
     /** Longer names are cut, because each event of the history keeps one. */
     static final int LONGEST_NAME = 200;
@@ -28,7 +31,7 @@ final class ProofRules {
                 .toList();
     }
 
-    /** The claims that the lines of a source test. */
+    /** Returns the names of the claims that the access file tests for the given source. */
     List<String> claims(String source) {
         return of(source).stream()
                 .map(rule -> rule.condition().claim())
@@ -71,7 +74,10 @@ final class ProofRules {
                 : Optional.of(new Identity(shown(proof, name), List.copyOf(grants), true));
     }
 
-    /** Explains why a proof has no {@link #identity}. It names the values seen, but not those that lines expect. */
+    /**
+     * Explains why {@link #identity} found no rights. The message names the caller's claim values, but does not reveal
+     * the values that the access file expects.
+     */
     Verdict.RefusedProof refusal(Proof proof, ProofStanding.Valid standing) {
         if (standing == ProofStanding.Valid.IN_GRACE) {
             return Verdict.RefusedProof.invalid(

@@ -12,7 +12,7 @@ public sealed interface Verdict {
     record RefusedProof(Kind kind, String name, String cause) implements Verdict {
         public enum Kind {
             INVALID,
-            /** The proof is valid, but no line of the access file matches it. */
+            /** The token, certificate or sign-in is valid, but no line of the access file matches it. */
             NO_LINE,
             /** The proof cannot be checked now. */
             UNAVAILABLE

@@ -23,8 +23,8 @@ public record VipRules(boolean isStrict, Credentials credentials, Predicate<Stor
     /**
      * The VIPs outside a caller's patterns, as the caller wrote them.
      *
-     * @param tolerated VIPs that no other identity or application has; empty with {@code access.strict-vips},
-     *     and for a proof
+     * @param tolerated VIPs that no other identity or application has; empty with {@code access.strict-vips}, and for a
+     *     caller with a token, a certificate or a sign-in
      */
     public record Foreign(List<String> refused, List<String> tolerated) {
         static final Foreign NONE = new Foreign(List.of(), List.of());

@@ -58,7 +58,7 @@ final class ConfigFile {
             }
             String[] path = name.substring(owner.name().length() + 1).split("\\.", 2);
             String items = ListSpelling.plain(given.withoutComment(), ",");
-            // An entry or option needs a value, so empty brackets stay literal.
+            // An entry or option must not be empty, so "[]" is kept as text instead of being read as an empty list.
             String value = items.isEmpty() ? given.withoutComment() : items;
             String words = path.length == 1 ? value : option(path[1], value);
             entriesByKey

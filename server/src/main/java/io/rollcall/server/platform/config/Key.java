@@ -164,7 +164,8 @@ public record Key<T>(
         return duration(setting.key(), setting.value(), setting.min(), setting.max(), setting.meaning());
     }
 
-    // Requests look up settings, and the generated hashCode would read all components through method handles.
+    // These two methods use only the name, for speed. Requests look up settings, and the generated hashCode would read
+    // all components through method handles.
 
     @Override
     public boolean equals(Object other) {

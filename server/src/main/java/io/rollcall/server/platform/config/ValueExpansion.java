@@ -25,7 +25,10 @@ record ValueExpansion(Map<String, String> environment, List<String> warnings) {
     /** Any text is valid here, and stored data or other servers depend on each character. */
     private static final Set<Key<?>> FREE_TEXT = Set.of(Keys.RAFT_CLUSTER, Keys.HEALTH_CHECKS);
 
-    /** These lists allow any character in a name, so only a warning shows a stray bracket or quote. */
+    /**
+     * The names in these lists may contain any character. A stray bracket or quote is therefore no error, and would go
+     * unnoticed without a warning.
+     */
     private static final Set<Key<?>> NAME_LISTS = Set.of(Keys.FALLBACK_EXCEPT, Keys.PERSISTENT_APPLICATIONS);
 
     private static final Pattern LIST_MARK = Pattern.compile("[\\[\\]\"']");

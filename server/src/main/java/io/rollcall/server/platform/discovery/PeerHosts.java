@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 public final class PeerHosts {
     private static final Logger log = LoggerFactory.getLogger(PeerHosts.class);
 
-    /** For the first answer about a host. The system asks its second name server after 5 s. */
+    /** How long to wait for the first DNS answer about a host. The system tries its second name server after 5 s. */
     private static final Duration WAIT = Duration.ofSeconds(6);
 
     private final InetAddress bind;

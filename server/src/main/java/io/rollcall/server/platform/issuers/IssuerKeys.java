@@ -55,7 +55,10 @@ public final class IssuerKeys {
         nextLookUpNanos = loop.nanos();
     }
 
-    /** Tokens are checked on the same loop, so the first check finds the saved keys. */
+    /**
+     * Loads the saved keys, and starts fetching new ones. Tokens are checked on the same loop, so the saved keys are
+     * loaded before the first check.
+     */
     void start() {
         loop.execute(() -> {
             keys = saved.read();
@@ -91,7 +94,7 @@ public final class IssuerKeys {
         return keys;
     }
 
-    /** Whether clients may have been unable to renew their tokens. */
+    /** Whether the provider may have been down recently, so that clients could not renew their tokens. */
     boolean mayHaveBeenDown() {
         return !hasTried || loop.nanos() - recoveryEndNanos < 0;
     }

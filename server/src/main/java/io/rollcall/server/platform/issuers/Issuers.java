@@ -20,7 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The issuers that a node trusts. A node without the setting has no instance, and loads no JWT library. Thread-safe.
+ * The issuers that a node trusts. A node without the setting {@code issuers} creates no such object, and loads no JWT
+ * library. Thread-safe.
  */
 public final class Issuers implements TokenVerifier {
     private static final Logger log = LoggerFactory.getLogger(Issuers.class);
@@ -40,7 +41,10 @@ public final class Issuers implements TokenVerifier {
         checks = new TokenChecks(new TokenRules(all, environment.wall()), loop);
     }
 
-    /** Returns empty without the setting. Throws {@link InvalidConfigException} if a file is unusable. */
+    /**
+     * Returns empty if the setting {@code issuers} is not set. Throws {@link InvalidConfigException} if a file is
+     * unusable.
+     */
     public static Optional<Issuers> open(Config config, Environment environment) {
         return config.get(Keys.ISSUERS).isEmpty() ? Optional.empty() : Optional.of(new Issuers(config, environment));
     }

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The URLs in the discovery document of an issuer. Only an issuer with {@code sign-in} has more than the keys. */
+/**
+ * The URLs in the discovery document of an issuer. All but the URL of the keys are empty unless the issuer has the
+ * option {@code sign-in}.
+ */
 public record ProviderEndpoints(URI keys, Optional<URI> authorization, Optional<URI> token, Optional<URI> userinfo) {
     private static final int MAX_URL_CHARS = 2_048;
 

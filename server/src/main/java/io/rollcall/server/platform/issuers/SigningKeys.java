@@ -95,7 +95,10 @@ final class SigningKeys {
         }
     }
 
-    /** Returns the keys that a token with this key id may mean. */
+    /**
+     * Returns the keys that may have signed a token with this key id. A missing id, in the token or in a key, matches
+     * all.
+     */
     List<Entry> withId(@Nullable String id) {
         return entries.stream()
                 .filter(entry -> id == null

@@ -6,7 +6,7 @@ import java.util.Map;
 /** The result of checking a JWT. A reason is a clause for the sender, and never contains the token. */
 public sealed interface TokenResult {
     /**
-     * The issuer has signed the token for this audience. The token may be in its grace.
+     * The issuer has signed the token for this audience. The token may have expired and be within its grace period.
      *
      * @param thumbprint identifies the key that has signed it
      * @param end includes the leeway, but not the grace

@@ -44,7 +44,7 @@ final class TokenRules {
             token = SignedJWT.parse(text);
             claims = token.getJWTClaimsSet();
         } catch (ParseException | RuntimeException malformed) {
-            // The message of the parser may quote the token.
+            // Do not pass on the parser's message, because it may quote the token.
             return invalid("the token is not a well-formed, signed JWT");
         }
         JWSHeader header = token.getHeader();

@@ -17,7 +17,10 @@ final class WaitingTokens {
     private final Map<InetAddress, Integer> heldBytes = new HashMap<>();
     private int freeBytes = MAX_BYTES;
 
-    /** Returns false if there is no room. Otherwise the caller must call {@link #remove}. */
+    /**
+     * Reserves memory for a waiting token, or returns false if there is no room. After a success, the caller must later
+     * call {@link #remove}.
+     */
     synchronized boolean add(String token, InetAddress sender) {
         int held = heldBytes.getOrDefault(sender, 0) + bytes(token);
         if (held > freeBytes) {

@@ -33,7 +33,7 @@ public enum Share {
     READS("reads in progress", 6, 20),
     /** Verified JWTs. One that is dropped needs another check of its signature. */
     TOKENS("remembered tokens", 0, 20),
-    /** The table of callers, beyond the small part that it has outside the budget. */
+    /** The table of callers. A small base amount of it is kept outside the budget, and is not counted here. */
     CALLERS("remembered callers", 0, 20),
     CACHED_ANSWERS("cached answers", 6, 100);
 

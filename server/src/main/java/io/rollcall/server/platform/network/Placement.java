@@ -49,7 +49,10 @@ public record Placement(String hostName, String ipAddr, String zone) {
         return wanted.equals(hostName) || wanted.equals(ipAddr);
     }
 
-    /** The host of all placements. An IP address counts too, because Nacos clients register no host name. */
+    /**
+     * Returns the host that all placements have in common, if any. A common IP address counts too, because Nacos
+     * clients register no host name.
+     */
     public static Optional<String> sharedHost(Collection<Placement> placements) {
         return shared(placements, Placement::host)
                 .or(() -> shared(placements, Placement::ipAddr).filter(Placement::identifiesMachine));

@@ -82,7 +82,10 @@ final class PeerErrors {
         };
     }
 
-    /** The answer is not authenticated, so its code only selects one of two sentences. */
+    /**
+     * Explains a 403. The answer is not authenticated, so its text is not shown. Its code only selects one of two fixed
+     * messages.
+     */
     private static PeerReply.Failed forbidden(PeerHttpClient.Answer answer) {
         return ReceivedProblem.codeOf(answer.body().bytes()) == ProblemCode.TLS_REQUIRED
                 ? failed(Cause.NEEDS_TLS, "it answers https only (403): is the address to begin with https?")

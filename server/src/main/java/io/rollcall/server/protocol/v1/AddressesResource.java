@@ -70,8 +70,9 @@ public record AddressesResource(NodeContext node) {
     }
 
     /**
-     * The newest listed instances with a notable source, in the namespaces that the sender operates. Unlike the whole
-     * document, this visits no other instances.
+     * Returns the newest listed instances whose address is suspicious: another address uses the same id, or the address
+     * is local to another machine. Only namespaces that the sender operates are included. This is cheaper than building
+     * the whole document, because it visits no other instances.
      */
     public List<AddressesDocument.Listed> notable(@Nullable Identity sender) {
         return newestNotable(namespace -> operates(sender, namespace));

@@ -44,7 +44,10 @@ public record VerdictsResource(Verdicts verdicts, RegistryReader reader) {
         }
     }
 
-    /** Also covers a namespace that has lost its last instance, which no list of namespaces shows. */
+    /**
+     * Lists the applications in trouble. This includes namespaces that have lost their last instance, and so appear in
+     * no list of namespaces.
+     */
     @GET
     @Path("trouble")
     @RoutePolicy(role = Role.READ, scope = Scope.ANY, pool = WorkerPool.READS, needsSync = true)
@@ -75,7 +78,7 @@ public record VerdictsResource(Verdicts verdicts, RegistryReader reader) {
         @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
         public Response verdict(@Context Namespace namespace, @PathParam("app") String app) {
             String name = InstanceKey.appName(app);
-            // With a slash, the name would lead into another namespace.
+            // Reject a name with a slash, because it would be read as an application of another namespace.
             Optional<ApplicationVerdict> found =
                     name.contains("/") ? Optional.empty() : verdicts.of(StoredName.of(namespace, name));
             return Documents.response(found.map(VerdictDocument::of)

@@ -25,7 +25,8 @@ final class AliasTable {
     }
 
     /**
-     * Replaces the addresses of an application. Returns those that got their first application, or lost their last one.
+     * Replaces the virtual addresses of an application. Returns the addresses that no application had before, or that
+     * none has now.
      */
     List<String> replace(String application, Set<String> before, Set<String> now) {
         List<String> turned = new ArrayList<>();

@@ -16,12 +16,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sources of one namespace at one moment. Names have no namespace. Immutable.
+ * The namespace's own list and the lists of its fallbacks, at one moment. Application names are given without a
+ * namespace. Immutable.
  *
  * @param exceptions patterns of the applications that are never borrowed
  */
 record AllSources(RegistryView own, List<RegistryView> lent, Doubts doubts, List<String> exceptions) {
-    /** The sorted names of the applications for which a source has other instances, deltas or doubts. */
+    /**
+     * Returns the sorted names of the applications whose instances, deltas or {@link Doubts} have changed in any
+     * source.
+     */
     Set<String> changedSince(AllSources before) {
         Set<String> names = own.partsChangedSince(before.own);
         for (int i = 0; i < lent.size(); i++) {

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The facts that lower a {@link Rank}, and that no view shows. Immutable.
+ * The facts that make a source less reliable and so lower its {@link Rank}. The views do not contain them. Immutable.
  *
  * @param held the ids of the held instances, by application
  * @param stale the remotes that cannot be read

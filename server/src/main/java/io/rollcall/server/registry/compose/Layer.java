@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * The list of a namespace with fallbacks. Each {@link #step} chooses again only for the applications that a change
  * concerns.
  *
- * <p>The <i>offer</i> of a rule is the layer of all its namespaces without instances. Any other layer has entries only
- * for the applications that its own instances concern, and takes the rest from the offer. A borrowed instance therefore
- * keeps the stored key of its origin, which no answer shows.
+ * <p>All namespaces of a fallback rule that have no instances of their own share one layer, called the <i>offer</i>. A
+ * namespace with instances has its own layer. That layer has entries only for the applications that those instances
+ * affect, and takes the rest from the offer. A borrowed instance therefore keeps the stored key of its origin, which no
+ * answer shows.
  *
  * <p>Any thread may read the {@link #state}. The monitor of {@link BorrowedViews} guards the rest.
  */
@@ -50,12 +51,15 @@ final class Layer {
     private final AliasTable offered;
     private final Map<String, Entry> entries = new HashMap<>();
 
-    /** The times of the switches that the deltas still include, oldest first. */
+    /**
+     * When each application last switched its source, oldest first. Only switches that the deltas still include are
+     * kept.
+     */
     private final Map<String, Long> switchedNanos = new LinkedHashMap<>(16, 0.75f, true);
 
     private volatile State state;
 
-    /** Creates an empty offer. */
+    /** Creates an empty offer, the layer that the namespaces without instances share. */
     Layer(int fallbacks, HeapBudget budget) {
         this.offer = null;
         this.budget = budget;
@@ -83,7 +87,8 @@ final class Layer {
     }
 
     /**
-     * Brings the list and its deltas up to date. The offer must have taken its step for the same fallbacks and doubts.
+     * Brings the list and its deltas up to date. This method must first have been called on the shared layer,
+     * {@link #offer}, with the same fallbacks and doubts.
      *
      * @param oldestNanos deltas no longer include earlier switches
      */
@@ -125,7 +130,10 @@ final class Layer {
         turned.stream().flatMap(offered::applications).forEach(concerned::add);
     }
 
-    /** Empty if the application needs no entry. */
+    /**
+     * Chooses the instances that this layer lists for an application. Returns empty if the layer needs no entry of its
+     * own for it.
+     */
     private Optional<Part> choose(String name, AllSources sources, long nanos, Listener listener) {
         Borrowing borrowing = sources.of(name, served);
         boolean isConcerned = borrowing.own() != null

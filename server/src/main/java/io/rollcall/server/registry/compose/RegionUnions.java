@@ -46,7 +46,9 @@ final class RegionUnions {
         return known.view;
     }
 
-    /** Of two instances with the same id, that of the earlier source counts. */
+    /**
+     * Returns the views to merge, the local one first. If two have an instance with the same id, the earlier view wins.
+     */
     private List<RegistryView> sources(Key key) {
         return Stream.concat(
                         Stream.of(listed.apply(key.namespace)),

@@ -224,8 +224,8 @@ public final class InstanceHistory {
     }
 
     /**
-     * Returns the index of the event to forget. Decisions stay longest. So do the last loss and the last status change,
-     * which explain an outage.
+     * Returns the index of the event to forget. Deliberate changes, such as overrides and cancellations, are kept
+     * longest. So are the last loss and the last status change, because they explain an outage.
      */
     private static int leastImportant(List<InstanceEvent> events) {
         int lastLoss = -1;

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 /** Writes an operator's values into the instance of a persistent entry, and separates the two again. */
 public final class EntryValues {
     /**
-     * Metadata that names the values, each with the registered text that it hides:
-     * {@code {"version":{"at":"1700000000000","lingers":"false","registered":"1"}}}. It names no logins, because members of
+     * The metadata entry that lists the operator's values, each with the registered value that it overrides: {@code
+     * {"version":{"at":"1700000000000","lingers":"false","registered":"1"}}}. It names no logins, because members of
      * earlier releases show it to every reader.
      */
     public static final String MARK = "rollcall.values";

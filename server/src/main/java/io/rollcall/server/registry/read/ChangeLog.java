@@ -37,7 +37,9 @@ public final class ChangeLog {
 
     private record Step(Namespace namespace, long from, long to, List<InstanceKey> keys, long minute, long bytes) {}
 
-    /** @param maxKeys the most keys that a watcher gets in place of a snapshot */
+    /**
+     * @param maxKeys the largest number of changed keys to send to a watcher; if more have changed, it gets a snapshot
+     */
     public ChangeLog(HeapBudget budget, int maxKeys) {
         this.budget = budget;
         this.maxKeys = maxKeys;
@@ -74,7 +76,10 @@ public final class ChangeLog {
         }
     }
 
-    /** The keys that may differ between the list with a hash and {@code now}; empty if they are unknown or too many. */
+    /**
+     * Returns the keys that may have changed between the earlier list that had this hash and the list {@code now}.
+     * Returns empty if they are unknown or too many.
+     */
     public Optional<Set<InstanceKey>> since(long hash, WatchedList now) {
         List<Step> path = new ArrayList<>();
         long reached = now.hash();

@@ -215,7 +215,7 @@ public final class EurekaLists {
         }
     }
 
-    /** False if {@link #recompress} has nothing to do. */
+    /** Whether {@link #recompress} has any work to do. */
     boolean canRecompress() {
         Rendered cached = answers.getIfPresent(FULL);
         return cached != null && !cached.recompressed && cached.isOf(applications());

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class NameIndex<V> {
     private static final int BUCKETS = 256;
 
-    /** The heap of the two tables, and that of a row or a bucket without its content. */
+    /** The heap sizes of the two tables, and of an empty row or bucket. */
     private static final int TABLE_BYTES = 4_200;
 
     private static final int PART_BYTES = 160;

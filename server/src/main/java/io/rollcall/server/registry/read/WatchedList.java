@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A list together with the keys in which it differs from the previous one. The keys follow from the two lists alone, so
- * they cannot miss a change, whatever its cause.
+ * A list together with the keys in which it differs from the previous one. The keys are found by comparing the two
+ * lists, so no change can be missed, whatever its cause.
  *
  * @param changed stored keys in the namespace of the list
  * @param digest that of {@link CallerList#digest} if the list is derived, and otherwise 0

@@ -124,7 +124,7 @@ public final class Services {
         }
     }
 
-    /** Both parts come from the same list. */
+    /** The endpoints of an application and the filter to apply to them. Both come from the same version of the list. */
     private record Selection(PinnedEndpoints endpoints, Predicate<Endpoint> selector) {}
 
     private Selection select(CallerList list, String application, String alias) {

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param since when the trouble began; null if the application is healthy, or the node does not know
  * @param up the instances that are UP and not held
  * @param held the instances that are UP, but whose lease has expired
- * @param instances the listed instances in any status. After a failover, all numbers count only the own ones
+ * @param instances the listed instances in any status. After a failover, all numbers count only the namespace's own
+ *     instances
  * @param reason a clause for people, without a full stop
  * @param flapping the sorted ids of the flapping instances, also under a worse verdict
  * @param fallback the namespace or remote that serves the application after a failover

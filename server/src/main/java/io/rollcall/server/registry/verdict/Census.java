@@ -7,7 +7,7 @@ import io.rollcall.server.registry.view.ApplicationView;
 import java.util.Set;
 
 /**
- * The listed instances of an application. Each is in one group.
+ * The numbers of an application's listed instances by state. Each instance is counted once.
  *
  * @param living UP and not held. A remembered instance counts, so that a restart of the nodes is no outage
  * @param held UP, but its lease has expired
@@ -16,7 +16,7 @@ import java.util.Set;
 record Census(int living, int held, int down, int starting, int drained) {
     static final Census NONE = new Census(0, 0, 0, 0, 0);
 
-    /** Examines only the held instances. */
+    /** Counts the instances of an application. Only the held instances have to be examined one by one. */
     static Census of(ApplicationView application, Set<String> heldIds) {
 
         int held = 0;

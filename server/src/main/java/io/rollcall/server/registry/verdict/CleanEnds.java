@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.function.LongPredicate;
 
 /**
- * The instances that this node has lately removed for a closed Nacos connection, or for a Eureka server's cancel. Their
- * tombstones equal those of an expiry, so the peers must be notified. Thread-safe.
+ * The instances that this node has recently removed because their Nacos connection closed, or a Eureka server cancelled
+ * them. Their tombstones look like those of expired leases, so the peers must be notified that these instances did not
+ * crash. Thread-safe.
  */
 final class CleanEnds {
     /** Entries stay long enough to be sent several times, because a message may get lost or overtake its tombstone. */
@@ -17,7 +18,7 @@ final class CleanEnds {
 
     private static final int KEY_BYTES = 180;
 
-    /** Oldest first. */
+    /** The time at which each instance was removed, oldest first. */
     private final Map<InstanceKey, Long> endedAt = new LinkedHashMap<>();
 
     private final long maxBytes;

@@ -7,14 +7,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a verdict depends on, and the rule.
+ * The facts that an application's verdict depends on. {@link #verdict} derives the verdict from them.
  *
  * @param fallback what callers get in place of the own instances; null without a failover
  * @param isCutOff whether this node misses the changes of most nodes
  */
 record Facts(Census census, Past past, @Nullable Namespace fallback, boolean isCutOff) {
     /**
-     * What the list does not show.
+     * The recent history of the application, which the current list does not show.
      *
      * @param expired the instances that have expired lately and are not back
      * @param hasCrashed whether the last instance to leave has expired, and not long ago
@@ -24,7 +24,7 @@ record Facts(Census census, Past past, @Nullable Namespace fallback, boolean isC
         static final Past NONE = new Past(0, List.of(), false, false);
     }
 
-    /** Empty for an application that is gone and that no caller asks for. */
+    /** Returns the verdict, or empty if the application is gone and no caller asks for it. */
     Optional<VerdictKind> verdict() {
         boolean hasFailures = census.held() + census.down() > 0;
         if (census.living() == 0) {

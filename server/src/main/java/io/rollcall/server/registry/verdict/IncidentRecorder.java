@@ -18,8 +18,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the changes of instances into their {@link Incidents}. The list tells the status, and the replica tells why an
- * instance has left. Both call under their locks, and neither calls for a renewal.
+ * Writes the changes of instances into their {@link Incidents}. The publisher of the list reports each status, and the
+ * replica reports why an instance has left. Both call this class while holding their locks. Renewals cause no call.
  */
 final class IncidentRecorder implements InstanceEventListener {
     private final Incidents incidents;
@@ -109,7 +109,7 @@ final class IncidentRecorder implements InstanceEventListener {
         disconnected = null;
     }
 
-    /** A process that restarts within its lease goes from UP to STARTING. */
+    /** Detects a process that has restarted before its lease expired: its registration changes from UP to STARTING. */
     private void registeredAgain(InstanceRecord old, InstanceRecord next) {
         if (next.requireEncoded().status() == InstanceStatus.STARTING
                 && old.requireEncoded().status() == InstanceStatus.UP

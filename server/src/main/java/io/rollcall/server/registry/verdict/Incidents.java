@@ -41,7 +41,7 @@ final class Incidents {
         apply(findOrAdd(application, now), action);
     }
 
-    /** Takes no lock for an application without an incident. */
+    /** Changes the incident of an application, if it has one. Otherwise this method takes no lock. */
     void ifOpen(StoredName application, Consumer<Incident> action) {
         if (all.containsKey(application)) {
             synchronized (this) {
@@ -122,7 +122,7 @@ final class Incidents {
         return Optional.ofNullable(all.get(application)).flatMap(reader);
     }
 
-    /** Sorted by name. */
+    /** Returns the applications that have an incident, sorted by name. */
     List<StoredName> applications() {
         return all.keySet().stream()
                 .sorted(Comparator.comparing(StoredName::text))

@@ -44,7 +44,10 @@ final class InstanceFailures {
         return byId.containsKey(id);
     }
 
-    /** An instance that registers after its expiry has returned, even if it never gets UP. */
+    /**
+     * Records that an instance is back. An expired instance is back as soon as it is listed again, in any status. A
+     * failed instance is back only when it is UP.
+     */
     void listed(String id, InstanceStatus status, long now) {
         Trace last = byId.get(id);
         if (last != null

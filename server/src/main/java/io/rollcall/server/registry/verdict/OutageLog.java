@@ -34,7 +34,7 @@ final class OutageLog {
 
     private final Map<StoredName, Long> logged = new HashMap<>();
 
-    /** The details for the next lines, by the name in the log. */
+    /** The details of the new outages that are still to be logged, by the application's name as the log shows it. */
     private final Map<String, String> begun = new TreeMap<>();
 
     private final Map<String, String> returned = new TreeMap<>();

@@ -105,7 +105,7 @@ public final class VerdictUpdates {
         return new OutageNews(List.copyOf(told), isReview ? cleanEnds.all(now) : fresh);
     }
 
-    /** Returns the applications whose outage goes on because of a client of this node. */
+    /** Returns the absent applications that a client of this node still asks for, which keeps their outage open. */
     private Set<StoredName> findCallers(List<Absence> absences, long now) {
         Set<StoredName> found = new LinkedHashSet<>(waitingCallers.among(absences));
         found.forEach(application -> incidents.ifOpen(application, incident -> incident.asked(now)));
@@ -173,7 +173,7 @@ public final class VerdictUpdates {
                 .forEach(key -> incidents.ifOpen(StoredName.of(key), incident -> incident.excuse(key.id(), now)));
     }
 
-    /** Whether the node has the registry, so that it can {@link #hear}. */
+    /** Whether the node has loaded the registry, so that {@link #hear} can process the news of its peers. */
     public boolean isReady() {
         return verdicts.isReady();
     }

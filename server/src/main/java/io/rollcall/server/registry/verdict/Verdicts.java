@@ -68,7 +68,8 @@ public final class Verdicts {
     /**
      * Sets the state of the node. Neither supplier may take a lock.
      *
-     * @param synced false while the node copies the registry or replays its log, which says nothing about the present
+     * @param synced false while the node copies the registry or replays its log. The changes in that phase are old, and
+     *     are not recorded
      */
     public VerdictUpdates start(
             RegistryReader reader, CallerTable callers, BooleanSupplier synced, BooleanSupplier cutOff) {
@@ -83,7 +84,10 @@ public final class Verdicts {
                 publisher::nanos);
     }
 
-    /** Empty if callers get no instance of the application, and none asks for it. */
+    /**
+     * Returns the verdict of an application. Returns empty if the node is not ready, or if the application is gone and
+     * no caller asks for it.
+     */
     public Optional<ApplicationVerdict> of(StoredName application) {
         if (!isReady()) {
             return Optional.empty();
@@ -118,12 +122,15 @@ public final class Verdicts {
                         .filter(each -> each.namespace().equals(namespace))));
     }
 
-    /** The own applications of all namespaces, without the copies of remotes; the worst first. */
+    /**
+     * The verdicts of the applications in all namespaces, the worst first. Applications copied from remotes are left
+     * out.
+     */
     public List<ApplicationVerdict> all() {
         return unsorted().sorted(ApplicationVerdict.WORST_FIRST).toList();
     }
 
-    /** Like {@link #all}, for a reader that keeps only some. */
+    /** Like {@link #all}, but unsorted and as a stream, for a caller that keeps only some of the verdicts. */
     public Stream<ApplicationVerdict> unsorted() {
         Set<StoredName> remembered = new LinkedHashSet<>(incidents.applications());
         return Stream.concat(remembered.stream(), listed().filter(each -> !remembered.contains(each)))
@@ -171,7 +178,10 @@ public final class Verdicts {
                 .map(each -> new StoredName(each.name()));
     }
 
-    /** False for an application that was always borrowed, for the copy of a remote, and for an unknown name. */
+    /**
+     * Whether the application has instances or an incident in its own namespace. This is false for an application that
+     * was always borrowed, for the copy of a remote, and for an unknown name.
+     */
     boolean isOwn(StoredName application) {
         return incidents.has(application) || (own(application) != null && !views.isRemote(application.namespace()));
     }

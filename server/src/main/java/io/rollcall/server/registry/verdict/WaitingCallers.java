@@ -27,7 +27,10 @@ record WaitingCallers(CallerTable callers, RegistryReader reader, Services servi
     /** Allows for two delays of up to a second each: in noticing an absence, and in recording a repeated read. */
     private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
-    /** Readers of the whole list or of a prefix do not count, because they say nothing about what they call. */
+    /**
+     * Returns the absent applications that a client asks for by name. Clients that read the whole list or a prefix do
+     * not count, because their reads do not show which applications they call.
+     */
     Set<StoredName> among(List<Absence> absences) {
         if (absences.isEmpty()) {
             return Set.of();
@@ -84,7 +87,10 @@ record WaitingCallers(CallerTable callers, RegistryReader reader, Services servi
                 && !isServedByAnother(list, interest.name(), application);
     }
 
-    /** A renamed application often keeps the virtual address of the old one. */
+    /**
+     * Whether another application has an UP instance under this name. That is common after a renaming, when the new
+     * application keeps the old virtual address.
+     */
     private boolean isServedByAnother(CallerList list, String name, StoredName application) {
         try {
             for (Endpoint endpoint : services.endpoints(list, name)) {

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two versions of one application, which may have different origins. The version of a list without the application is
- * null.
+ * Two versions of one application, which may have different origins. A version is null if its list does not have the
+ * application.
  *
  * @param name without the namespace
  */

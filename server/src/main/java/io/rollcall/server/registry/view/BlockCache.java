@@ -24,7 +24,10 @@ public final class BlockCache {
     private volatile long maxBytes;
     private int trims;
 
-    /** The result of the last count, and the sum of the versions of its views. A node at rest need not count again. */
+    /**
+     * The result of the last count, and the sum of the versions of the counted views. While that sum stays the same,
+     * the node need not count again.
+     */
     private long countedBytes;
 
     private long countedVersions;

@@ -21,7 +21,7 @@ public interface Audience {
         }
     }
 
-    /** The latest count of a delivery. */
+    /** Tracks how many subscribers have received a change so far. */
     final class Progress {
         final CompletableFuture<Void> complete = new CompletableFuture<>();
         private volatile Delivery latest;

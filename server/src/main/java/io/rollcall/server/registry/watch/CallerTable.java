@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Knows which clients of this node ask for which names: the subscribers, and those that have read lately. Thread-safe.
  * A repeated read takes no lock.
  *
- * <p>In a full table, a named read displaces readers of the whole list, because those say nothing about what they call.
+ * <p>If the table is full, a read of a specific name displaces reads of the whole list, because those do not show which
+ * applications a client calls.
  */
 public final class CallerTable {
     /** The name that a reader of the whole list asks for. */
@@ -40,7 +41,8 @@ public final class CallerTable {
     private static final long SWEEP_INTERVAL = 10 * SECOND;
 
     /**
-     * The table has a hundredth of the heap outside the budget, up to this size, so a full registry cannot empty it.
+     * The table may always use 1% of the heap, up to this size. That part does not count against the heap budget, so a
+     * full registry cannot empty the table.
      */
     private static final long MAX_BASE_BYTES = 32 << 20;
 

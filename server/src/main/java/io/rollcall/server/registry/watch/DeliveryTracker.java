@@ -149,7 +149,10 @@ public final class DeliveryTracker {
         return node.state() == Watching.State.TOLD || node.state() == Watching.State.NOT_READY;
     }
 
-    /** This is a separate question, because nodes of earlier releases refuse a {@link Watching} with another field. */
+    /**
+     * Counts the watchers that have confirmed the change, by node. The peers are asked in a separate question, because
+     * earlier releases would reject a {@link Watching} with an additional field.
+     */
     private void countConfirmed(
             DeliveryQuery query, Map<String, Optional<Watching>> peers, Consumer<Map<String, Integer>> whenCounted) {
         Consumer<Map<String, Integer>> addOwn = ofPeers -> {

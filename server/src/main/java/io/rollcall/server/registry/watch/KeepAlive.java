@@ -41,7 +41,8 @@ final class KeepAlive {
                 continue;
             }
             if (watcher.confirmation.isOverdue(nanos)) {
-                // TCP gives up only after many minutes, and each drain would wait for this watcher until then.
+                // Disconnect now. TCP would give up only after many minutes, and each drain would wait for this watcher
+                // until then.
                 watchers.disconnect(watcher);
                 continue;
             }

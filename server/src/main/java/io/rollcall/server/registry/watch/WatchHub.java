@@ -119,7 +119,7 @@ public final class WatchHub implements Audience {
         return receipts;
     }
 
-    /** Sends the standing of this node to all present and later streams. */
+    /** Reports to all current and future watchers how up to date this node's list is. */
     public void announce(Standing next) {
         loop.execute(() -> {
             standing = next;

@@ -64,7 +64,7 @@ public final class WatchSource {
         this.log = new ChangeLog(publisher.budget(), CatchUp.MAX_MISSED);
     }
 
-    /** Runs {@code whenChanged} after each change, while {@code wanted}. */
+    /** Runs {@code whenChanged} after each change that happens while {@code wanted} returns true. */
     void follow(BooleanSupplier wanted, LongSupplier nanos, Runnable whenChanged) {
         publisher.changes().subscribe(key -> {
             if (wanted.getAsBoolean()) {

@@ -75,7 +75,7 @@ final class WatcherWriter {
         }
     }
 
-    /** Sends the standing to a stream that does not know it, unless the stream is busy. */
+    /** Tells a stream how up to date this node is, unless the stream already knows that or is busy. */
     void announce(Watcher watcher, Standing standing) {
         if (watcher.knownStanding != standing && acceptsEvent(watcher)) {
             watcher.knownStanding = standing;

@@ -15,7 +15,7 @@ enum ClusterFault {
     PAUSE(run -> run.disturb(() -> pause(run))),
     SPLIT(ClusterFault::split),
     ONE_WAY(ClusterFault::blockOneWay),
-    /** The nodes know their peers' addresses, so all deadlines hold. */
+    /** The nodes remember their peers' addresses, so the usual deadlines apply even while DNS is down. */
     DNS_OUTAGE(run -> withoutDns(run, () -> run.pass(20, 35))),
     RESTART_WITHOUT_DNS(run -> run.disturb(() -> withoutDns(run, () -> {
         restart(run, VirtualNode::kill);

@@ -32,7 +32,7 @@ public final class TestProofs implements AutoCloseable {
         SIGN_IN
     }
 
-    /** Begins at the real time, by which the JDK checks certificates. */
+    /** The virtual clock starts at the real time, because the JDK checks certificates against the real clock. */
     public final VirtualTime time = new VirtualTime(Instant.now());
 
     public final TestIssuer issuer = new TestIssuer(time);
@@ -53,13 +53,13 @@ public final class TestProofs implements AutoCloseable {
         data = folder.resolve("data");
     }
 
-    /** Gives a role to each kind of proof with this name. */
+    /** Gives a role to the caller with this name, whether it uses a certificate, a token or a sign-in. */
     public TestProofs permit(String name, String role) {
         access.when(name, role, "certificate:cn=" + name).when(name, role, "sso:sub=" + name);
         return this;
     }
 
-    /** The node also speaks plain HTTP. */
+    /** Returns the setup of a node that accepts these logins. It serves plain HTTP as well as TLS. */
     public LocalNode.Setup node(String... more) {
         Map<String, String> all = LocalNode.settings(more);
         all.putAll(access.settings());
@@ -84,7 +84,7 @@ public final class TestProofs implements AutoCloseable {
         return context;
     }
 
-    /** Returns a client that sends each request with a proof of its name. */
+    /** Returns a client that authenticates each request under this name, with the given kind of login. */
     public Function<RawRequest, HttpAnswer> client(LocalNode node, Kind kind, String name) throws Exception {
         if (kind == Kind.CERTIFICATE) {
             SSLContext tls = tls(workloads.issue(name));

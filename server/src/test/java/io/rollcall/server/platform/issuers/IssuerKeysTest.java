@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Where the keys come from, and how a node follows their changes. */
+/** Tests where the keys come from, and how a node follows their changes. */
 class IssuerKeysTest {
     @AutoClose
     private final IssuerNode kube;

@@ -34,7 +34,7 @@ final class IssuerNode implements AutoCloseable {
                 StandardOpenOption.APPEND);
     }
 
-    /** Starts or restarts the node. The options follow the issuer's entry. */
+    /** Starts or restarts the node. The options are appended to the issuer's entry in the setting {@code issuers}. */
     void start(String options) {
         startWith(issuer.entry("kube") + " " + options);
     }

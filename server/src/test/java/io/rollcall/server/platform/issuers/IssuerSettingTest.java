@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The setting {@code issuers} in flags, files and variables. */
+/** Tests the setting {@code issuers} in flags, files and variables. */
 class IssuerSettingTest {
     @Test
     void a_yaml_file_takes_the_same_options_and_resolves_paths_against_its_folder(@TempDir Path folder)

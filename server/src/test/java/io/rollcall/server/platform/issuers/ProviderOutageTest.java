@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A provider that is down or hangs. */
+/** Tests a node whose provider is down or hangs. */
 class ProviderOutageTest {
     @AutoClose
     private final IssuerNode kube;

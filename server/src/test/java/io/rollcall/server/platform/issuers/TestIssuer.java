@@ -177,7 +177,7 @@ public final class TestIssuer implements AutoCloseable {
                     ? text.getBytes(StandardCharsets.UTF_8)
                     : new ObjectMapper().writeValueAsBytes(response.body());
             exchange.getResponseHeaders().set("Content-Type", "application/json");
-            // On an open connection, this server delays each body by 40 ms.
+            // Close the connection, because this server delays each body by 40 ms on a connection that stays open.
             exchange.getResponseHeaders().set("Connection", "close");
             exchange.sendResponseHeaders(response.status(), body.length);
             exchange.getResponseBody().write(body);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Floods of bad tokens take bounded room, and leave some for other senders. */
+/** Tests that a flood of bad tokens uses limited memory, and leaves room for the tokens of other senders. */
 class TokenFloodTest {
     @AutoClose
     private final IssuerNode kube;

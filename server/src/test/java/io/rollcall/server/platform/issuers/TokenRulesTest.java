@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which tokens a node accepts, and what it says about the others. */
+/** Tests which tokens a node accepts, and what it says about the others. */
 class TokenRulesTest {
     @AutoClose
     private final IssuerNode kube;

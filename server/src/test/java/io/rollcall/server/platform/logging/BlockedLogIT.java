@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node whose output goes into a pipe that is not read. */
+/** Tests a node whose output goes into a pipe that is not read. */
 class BlockedLogIT {
     private final int port = Ports.free(1).get(0);
     private final Process node;
@@ -48,7 +48,7 @@ class BlockedLogIT {
         node.destroyForcibly();
     }
 
-    /** Empty if the request fails. */
+    /** Returns the body of the answer, or an empty text if the request fails. */
     private String get(String path) {
         try {
             URLConnection connection =

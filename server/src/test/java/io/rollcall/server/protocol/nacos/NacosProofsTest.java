@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Certificates and JWTs at both ports. */
+/** Tests logins with certificates and JWTs, at the HTTP port and the gRPC port. */
 class NacosProofsTest {
     private static final String MOVE = "ConnectResetRequest";
 
@@ -44,7 +44,9 @@ class NacosProofsTest {
                 .setUp();
     }
 
-    /** With the leeway, the token counts for 62 s. */
+    /**
+     * Returns a token that expires in 2 s. A node accepts it for 62 s, because it allows 60 s for clock differences.
+     */
     private String token(String name) {
         return proofs.issuer.token(name, Duration.ofSeconds(2));
     }

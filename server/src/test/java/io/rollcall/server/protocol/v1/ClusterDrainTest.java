@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Drains at the node a of three. */
+/** Tests drains that begin at node a, in a cluster of three nodes. */
 class ClusterDrainTest {
     @AutoClose
     private final VirtualCluster cluster;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/** The names of an application are the ids of its instances here. */
+/** In these tests, an application is indexed under the ids of its instances. */
 class NameIndexTest {
     private final ViewPublisher publisher = ViewFixtures.publisher();
     private final RegistryReader reader = ViewFixtures.reader(publisher);

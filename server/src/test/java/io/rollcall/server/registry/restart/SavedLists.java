@@ -17,7 +17,8 @@ public final class SavedLists {
     private SavedLists() {}
 
     /**
-     * Gives a recorded list the present time and another port, because a node ignores it otherwise. The entries stay.
+     * Rewrites the header of a recorded list with the present time and the given port, because a node would otherwise
+     * ignore the list. The entries are unchanged.
      */
     public static void adopt(Path file, int port) throws IOException {
         ListFormat.Header old;

@@ -181,7 +181,7 @@ class RenewedProofsIT {
         return client;
     }
 
-    /** Starts {@code rollcall register}, and returns what stops it. */
+    /** Starts {@code rollcall register}, and returns an action that stops it. */
     private Runnable command(String app, String... login) {
         List<String> words = new ArrayList<>(List.of(
                 "register", app, "--port=9001", "--at=" + url, "--trusted-file=" + proofs.authority.certificate()));
@@ -189,7 +189,7 @@ class RenewedProofsIT {
         return open(RollcallJar.CURRENT.start(folder, words.toArray(String[]::new)))::stop;
     }
 
-    /** Registers through a Nacos client, which then stays idle. Returns what deregisters it. */
+    /** Registers through a Nacos client, which then stays idle. Returns an action that deregisters the instance. */
     private Runnable nacos(String service, String version, String firstSetting) throws IOException {
         List<String> java = new ArrayList<>(TestProcess.JAVA);
         java.add("-Dnacos.remote.client.rpc.tls.enable=true");

@@ -35,7 +35,8 @@ final class TroubledApplication {
 
     /** Takes the trouble, the URL of a closed port and that of a node. */
     public static void main(String[] arguments) throws InterruptedException {
-        // A full heap ends threads of the client. Awaitility would rethrow a late error of theirs here.
+        // A full heap kills threads of the client. Awaitility would otherwise catch their errors later, and rethrow
+        // them here.
         Awaitility.doNotCatchUncaughtExceptionsByDefault();
         Trouble trouble = Trouble.valueOf(arguments[0]);
         if (trouble == Trouble.BUSY_COMMON_POOL) {

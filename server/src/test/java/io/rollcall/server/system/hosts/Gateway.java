@@ -20,7 +20,10 @@ public final class Gateway {
         return UnixDomainSocketAddress.of(folder.resolve(host + ".socket"));
     }
 
-    /** Takes its own address and the folder of the sockets. Reads one command a line, and ends with its input. */
+    /**
+     * Runs the gateway. The arguments are its own address and the folder of the sockets. It reads one command from each
+     * input line, and exits when the input closes.
+     */
     public static void main(String[] arguments) throws IOException {
         NameServer names = NameServer.start(InetAddress.getByName(arguments[0]));
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

@@ -27,7 +27,10 @@ final class HostNetwork implements AutoCloseable {
     private static final String SUBNET = "10.66.0.";
     private static final String DESK_ADDRESS = SUBNET + 1;
 
-    /** The empty folders hide the machine's name cache, and take the files that libfaketime leaves. */
+    /**
+     * Prepares the mounts of a host. Empty folders are mounted to hide the machine's DNS cache, and to catch the files
+     * that libfaketime leaves behind.
+     */
     private static final String PREPARE_HOST =
             """
             for file in resolv.conf nsswitch.conf hosts; do mount -n --bind "$1/$file" "/etc/$file"; done
@@ -44,7 +47,7 @@ final class HostNetwork implements AutoCloseable {
     private int lastAddress = 1;
     private int commands;
 
-    /** Creates the network with its desk. Skips the test if this machine cannot. */
+    /** Creates the network and the host {@link #DESK}. Skips the test if this machine cannot create them. */
     HostNetwork(Path folder) throws IOException {
         this.folder = folder;
         Files.writeString(folder.resolve("resolv.conf"), "nameserver " + DESK_ADDRESS + "\n");

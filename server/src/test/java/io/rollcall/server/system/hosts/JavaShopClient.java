@@ -35,7 +35,10 @@ public final class JavaShopClient implements ShopClient {
                 cluster.network.address(HOST));
     }
 
-    /** Takes the URLs, the trusted file and its own address. Prints each list, and ends with its input. */
+    /**
+     * Runs the client. The arguments are the URLs, the trusted file and its own address. It prints each list, and exits
+     * when its input closes.
+     */
     public static void main(String[] arguments) throws IOException {
         // The JVM's default of 30 s would hide a short outage of DNS.
         Security.setProperty("networkaddress.cache.ttl", "1");

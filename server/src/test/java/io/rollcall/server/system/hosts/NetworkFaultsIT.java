@@ -163,7 +163,10 @@ class NetworkFaultsIT {
         });
     }
 
-    /** The instances of a node that is only silent stay for ten minutes, which is longer than the test waits. */
+    /**
+     * The instances of a merely silent node stay for ten minutes, which is longer than this test waits. So the test
+     * passes only if the peers recognize the node as dead.
+     */
     @Test
     @Order(Integer.MAX_VALUE)
     void the_instances_that_die_with_a_killed_node_leave() {

@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 final class Shop implements AutoCloseable {
     static final String APP = "SHOP";
 
-    /** Outlasts the stalls of a busy machine. */
+    /** The lease is long enough to survive the stalls of a busy machine. */
     private static final LeaseTerms LEASE = new LeaseTerms(2, 20);
 
     private static final LeaseTerms LONG_LEASE = new LeaseTerms(1_200, 3_600);
@@ -69,7 +69,7 @@ final class Shop implements AutoCloseable {
 
     private void renewAt(RollcallProcess node) {
         Instance instance = instanceAt(node);
-        // With the operator's login, each renewal would be a line of the audit log.
+        // Use the clients' login. With the operator's login, each renewal would add a line to the audit log.
         ShowsInstances asClient =
                 new SecuredNode(node.url().replaceFirst("//.*@", "//"), node.client(), cluster.setup.clients());
         if (asClient.status("PUT", PATH + "/" + instance.id(), "") == 404) {

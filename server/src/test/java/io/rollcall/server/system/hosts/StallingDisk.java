@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 final class StallingDisk {
     /**
      * A process that waits for a frozen disk cannot be killed. So a subshell thaws the disk when its input closes,
-     * which happens even if this JVM is killed. Without the mount, fsfreeze would freeze the machine's own disk.
+     * which happens even if this JVM is killed. The script first checks that the disk is mounted, because fsfreeze
+     * would otherwise freeze the machine's own disk.
      */
     private static final String FREEZE =
             """

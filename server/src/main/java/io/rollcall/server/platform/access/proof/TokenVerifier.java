@@ -6,7 +6,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** Checks the JWTs of a node's issuers. Thread-safe. */
 public interface TokenVerifier {
-    /** A cause is for the caller and the log, so it must contain no token. */
+    /**
+     * The result of a check. The cause of a failure is sent to the caller and logged, so it must not contain the token.
+     */
     sealed interface Result {}
 
     /** A token with a valid signature. Each use, even the first, must run {@code check} for expiry and removed keys. */
@@ -20,6 +22,8 @@ public interface TokenVerifier {
     /** The names of the issuers. */
     Set<String> sources();
 
-    /** Checks a token without blocking. The result is never a failure. The caller remembers verified tokens. */
+    /**
+     * Checks a token without blocking. The future never completes exceptionally. The caller remembers verified tokens.
+     */
     CompletableFuture<Result> verify(String token, InetAddress sender);
 }

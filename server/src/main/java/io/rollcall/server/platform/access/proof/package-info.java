@@ -1,4 +1,7 @@
-/** What tokens, certificates and sign-ins prove, and conditions on it. This package knows no roles. */
+/**
+ * The claims that tokens, certificates and sign-ins make about their owners, and conditions on those claims. This
+ * package knows nothing of roles.
+ */
 @NullMarked
 package io.rollcall.server.platform.access.proof;
 

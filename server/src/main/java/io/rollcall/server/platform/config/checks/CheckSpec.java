@@ -57,7 +57,10 @@ public record CheckSpec(
         return name.equals(CheckMetadata.KIND) || name.startsWith(CheckMetadata.SETTING);
     }
 
-    /** Refuses the settings of a health check, for a request that does not record the caller's address. */
+    /**
+     * Throws if the metadata contains a setting of a health check. This is for requests that do not record the caller's
+     * address, without which {@code health.allow} cannot be applied to that caller.
+     */
     public static void requireNone(Map<String, String> pairs) {
         for (String name : pairs.keySet()) {
             if (isSetting(name)) {

@@ -41,7 +41,8 @@ public record Issuer(
     public record SignIn(Duration life, Optional<Path> secretFile, List<String> scopes) {}
 
     /**
-     * Parses a URL of a provider. Forged answers would permit any login, so it needs https or loopback.
+     * Parses a URL of a provider. The URL must use https or a loopback address, because whoever can forge the
+     * provider's answers can log in as anyone.
      *
      * @param what names the URL in the message of the {@link IllegalArgumentException}
      */

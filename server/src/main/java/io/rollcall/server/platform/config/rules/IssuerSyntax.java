@@ -18,7 +18,7 @@ public final class IssuerSyntax {
     public static final String FORM = "NAME=URL audience=AUDIENCE, with the options name=, keys=, trusted-file=,"
             + " token-file=, grace=, sign-in=, secret-file= and scopes= after blanks, and semicolons between issuers";
 
-    /** Each issuer has its own threads and keys. */
+    /** The number of issuers is limited, because each needs its own threads and keys. */
     private static final int MAX_ISSUERS = 32;
 
     private static final Duration MAX_DURATION = Duration.ofDays(7);

@@ -80,7 +80,10 @@ public final class ClientCertificates {
         });
     }
 
-    /** Checks signatures, so it belongs on the thread of the handshake. Empty if the client sent no certificate. */
+    /**
+     * Reads and verifies the client's certificate; empty if it sent none. Verifying signatures is slow, so call this on
+     * the thread of the handshake.
+     */
     Optional<Shown> read(SSLSession session) {
         try {
             X509Certificate[] chain = Stream.of(session.getPeerCertificates())

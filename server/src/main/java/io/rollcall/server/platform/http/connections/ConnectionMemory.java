@@ -19,7 +19,7 @@ public final class ConnectionMemory {
         SOCKET,
         /** The TLS engine, and the client's certificates. */
         TLS,
-        /** The claims and rights of the last proof. */
+        /** The claims and rights of the last token, certificate or sign-in on the connection. */
         PROOF,
         /** Received bytes that are not decrypted yet, and a handshake in progress. */
         TLS_INPUT,

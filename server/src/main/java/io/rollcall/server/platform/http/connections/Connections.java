@@ -66,7 +66,10 @@ public final class Connections {
         return tls.orElseThrow().getServerSSLEngineConfigurator().createSSLEngine();
     }
 
-    /** Checks the certificate of such a connection after its handshake; empty if it has none. */
+    /**
+     * Checks the client certificate of a connection that uses {@link #newTlsEngine}, after its handshake. Returns empty
+     * if there is no certificate.
+     */
     public Optional<ClientCertificates.Shown> clientCertificate(SSLSession session) {
         return tls.map(filter -> filter.clients).flatMap(clients -> clients.read(session));
     }

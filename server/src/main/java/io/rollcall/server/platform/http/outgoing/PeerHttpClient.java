@@ -195,7 +195,7 @@ public final class PeerHttpClient {
             }
         }
 
-        /** Returns true only the first time. */
+        /** Marks the call as ended, and cancels its timer. Returns false if the call had already ended. */
         private boolean end() {
             timer.cancel();
             return ended.compareAndSet(false, true);

@@ -10,8 +10,9 @@ import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs blocking requests, a limited number for each URL. So a silent peer takes few threads, and many drains do not
- * delay replication. Further requests wait until their caller withdraws them. Thread-safe.
+ * Runs blocking requests, with a limit on how many run at once for each URL. A silent peer thus occupies few threads,
+ * and many drains do not delay replication. Further requests wait until a thread is free or their caller withdraws
+ * them. Thread-safe.
  */
 final class RequestLanes {
     static final int THREADS_PER_URL = 32;
@@ -28,7 +29,9 @@ final class RequestLanes {
         this.threads = threads;
     }
 
-    /** Throws {@link java.util.concurrent.RejectedExecutionException} after the node's end. */
+    /**
+     * Runs or queues a request. Throws {@link java.util.concurrent.RejectedExecutionException} if the node has stopped.
+     */
     synchronized void add(URI url, FutureTask<?> request) {
         Lane lane = lanes.computeIfAbsent(url, unused -> new Lane());
         if (lane.threads == THREADS_PER_URL) {
@@ -39,7 +42,7 @@ final class RequestLanes {
         }
     }
 
-    /** Returns false if the request has started. */
+    /** Removes a waiting request from its queue. Returns false if the request has already started. */
     synchronized boolean withdraw(URI url, Runnable request) {
         Lane lane = lanes.get(url);
         return lane != null && lane.waiting.remove(request);

@@ -38,7 +38,10 @@ public final class DateHeader {
         return date.text;
     }
 
-    /** Formats only once a minute, because an idle node would otherwise format for most answers. */
+    /**
+     * Runs the formatter only when the minute has changed. On a nearly idle node, most answers fall into a new second,
+     * and each would otherwise run it.
+     */
     private static byte[] text(long second, Formatted before) {
         if (Math.floorDiv(second, 60) != Math.floorDiv(before.second, 60)) {
             return FORMAT.format(Instant.ofEpochSecond(second)).getBytes(StandardCharsets.US_ASCII);

@@ -28,7 +28,10 @@ public final class ClientMoves {
     /** The interval at which {@link #tick} must be called. */
     public static final Duration TICK = Duration.ofSeconds(1);
 
-    /** A node gives no answer if it has no Nacos port, refuses lists, or is behind. */
+    /**
+     * Asks a node for its number of Nacos connections. It gives no answer if it has no Nacos port, refuses lists, or is
+     * behind.
+     */
     private static final PeerQuestion<PeerQuestion.None, Integer> QUESTION =
             PeerQuestion.withoutParameters("nacos-connections", TextCodec.COUNT);
 

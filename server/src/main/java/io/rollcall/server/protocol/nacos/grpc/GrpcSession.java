@@ -36,7 +36,10 @@ final class GrpcSession implements PushChannel {
     /** A client that has not left after this number of ticks has nowhere to go, or has missed the request. */
     private static final int MOVE_TICKS = 3;
 
-    /** The heap of a waiting request without its texts. It stays when the client cancels the call. */
+    /**
+     * The heap that a waiting request uses, apart from its texts. This memory stays in use even if the client cancels
+     * the call.
+     */
     private static final int WAITING_BYTES = 2_048;
 
     /** The addresses of both ends, which identify a connection. */

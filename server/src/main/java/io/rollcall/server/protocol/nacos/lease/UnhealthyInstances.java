@@ -33,7 +33,7 @@ public final class UnhealthyInstances {
     /** The ids, by application. */
     private final Map<StoredName, Set<String>> unhealthy = new ConcurrentHashMap<>();
 
-    /** The other homes on whose vouches the results depend. */
+    /** The other nodes that must keep confirming their instances for the results to stay valid. */
     private final Set<NodeId> homes = new HashSet<>();
 
     /** Whether the last results stay valid until an application changes or a home falls silent. */

@@ -44,7 +44,10 @@ public record NacosUpdate(
         return weight != null || enabled != null || !added.isEmpty() || !removed.isEmpty();
     }
 
-    /** The part that changes the metadata {@code secure} of an instance, and thereby the kind of its port. */
+    /**
+     * Returns the part of this update that changes the metadata {@code secure}, which decides whether the instance's
+     * port is secure. Empty if that entry does not change.
+     */
     public Optional<NacosUpdate> ofPort(NacosInstance before) {
         String name = InstanceMapping.SECURE;
         String after = applyTo(before).metadata().get(name);

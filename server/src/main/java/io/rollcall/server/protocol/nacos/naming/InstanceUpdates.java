@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Changes parts of registered instances. An instance keeps its mode, its lease and its version, and thereby its owner.
- * An update becomes an override and values. It neither brings back a removed instance nor overwrites a newer
- * registration. Thread-safe.
+ * An update is stored as a status override and as operator's values. It neither brings back a removed instance nor
+ * overwrites a newer registration. Thread-safe.
  */
 public final class InstanceUpdates {
     private static final int ATTEMPTS = 3;

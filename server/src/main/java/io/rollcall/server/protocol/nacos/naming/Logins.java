@@ -152,7 +152,8 @@ public final class Logins {
         if (access == null || !wantsCertificates || !origin.isTls() || admitsAnonymous()) {
             return false;
         }
-        // A client sends no certificate while this node lacks its CA.
+        // A missing certificate counts too: a client withholds its certificate if this node did not name its CA in the
+        // handshake.
         return origin.certificate() == null
                 || access.credentials().checkCertificate(origin.certificate()).isInvalidProof();
     }

@@ -12,13 +12,16 @@ import org.jspecify.annotations.Nullable;
  * the same name and rights. Thread-safe.
  */
 public final class UsedLogins {
-    /** A real client has one identity, and a second one after its rights have changed. */
+    /** Limits the identities of one client. A normal client needs one, and a second after its rights have changed. */
     private static final int MAX_PROOFS = 4;
 
     /** From best to worst. */
     public enum State {
         CURRENT,
-        /** A proof has expired, or has lost its key or CA. The client may have a newer one. */
+        /**
+         * A token or certificate has expired, or its signing key or CA is no longer trusted. The client may have a
+         * newer one.
+         */
         PROOF_ENDED,
         /** The access file no longer gives the rights that a request has used. */
         REVOKED

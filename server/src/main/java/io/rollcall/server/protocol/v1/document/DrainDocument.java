@@ -46,7 +46,10 @@ public record DrainDocument(
                 nodes);
     }
 
-    /** The pollers of a dead node send their next request to another node, which then counts them. */
+    /**
+     * Returns how much longer to wait for the pollers of a node that gave no answer. The time for which it has been
+     * dead is deducted, because its pollers send their next request to another node, which then counts them.
+     */
     private static Duration assumedPoll(String node, DeliveryTracker.Report report) {
         Duration rest = report.assumedPoll().minus(report.dead().getOrDefault(node, Duration.ZERO));
         return rest.isNegative() ? Duration.ZERO : rest;

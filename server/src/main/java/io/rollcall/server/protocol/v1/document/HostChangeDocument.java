@@ -28,17 +28,19 @@ public record HostChangeDocument(
     /** What the request does with an instance. Programs read the names. */
     public enum Step {
         CHANGE,
-        /** It has the wanted state at this node. */
+        /** The instance already has the wanted state at this node. */
         ALREADY,
-        /** It keeps an override that is no drain. */
+        /** The instance has an override other than OUT_OF_SERVICE, which is left unchanged. */
         OTHER_OVERRIDE,
         FORBIDDEN,
         OTHER_NAMESPACE,
-        /** It has not registered this host, but shares a host name or an IP address with an instance that has. */
+        /**
+         * The instance has not registered this host, but shares a host name or an IP address with an instance that has.
+         */
         OTHER_NAME,
-        /** It belongs to another registry. */
+        /** The instance belongs to another registry. */
         REMOTE,
-        /** It left the registry during the request. */
+        /** The instance left the registry during the request. */
         GONE,
         FAILED
     }

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param since the time of the first loss; null if nothing is lost, or if the node knows no time
  * @param up the living instances
  * @param lost the first 50 of {@code lostCount} instances, oldest loss first
- * @param sharedHost the host of all lost instances; null if it explains nothing, like {@code sharedZone}
+ * @param sharedHost the host of all lost instances; null if there is none, or if it does not explain the outage. The
+ *     same applies to {@code sharedZone}
  * @param alsoOnHost other applications of the namespace that have lost instances on {@code sharedHost}
  * @param story the summary in sentences, without single instances; empty if nothing is lost
  * @param rememberedIn other namespaces and Nacos groups with events under this name; empty while it has instances here

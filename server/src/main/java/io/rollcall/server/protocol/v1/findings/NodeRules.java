@@ -85,7 +85,9 @@ public final class NodeRules {
         return what.map(text -> Finding.problem(ended(text), lookAt(missing.hint())));
     }
 
-    /** Present if the fault is known to lie between the nodes, and not in the peer's process. */
+    /**
+     * Returns a finding if the fault is known to lie in the network between the nodes, and not in the peer's process.
+     */
     private static Optional<Finding> networkFault(String node, ClusterDocument.Peer peer, String hint) {
         String called = peer.node() == null ? peer.address() : "node " + peer.node() + " (" + peer.address() + ")";
         String cause = String.valueOf(peer.cause());

@@ -46,7 +46,9 @@ public final class RaftRules {
                 .toList();
     }
 
-    /** Present if the node has a group, and takes no writes. The sentence contains {@link RaftDocument#why}. */
+    /**
+     * Returns a finding if the node has a Raft group but accepts no writes. Its text contains {@link RaftDocument#why}.
+     */
     public static Optional<Finding> refusedWrites(RaftDocument raft) {
         String node = "Node " + raft.self();
         if (raft.hasStalledDisk()) {

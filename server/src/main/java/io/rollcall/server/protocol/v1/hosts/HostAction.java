@@ -12,7 +12,10 @@ enum HostAction {
     DRAIN,
     UNDRAIN;
 
-    /** A drain keeps an override such as DOWN. If it replaced that, the undrain would put the instance into service. */
+    /**
+     * Decides what happens to an instance. A drain leaves an override such as DOWN in place. If the drain replaced it,
+     * the later undrain would put an instance into service that was meant to stay down.
+     */
     Step step(LiveInstance instance) {
         return switch (instance.overriddenStatus()) {
             case UNKNOWN -> this == DRAIN ? Step.CHANGE : Step.ALREADY;

@@ -38,7 +38,7 @@ final class HostDrains {
     private final Inventory inventory;
     private final DeliveryTracker deliveries;
 
-    /** The instances whose drain waits for the log. They no longer count as living. */
+    /** The instances whose drain is still being written to the Raft log. They no longer count as living. */
     private final Set<InstanceKey> leaving = ConcurrentHashMap.newKeySet();
 
     /** @param seq the position of the change in the log; 0 if it has none */
@@ -56,7 +56,7 @@ final class HostDrains {
     }
 
     /**
-     * Changes all instances at once, so that a failure delays and prevents no other change.
+     * Starts the changes of all instances at once, so that one failure neither delays nor prevents the other changes.
      *
      * @param approval throws if nothing may change
      * @param wait how long a drain waits for watchers
@@ -115,7 +115,10 @@ final class HostDrains {
         return inventory.reader().isRemote(Namespace.of(key));
     }
 
-    /** A remembered instance does not count as a replacement, because it may have stopped. */
+    /**
+     * Returns the applications that would lose their last living instance. An instance that is only remembered from
+     * before a restart does not count as a replacement, because it may have stopped.
+     */
     private List<StoredName> lastOf(List<Item> items) {
         List<InstanceKey> taken = items.stream()
                 .filter(item -> item.step() == Step.CHANGE && inventory.isLiving(item.instance()))
@@ -146,7 +149,10 @@ final class HostDrains {
                 outcome instanceof Outcome.Committed committed ? committed.seq() : 0));
     }
 
-    /** The registry throws if an entry has just become ephemeral. The other instances must still get their change. */
+    /**
+     * Applies the change to one instance. The registry throws if a persistent entry has just become ephemeral. That
+     * exception becomes a refusal, so that the other instances still get their change.
+     */
     private Outcome write(HostRequest request, Item item) {
         try {
             return registry.apply(request.action().change(item.key(), item.precondition()), request.caller());

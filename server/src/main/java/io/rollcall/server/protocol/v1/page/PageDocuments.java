@@ -42,7 +42,7 @@ final class PageDocuments {
     /** @param troubled the namespaces with an application that is not healthy */
     record Namespaces(List<String> troubled) {}
 
-    /** @param isCut whether there are more than the list may have */
+    /** @param isCut whether instances were left out because the list has reached its limit */
     record UnlistedInstances(List<Unlisted> instances, boolean isCut) {}
 
     /**

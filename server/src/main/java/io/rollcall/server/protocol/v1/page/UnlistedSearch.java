@@ -32,7 +32,7 @@ record UnlistedSearch(NodeContext node, Namespace namespace, String host) {
         return new PageDocuments.UnlistedInstances(isCut ? found.subList(0, MOST_INSTANCES) : found, isCut);
     }
 
-    /** Newest first. */
+    /** Returns the recently lost instances, newest first. */
     private Stream<Unlisted> lost() {
         long since = node.environment().wall().millis() - LocalAnswers.LOST_FOR.toMillis();
         return node.registry().history().gone(namespace).stream()
@@ -64,7 +64,7 @@ record UnlistedSearch(NodeContext node, Namespace namespace, String host) {
                                 + ", so callers get the instances of " + verdict.fallback()));
     }
 
-    /** Empty if the instance is on another host. */
+    /** Returns the row for an instance, or nothing if its address is unknown or on another host. */
     private Stream<Unlisted> onHost(
             InstanceKey key,
             @Nullable InstanceAddress address,

@@ -18,7 +18,10 @@ public final class Pkce {
         return BASE64.encodeToString(bytes);
     }
 
-    /** The challenge is also the nonce, so a node can check the nonce without storing it. */
+    /**
+     * Computes the challenge of a verifier. It also serves as the nonce, so a node can check the nonce without storing
+     * it.
+     */
     public static String challenge(String verifier) {
         return BASE64.encodeToString(Sha256.newDigest().digest(verifier.getBytes(StandardCharsets.US_ASCII)));
     }

@@ -71,7 +71,8 @@ record ProviderCalls(IssuerKeys source) {
                     json.get("access_token") instanceof String access && access.matches("\\p{Graph}+") ? access : "");
         }
         if (answer.status() / 100 == 4 && answer.status() != 429 && json.get("error") instanceof String error) {
-            // Some providers quote the request, and the cause goes into the log.
+            // Some providers quote the request in their error description. The description is logged, so drop it if it
+            // contains a secret.
             String description = json.get("error_description") instanceof String text
                             && Stream.concat(Stream.of(code.code(), code.verifier()), secret.stream())
                                     .noneMatch(text::contains)
@@ -126,7 +127,7 @@ record ProviderCalls(IssuerKeys source) {
             return Objects.requireNonNullElse(
                     JSONObjectUtils.parse(new String(answer.body(), StandardCharsets.UTF_8)), Map.of());
         } catch (ParseException malformed) {
-            // The message of the parser may quote a token.
+            // Do not pass on the parser's message, because it may quote a token.
             throw new ProviderException(endpoint + " answers " + answer.status() + " without a JSON object");
         }
     }

@@ -34,7 +34,8 @@ import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names the provider, and exchanges its code for a token. A node keeps nothing between the two, so any node can answer.
+ * Serves the two steps of a sign-in: it tells the client the provider's URL, and later exchanges the provider's code
+ * for a token. A node keeps no state between the steps, so any node can answer either.
  */
 @Path("api/v1/login")
 public final class SignInResource {
@@ -86,7 +87,7 @@ public final class SignInResource {
                 "this node has no sign-in; it needs an entry with sign-in= in the setting issuers"));
     }
 
-    /** The setting {@code issuers} needs an access file. */
+    /** Never null during a sign-in, because a node with the setting {@code issuers} must have an access file. */
     private AccessControl access() {
         return Objects.requireNonNull(access);
     }
@@ -97,7 +98,7 @@ public final class SignInResource {
         try {
             json = Documents.parse(RequestBodies.document(request, body));
         } catch (IOException malformed) {
-            // The message of the parser may quote the code.
+            // Do not pass on the parser's message, because it may quote the authorization code.
             throw ProblemException.badRequest("the body is not JSON");
         }
         return new SignInDocuments.Code(

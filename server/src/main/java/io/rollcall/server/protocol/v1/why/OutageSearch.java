@@ -126,7 +126,7 @@ final class OutageSearch {
         return held.lease().isHome() ? now.minus(registry.leases().sinceRenewal(held.lease())) : null;
     }
 
-    /** The other applications with instances on a host that went at about the same time, or are held. */
+    /** Returns the other applications whose instances on this host were lost at about the same time, or are held. */
     private List<String> neighbors(String host, List<LostInstance> lost) {
         long around = lastLoss(lost).toEpochMilli();
         Stream<InstanceKey> gone = goneInNamespace.stream()
@@ -149,7 +149,10 @@ final class OutageSearch {
                 .toList();
     }
 
-    /** A shared zone explains nothing if all other instances are in it too. */
+    /**
+     * Whether other instances run in a different zone. If none does, it means nothing that the lost instances share a
+     * zone.
+     */
     private boolean hasOtherZone(String zone) {
         Stream<LiveInstance> others = living.isEmpty() ? instancesOfNamespace().limit(MOST_SAMPLED) : living.stream();
         return others.map(each -> placement(each).zone()).anyMatch(other -> !other.isEmpty() && !other.equals(zone));

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An event of an instance that a node remembers.
  *
- * @param id of the instance; empty if the node is too old to say
+ * @param id of the instance; empty if the node runs an earlier release that does not send it
  * @param node where it happened
  * @param event its name in the API
  * @param says what happened, as the end of a sentence about the instance

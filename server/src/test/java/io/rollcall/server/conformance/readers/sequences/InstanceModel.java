@@ -69,8 +69,8 @@ final class InstanceModel implements InstanceWriter.Listener {
     }
 
     /**
-     * What callers may see now. Near a deadline, these are the answers before and after it. Empty if the docs give
-     * none.
+     * Returns the answers that callers may get now. Near a deadline, both the answer before it and the one after it are
+     * allowed. Empty if the docs do not define the answer.
      */
     Set<Answer> answers() {
         if (now() < differsUntil || (isOpen && isListed())) {
@@ -94,7 +94,7 @@ final class InstanceModel implements InstanceWriter.Listener {
         return isOpen && now() >= differsUntil;
     }
 
-    /** No node has a setting any more, and the next registration sets the report. */
+    /** Records that no node has a status setting any more. The next registration sets the reported status. */
     void cleared() {
         status.endSettings(false);
         status.endSettings(true);
@@ -261,7 +261,10 @@ final class InstanceModel implements InstanceWriter.Listener {
         }
     }
 
-    /** The side without the home keeps an instance whose lease ends. */
+    /**
+     * Records the start of a partition. If the lease ends meanwhile, the side that cannot reach the node with the lease
+     * keeps listing the instance.
+     */
     void splitBegins() {
         isSplit = true;
         awaitVerdict();

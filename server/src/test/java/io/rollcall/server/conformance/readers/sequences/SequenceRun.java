@@ -31,7 +31,7 @@ final class SequenceRun implements Run {
 
     private static final int LONGEST_START = 30;
 
-    /** Each client renews in this time, and registers if a node asks for that. */
+    /** Within this many seconds, each client renews, and registers again if a node asks it to. */
     private static final int RENEWAL = 10;
 
     /** Self-preservation lets five instances go in a minute. */

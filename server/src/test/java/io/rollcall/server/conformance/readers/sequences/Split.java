@@ -56,7 +56,7 @@ final class Split {
         Set<Answer> all = earlier.computeIfAbsent(address, first -> new LinkedHashSet<>());
         all.addAll(answers);
         if (address.process().isEmpty() && !address.model.status.isPersistent) {
-            // The old home evicts the instance, even if a new process registers on the other side.
+            // The node that had the lease evicts the instance, even if a new process registers on the other side.
             all.add(Answer.ABSENT);
         }
     }
@@ -101,7 +101,7 @@ final class Split {
         };
     }
 
-    /** Must precede the step. */
+    /** Records which side of the partition receives a step. Call this before the step runs. */
     void take(Address address, Step step, VirtualNode node) {
         note(address);
         if (step.verb() != Step.Verb.CRASH) {

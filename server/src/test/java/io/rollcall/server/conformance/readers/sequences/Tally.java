@@ -3,7 +3,8 @@ package io.rollcall.server.conformance.readers.sequences;
 import java.util.Set;
 
 /**
- * Counts the comparisons of addresses by how much the model demanded, so that a model that demands nothing cannot pass.
+ * Counts the comparisons by how strictly the model defined the expected answer. This keeps a test from passing only
+ * because the model allowed everything.
  */
 final class Tally {
     /** See docs/testing.md for the measured shares. */

@@ -73,14 +73,14 @@ class SignInBrowserTest extends HeadlessBrowserTest {
 
     @AfterEach
     void forgetLogins() {
-        // The nodes of all tests have the same origin.
+        // Clear the browser's storage and cookies, because the nodes of all tests have the same origin.
         load(ROOT + "icon.svg");
         browser.executeScript("sessionStorage.clear()");
         cdp("Network.clearBrowserCookies", Map.of());
         nodes.forEach(LocalNode::close);
     }
 
-    /** The nodes share their files, and no state. */
+    /** Starts a node. All nodes use the same configuration files, but each has its own data directory. */
     private LocalNode start(int port, String... more) {
         Map<String, String> settings = LocalNode.settings(
                 "port=" + port,

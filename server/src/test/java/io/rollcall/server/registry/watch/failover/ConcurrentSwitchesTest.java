@@ -54,7 +54,8 @@ class ConcurrentSwitchesTest {
             watchers.add(node.watch(FILTERS.get(burst % FILTERS.size()), burst % 3 == 2));
             CompletableFuture.allOf(
                             repeat(6, seeds.split(), this::switchSources),
-                            // A change of an instance could repair a lost switch, so every other burst has none.
+                            // Every other burst changes no instance, because such a change could hide that a watcher
+                            // has missed a switch of sources.
                             repeat(burst % 2 * 10, seeds.split(), this::changeInstance),
                             repeat(20, seeds.split(), this::disturbWatcher))
                     .join();
@@ -64,7 +65,8 @@ class ConcurrentSwitchesTest {
                     .as("%s", watcher.filter)
                     .isEqualTo(node.statusById(watcher.filter))));
         }
-        // A follower that reconnects gets a snapshot of its applications if they differ.
+        // Check only the watchers of the whole list. A watcher of named applications gets a new snapshot when it
+        // reconnects, if they have changed.
         assertThat(watchers)
                 .filteredOn(watcher -> watcher.filter.interest() == null)
                 .map(ListCopy::snapshots)

@@ -66,7 +66,7 @@ final class TwoRegions {
         west.put(instance("west", application, status));
     }
 
-    /** Holds the own instances of the first applications, and no others. */
+    /** Marks the local instances of the first applications as held, and all other instances as not held. */
     void hold(int applications) {
         core.reader()
                 .setHeld(IntStream.range(0, applications)
@@ -81,7 +81,7 @@ final class TwoRegions {
         return copy;
     }
 
-    /** What a watcher must have. */
+    /** Returns the statuses that a watcher with this filter is expected to have, by instance id. */
     Map<String, String> statusById(WatchFilter filter) {
         CallerList list = core.reader().list(filter.namespace());
         return (filter.names().isEmpty() ? list.applications() : List.of("APP0"))

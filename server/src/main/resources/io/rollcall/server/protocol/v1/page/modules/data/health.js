@@ -62,7 +62,7 @@ export function census(instances, marks) {
     groups[group]++;
     if (instance.override !== null) overridden[group]++;
   }
-  /** Returns notes on those that are not simply up. */
+  /** Returns notes on the instances that are in any state other than plain UP. */
   const notes = () => notesOf([
     ...STATUSES.flatMap((status) => /** @type {[number, string][]} */ ([
       [status === "UP" ? 0 : groups[status] - overridden[status], plain(status)],
@@ -92,7 +92,7 @@ export function healthOf(name, verdict, instances, marks, lost) {
   return {
     name, instances, notes,
     trouble: isTrouble(verdict) ? verdict : undefined,
-    // After a failover, the node counts only the own instances.
+    // After a failover, the node counts only the namespace's own instances, so hide the groups of the borrowed ones.
     groups: verdict?.fallback ? {} : counted.groups,
     up: verdict?.up ?? counted.groups.UP,
     total: verdict?.instances ?? instances.length,

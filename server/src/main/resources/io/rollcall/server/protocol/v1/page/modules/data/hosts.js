@@ -1,4 +1,5 @@
-// Groups instances by their host. The watch gives the listed ones, so a large registry costs the node no search.
+// Groups instances by their host. The listed instances come from the page's watch, so the node need not search a large
+// registry.
 
 import { census, isTrouble, notesOf } from "./health.js";
 import { grouped, keyOf, sortKey } from "./registry.js";
@@ -29,7 +30,7 @@ export function hostOf(name, instances, unlisted, { marks, verdicts }) {
   // An UP instance that a fallback replaces must be held, so count it as HELD.
   for (const { status } of replaced) groups[status === "UP" ? "HELD" : String(status)]++;
   const registered = [...instances, ...replaced];
-  // A process may come back with another id.
+  // A process may come back with another id, so ignore a loss if its application has an instance on this host.
   const away = lost.filter(({ app }) => !registered.some((other) => other.app === app));
   // Pods and drained machines often stop without cancelling, so a loss counts only if an application is in trouble.
   const missing = away.some(({ app }) => isTrouble(verdicts.get(app))) ? away.length : 0;

@@ -13,7 +13,10 @@ import { Question } from "./dialogs.js";
 /** @typedef {import("../data/actions.js").HostRequest["verb"]} Verb */
 /** @typedef {import("../views/shell.js").World} World */
 
-/** The preview must not change while the user reads it. A refused change still reloads it. */
+/**
+ * The pause is a whole day, so that the preview does not change while the user reads it. It is still reloaded after a
+ * refused change.
+ */
 const PAUSE_MILLIS = 86_400_000;
 
 /** Why an instance stays as it is. @type {Record<string, string>} */

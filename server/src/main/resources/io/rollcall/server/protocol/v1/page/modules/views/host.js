@@ -47,7 +47,7 @@ export function HostView({ world }) {
     h("div", { class: "title" },
       heading(foreign(name)),
       value && [hostState(host, world.now), h("span", { id: "summary", class: "quiet" }, summary)],
-      // Both buttons stay, because other namespaces or nodes may still need the change.
+      // Offer both drain and undrain, because other namespaces or nodes may still need either change.
       host.registered.some(({ app }) => mayChange(world.identity, app)) &&
         h("span", { class: "buttons" }, hostButtons(name, ["drain", "undrain"], world))),
     host.unlisted.length > 0 && h(NotListed, { rows: host.unlisted, world }),
