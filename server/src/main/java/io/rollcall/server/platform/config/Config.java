@@ -114,12 +114,12 @@ public final class Config {
                     + " would copy borrowed instances as their own; remove one of the two");
         }
         List<Member> members = get(Keys.RAFT_MEMBERS);
-        if (members.size() > 1) {
+        if (members.size() > 1 && get(Keys.RAFT_KEY_FILE).isPresent()) {
             members.stream()
                     .filter(member -> member.host().contains("_"))
                     .forEach(member -> log.warn(
                             "raft.members: the other members cannot connect to {}: the host name has an underscore,"
-                                    + " which gRPC does not accept. Give the host an alias without one, or write its IP"
+                                    + " which Java refuses with TLS. Give the host an alias without one, or write its IP"
                                     + " address",
                             member.address()));
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.server.node.Features;
+import io.rollcall.server.platform.logging.CapturedLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,18 @@ class ConfigTest {
 
     private Config fromFile(String yaml) throws IOException {
         return Features.resolve(Optional.of(file(yaml)), Map.of(), Map.of());
+    }
+
+    @Test
+    void an_underscore_in_the_host_of_a_member_gets_a_warning_only_with_tls() {
+        String members = "a@shop_a:9761,b@shop-b:9761";
+        try (CapturedLog log = new CapturedLog(Config.class.getName())) {
+            Config.of(Map.of("raft.members", members));
+            assertThat(log.linesWith("shop_a")).isEmpty();
+
+            Config.of(Map.of("raft.members", members, "raft.tls-key-file", "key.pem"));
+            assertThat(log.linesWith("shop_a")).hasSize(1);
+        }
     }
 
     @Test
