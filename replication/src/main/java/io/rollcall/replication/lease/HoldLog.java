@@ -23,7 +23,8 @@ public final class HoldLog {
     private static final int NAMED_APPLICATIONS = 5;
 
     private static final String ADVICE = "An instance is released when it renews or is replaced. GET /api/v1/protection"
-            + " lists them; if they are gone, DELETE /api/v1/protection evicts them";
+            + " lists them; if they are gone, DELETE /api/v1/protection evicts them. For a namespace other than public,"
+            + " begin both paths with /ns/NAME";
 
     /** When the present hold began, and when it was last logged; 0 if it did not, or was not. */
     private long since;
