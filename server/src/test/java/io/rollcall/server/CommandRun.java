@@ -65,19 +65,24 @@ public record CommandRun(int code, String out, String err) {
             String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
+        Console console = new Console(
+                environment,
+                new PrintWriter(out, true),
+                new PrintWriter(err, true),
+                wall,
+                nanos,
+                sleeper,
+                usual -> Eventually.PATIENCE,
+                () -> Optional.ofNullable(terminal));
+        return new CommandRun(exitCode(console, arguments), out.toString(), err.toString());
+    }
+
+    /** Runs a command with the test's own console. */
+    public static int exitCode(Console console, String... arguments) {
         Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
         Level before = root.getLevel();
         try {
-            Console console = new Console(
-                    environment,
-                    new PrintWriter(out, true),
-                    new PrintWriter(err, true),
-                    wall,
-                    nanos,
-                    sleeper,
-                    usual -> Eventually.PATIENCE,
-                    () -> Optional.ofNullable(terminal));
-            return new CommandRun(Commands.run(console, arguments), out.toString(), err.toString());
+            return Commands.run(console, arguments);
         } finally {
             // Some commands log less, and other tests in this process read the log.
             root.setLevel(before);

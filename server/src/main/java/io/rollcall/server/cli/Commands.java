@@ -9,6 +9,7 @@ import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.demo.DemoCommand;
 import io.rollcall.server.cli.demo.DemoNodeCommand;
 import io.rollcall.server.cli.doctor.DoctorCommand;
+import io.rollcall.server.cli.export.ExportCommand;
 import io.rollcall.server.cli.instances.CallersCommand;
 import io.rollcall.server.cli.instances.CancelCommand;
 import io.rollcall.server.cli.instances.DrainCommand;
@@ -76,7 +77,7 @@ public final class Commands {
               drain, undrain           take an instance or a host out of service, and back
               override, set            set a status, or a weight and metadata
               cancel, deregister       remove an instance
-              import, diff             copy from another registry, compare two
+              import, export, diff     copy from a registry, copy to Nacos, compare two
             Help:
               help                     explains a command; help settings: all settings
               completion, version      complete commands in a shell, print the version""";
@@ -109,6 +110,7 @@ public final class Commands {
                 CancelCommand.class,
                 ImportCommand.class,
                 DiffCommand.class,
+                ExportCommand.class,
                 RaftCommand.class,
                 SnapshotCommand.class,
                 CompletionCommand.class,

@@ -54,8 +54,17 @@ public interface ServerReader {
         }
     }
 
-    /** What a server lists. {@code onlyDefaultGroup} says that it has refused to list its groups. */
-    record Content(List<Application> applications, List<UnusableInstance> unusable, boolean onlyDefaultGroup) {}
+    /**
+     * What a server lists.
+     *
+     * @param onlyDefaultGroup whether the server has refused to list its groups
+     * @param persistentCopies how many persistent instances the reader skipped, because {@code rollcall export} wrote them
+     */
+    record Content(
+            List<Application> applications,
+            List<UnusableInstance> unusable,
+            boolean onlyDefaultGroup,
+            int persistentCopies) {}
 
     /** An answer with an error status. The message is a clause about the server, and has no secret. */
     final class RefusedException extends RuntimeException {

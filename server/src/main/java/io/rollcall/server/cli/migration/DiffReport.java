@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rollcall.client.wire.Excerpt;
+import io.rollcall.server.platform.logging.Words;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -36,7 +37,7 @@ record DiffReport(Listing first, Listing second, List<InstanceDifference> differ
         out.println("second: " + second.base() + " has " + second.size());
         differences.stream().limit(MAX_LINES).map(DiffReport::line).forEach(out::println);
         if (differences.size() > MAX_LINES) {
-            out.println("... and " + Listing.counted(differences.size() - MAX_LINES, "difference")
+            out.println("... and " + Words.counted(differences.size() - MAX_LINES, "difference")
                     + " more; --json lists all");
         }
         out.println(summary());
@@ -65,8 +66,8 @@ record DiffReport(Listing first, Listing second, List<InstanceDifference> differ
                 .map(difference -> difference.app() + "/" + difference.id())
                 .distinct()
                 .count();
-        return Listing.counted(differences.size(), "difference") + " in "
-                + Listing.counted(instances, "instance") + ": " + only(true) + " only at the first, "
+        return Words.counted(differences.size(), "difference") + " in "
+                + Words.counted(instances, "instance") + ": " + only(true) + " only at the first, "
                 + only(false) + " only at the second.";
     }
 

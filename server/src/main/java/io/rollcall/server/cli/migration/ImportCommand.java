@@ -73,7 +73,7 @@ public final class ImportCommand implements Subcommand {
     private static RegistryAddress writable(RegistryAddress to, NodeAccess access) {
         if (ServerReader.Source.isNacos(to.typed())) {
             throw new CommandFailedException(
-                    "import does not write to a Nacos server; give --to the URL of a Rollcall node");
+                    "import does not write to a Nacos server; give --to the URL of a Rollcall node, or use export");
         }
         return to.namespace().isPresent() ? to : access.inNamespace(to);
     }

@@ -5,10 +5,10 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.UnusableInstance;
 import io.rollcall.server.feature.ServerReader;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.registry.ConsistencyRules;
 import java.net.URI;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The content of a registry.
@@ -16,12 +16,13 @@ import java.util.Locale;
  * @param base the URL at which it answered, with a final slash and without credentials
  * @param borrowed what it lists from its fallbacks; not part of {@code applications}
  */
-record Listing(URI base, List<Application> applications, List<UnusableInstance> unusable, List<Instance> borrowed) {
+public record Listing(
+        URI base, List<Application> applications, List<UnusableInstance> unusable, List<Instance> borrowed) {
     Listing(URI base, List<Application> applications, List<UnusableInstance> unusable) {
         this(base, applications, unusable, List.of());
     }
 
-    List<RegisteredInstance> instances() {
+    public List<RegisteredInstance> instances() {
         return applications.stream()
                 .flatMap(application -> application.instances().stream())
                 .toList();
@@ -31,15 +32,12 @@ record Listing(URI base, List<Application> applications, List<UnusableInstance> 
         return ServerReader.Source.isNacos(base);
     }
 
-    static boolean isPersistent(RegisteredInstance listed) {
+    public static boolean isPersistent(RegisteredInstance listed) {
         return "false".equals(listed.instance().metadata().get(ConsistencyRules.MARK));
     }
 
     String size() {
-        return counted(instances().size(), "instance") + " of " + counted(applications.size(), "application");
-    }
-
-    static String counted(long count, String what) {
-        return String.format(Locale.ROOT, "%,d %s%s", count, what, count == 1 ? "" : "s");
+        return Words.counted(instances().size(), "instance") + " of "
+                + Words.counted(applications.size(), "application");
     }
 }

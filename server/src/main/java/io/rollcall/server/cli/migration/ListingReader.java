@@ -25,9 +25,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a registry as Eureka clients do. Tries the usual paths below the given URL. */
-record ListingReader(RegistryHttp http) {
+public record ListingReader(RegistryHttp http) {
 
-    Listing read(RegistryAddress address) {
+    public Listing read(RegistryAddress address) {
         return read(address, address.bases());
     }
 

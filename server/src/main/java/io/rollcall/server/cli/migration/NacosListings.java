@@ -1,13 +1,12 @@
 package io.rollcall.server.cli.migration;
 
-import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.client.model.Application;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
 import io.rollcall.server.feature.ServerReader;
-import io.rollcall.server.platform.http.reply.ProblemCode;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.nacos.mapping.ServiceName;
 import io.rollcall.server.protocol.nacos.servers.NacosReader;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.function.Supplier;
 
 /** Reads a Nacos server for a command. For one thread. */
 final class NacosListings implements Supplier<Listing> {
-    private static final int MAX_ANSWER_BYTES = 64 << 20;
 
     private final RegistryAddress address;
     private final ServerReader reader;
@@ -29,19 +27,7 @@ final class NacosListings implements Supplier<Listing> {
         this.notes = notes;
         this.reader = new NacosReader(
                 new ServerReader.Source(address.typed(), address.credentials(), namespace, groups),
-                request -> start(http, address, request));
-    }
-
-    private static Supplier<ServerReader.Answer> start(
-            RegistryHttp http, RegistryAddress address, OutgoingRequest request) {
-        var exchange = http.start(request, MAX_ANSWER_BYTES);
-        return () -> {
-            RegistryHttp.Answer answer = http.await(address, exchange);
-            if (answer.problem() == ProblemCode.TLS_REQUIRED) {
-                throw RegistryHttp.refused(address, answer);
-            }
-            return new ServerReader.Answer(answer.status(), answer.body());
-        };
+                http.toNacos(address));
     }
 
     @Override
@@ -50,6 +36,11 @@ final class NacosListings implements Supplier<Listing> {
         if (content.onlyDefaultGroup()) {
             notes.accept(address + " does not list its groups, so only " + ServiceName.DEFAULT_GROUP
                     + " is read. Name all groups with --group, or log in as an administrator.");
+        }
+        if (content.persistentCopies() > 0) {
+            notes.accept("skipped " + Words.counted(content.persistentCopies(), "persistent instance")
+                    + " that rollcall export has written to " + address
+                    + ". To get such entries back, use rollcall snapshot restore.");
         }
         List<Application> applications = content.applications().stream()
                 .map(each -> new Application(

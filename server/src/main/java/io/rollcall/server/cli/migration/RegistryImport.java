@@ -10,6 +10,7 @@ import io.rollcall.client.wire.Excerpt;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
+import io.rollcall.server.platform.logging.Words;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ final class RegistryImport {
         odd(source);
         exceptions(source, plan, plan.refused());
         out.println("A dry run: nothing was changed. "
-                + Listing.counted(plan.bring().size(), "instance")
+                + Words.counted(plan.bring().size(), "instance")
                 + " would come over, " + plan.same().size() + " are there alike, "
                 + plan.left().size() + " would be left, "
                 + (plan.refused().size() + source.unusable().size()) + " cannot come.");
@@ -73,7 +74,7 @@ final class RegistryImport {
         addMissing(reader.read(to), plan.bring(), refused);
         exceptions(source, plan, refused);
         int came = plan.bring().size() + plan.refused().size() - refused.size();
-        out.println(Listing.counted(came, "instance") + " came over, "
+        out.println(Words.counted(came, "instance") + " came over, "
                 + plan.same().size() + " were there alike, "
                 + plan.left().size() + " were left, "
                 + (refused.size() + source.unusable().size())

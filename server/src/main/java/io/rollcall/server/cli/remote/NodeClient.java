@@ -1,6 +1,7 @@
 package io.rollcall.server.cli.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.client.ClientEnvironment;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.internal.http.ClientAccess;
@@ -104,13 +105,16 @@ public record NodeClient(
 
     /** Starts a client of these nodes, with the login of this command. */
     public RegistryClient startClient(ClientSettings settings) {
+        return RegistryClient.start(settings, clientEnvironment(settings));
+    }
+
+    /** Opens the threads and connections of one client. The client closes them. */
+    public ClientEnvironment clientEnvironment(ClientSettings settings) {
         ClientAccess.Authorization logins = server -> addresses
                 .get(settings.servers().indexOf(server))
                 .authorization()
                 .orElse(null);
-        return RegistryClient.start(
-                settings,
-                RealEnvironment.open(settings, new ClientAccess(access.trusted(), access.identity(), logins)));
+        return RealEnvironment.open(settings, new ClientAccess(access.trusted(), access.identity(), logins));
     }
 
     /** Returns the address of this machine from which it reaches the first node. Sends nothing. */

@@ -10,6 +10,7 @@ import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.GzipInput;
 import io.rollcall.client.wire.LimitedInputStream;
 import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.http.reply.ProblemCode;
@@ -18,7 +19,9 @@ import io.rollcall.server.platform.logging.Words;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.SocketAddress;
 import java.net.URI;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -40,6 +43,7 @@ public final class RegistryHttp {
     private static final long MAX_UNPACKED_BYTES = 4L << 30;
 
     private static final int MAX_PROBE_BYTES = 1 << 16;
+    private static final int MAX_NACOS_BYTES = 64 << 20;
 
     /** Ends with the process. Its threads are daemons. */
     private static final Environment PROCESS = new SystemEnvironment();
@@ -143,6 +147,27 @@ public final class RegistryHttp {
             exchange.cancel(true);
             Thread.currentThread().interrupt();
             throw new CommandFailedException("told to stop");
+        }
+    }
+
+    /** Sends the requests of a reader or writer of a Nacos server. */
+    public ServerReader.Http toNacos(RegistryAddress address) {
+        return request -> {
+            Future<WholeAnswer> exchange = start(request, MAX_NACOS_BYTES);
+            return () -> {
+                Answer answer = await(address, exchange);
+                if (answer.problem() == ProblemCode.TLS_REQUIRED) {
+                    throw refused(address, answer);
+                }
+                return new ServerReader.Answer(answer.status(), answer.body());
+            };
+        };
+    }
+
+    /** Returns an address of a host that accepts connections at this port. Uses the last known addresses while DNS fails. */
+    public SocketAddress reach(String host, int port) throws IOException {
+        try (SocketChannel probe = PROCESS.hosts().connect(host, port, connect)) {
+            return probe.getRemoteAddress();
         }
     }
 

@@ -34,4 +34,9 @@ public final class Words {
         text.codePoints().forEach(c -> shown.appendCodePoint(ControlCharacters.isPrintable(c) ? c : '?'));
         return shown.toString();
     }
+
+    /** Returns a number with its noun, such as "1 instance" or "1,200 instances". */
+    public static String counted(long count, String noun) {
+        return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
+    }
 }

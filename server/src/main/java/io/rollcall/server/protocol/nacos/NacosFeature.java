@@ -25,7 +25,7 @@ public final class NacosFeature implements Feature {
             "Whether Nacos clients that read configuration get error 403. If not, they start without their configuration.");
 
     /** Clients add this to the port that they are configured with. */
-    static final int GRPC_OFFSET = 1_000;
+    public static final int GRPC_OFFSET = 1_000;
 
     /** Creates the reader of a Nacos server, which needs no {@code nacos.port}. */
     public static ServerReader reader(ServerReader.Source source, ServerReader.Http http) {

@@ -31,6 +31,7 @@ import io.rollcall.server.protocol.nacos.http.ProbeResource;
 import io.rollcall.server.protocol.nacos.http.ServiceListResource;
 import io.rollcall.server.protocol.nacos.http.ServiceResource;
 import io.rollcall.server.protocol.nacos.http.UdpPush;
+import io.rollcall.server.protocol.nacos.http.UnhealthyResource;
 import io.rollcall.server.protocol.nacos.http.UnservedResource;
 import io.rollcall.server.protocol.nacos.lease.ConnectionLeases;
 import io.rollcall.server.protocol.nacos.lease.UnhealthyInstances;
@@ -68,6 +69,7 @@ public final class NacosPart implements Feature.Part {
     /** Apart from the pushes, so that no renewal waits for one. */
     private final Loop leaseLoop;
 
+    private final UnhealthyInstances unhealthy;
     private final PushHub hub;
     private final ConnectionLeases leases;
     private final GrpcSessions sessions;
@@ -96,7 +98,7 @@ public final class NacosPart implements Feature.Part {
         ClientMemory memory = new ClientMemory(node.budget());
         Naming naming =
                 new Naming(node.registry(), node.reader(), environment.wall(), access == null ? null : access.audit());
-        UnhealthyInstances unhealthy = new UnhealthyInstances(node.registry(), node.reader());
+        unhealthy = new UnhealthyInstances(node.registry(), node.reader());
         ServiceListings listings =
                 new ServiceListings(node.reader(), environment.wall(), node.budget(), node.grace(), unhealthy::of);
         Logins logins = new Logins(config, access);
@@ -136,6 +138,11 @@ public final class NacosPart implements Feature.Part {
                 new LoginResource(logins),
                 new NoConfigResource(noConfig, pushLoop, new Semaphore(config.get(Keys.LIMIT_QUEUE))),
                 new ProblemMapper());
+    }
+
+    @Override
+    public List<?> routes() {
+        return List.of(new UnhealthyResource(unhealthy));
     }
 
     @Override

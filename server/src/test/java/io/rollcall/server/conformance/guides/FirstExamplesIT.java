@@ -42,6 +42,7 @@ class FirstExamplesIT {
             entry("install.md", "ReleaseArchiveIT"),
             entry("java-client.md", "JavaProgramsIT"),
             entry("kubernetes.md", "a Kubernetes cluster"),
+            entry("leave-nacos.md", "a Nacos server"),
             entry("migration.md", "MigrationGuideIT"),
             entry("monitoring.md", "ReleaseArchiveIT"),
             entry("nacos-configuration.md", "a Nacos server"),

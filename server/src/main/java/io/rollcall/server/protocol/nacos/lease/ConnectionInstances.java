@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.server.protocol.nacos.mapping.CopyMark;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
 import io.rollcall.server.protocol.nacos.naming.Naming;
@@ -193,7 +194,10 @@ public final class ConnectionInstances {
     private boolean isDisplaced(Owned owned) {
         long own = owned.versioned().lastDirtyTimestamp();
         long listed = leases.naming.ephemeralVersion(owned.versioned().key()).orElse(own);
-        return listed != own && listed != owned.tolerated();
+        // A copy from `rollcall export` gives way to any other registration of its address.
+        return listed != own
+                && listed != owned.tolerated()
+                && (listed == 0 || !CopyMark.isIn(owned.versioned().metadata()));
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.rollcall.server.protocol.nacos.lease;
 
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.state.LiveInstance;
@@ -17,11 +18,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Finds the instances that Nacos clients get as unhealthy: those that self-preservation holds at any node, while at least
  * half of their service renews. The rest of the service then proves that the network works, and can take the traffic.
- * Confined to the loop of {@link ClusterHolds}, except for {@link #of}.
+ * Confined to the loop of {@link ClusterHolds}, except for {@link #of} and {@link #in}.
  */
 public final class UnhealthyInstances {
     /** A home that has been silent for this long says nothing about its instances. Leases last 15 s or more by default. */
@@ -46,6 +48,13 @@ public final class UnhealthyInstances {
 
     public Set<String> of(StoredName application) {
         return unhealthy.getOrDefault(application, Set.of());
+    }
+
+    /** The ids in a namespace, by the name of their application. */
+    public Map<String, Set<String>> in(Namespace namespace) {
+        return unhealthy.entrySet().stream()
+                .filter(each -> each.getKey().namespace().equals(namespace))
+                .collect(Collectors.toMap(each -> each.getKey().shown(), Map.Entry::getValue));
     }
 
     /** Reports each application whose result has changed, once {@link #of} has it. */

@@ -60,6 +60,10 @@ public record NacosInstance(
                 || (CLUSTER.matcher(name).matches() && WritableText.unwritable(name, 0) < 0);
     }
 
+    public NacosInstance withMetadata(Map<String, String> other) {
+        return new NacosInstance(ip, port, cluster, weight, healthy, enabled, ephemeral, other);
+    }
+
     public NacosInstance unhealthy() {
         return new NacosInstance(ip, port, cluster, weight, false, enabled, ephemeral, metadata);
     }

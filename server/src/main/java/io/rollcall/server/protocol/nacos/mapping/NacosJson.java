@@ -3,7 +3,9 @@ package io.rollcall.server.protocol.nacos.mapping;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.rollcall.client.model.InvalidInstanceException;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Reads and writes instances in the format of Nacos. */
 public final class NacosJson {
@@ -17,6 +19,19 @@ public final class NacosJson {
      */
     public static NacosInstance read(Fields fields) {
         return read(fields, "");
+    }
+
+    /** Reads the {@code hosts} of a service. Skips a host whose address or cluster no instance of the registry can have. */
+    public static List<NacosInstance> readValidHosts(Fields service) {
+        return service.objects("hosts").stream().flatMap(NacosJson::readIfValid).toList();
+    }
+
+    private static Stream<NacosInstance> readIfValid(Fields host) {
+        try {
+            return Stream.of(read(host));
+        } catch (InvalidInstanceException invalid) {
+            return Stream.empty();
+        }
     }
 
     /** Reads the parameter {@code beat}. If that names no cluster, the parameter {@code clusterName} does. */
@@ -42,6 +57,19 @@ public final class NacosJson {
 
     /** Writes the fields of an instance into the current object. The service has the form {@code GROUP@@name}. */
     public static void write(JsonGenerator json, String service, NacosInstance instance) throws IOException {
+        writeValues(json, service, instance);
+        json.writeStringField("serviceName", service);
+        writeMetadata(json, instance);
+    }
+
+    /** Like {@link #write}, for a request to a Nacos server. Nacos refuses a {@code serviceName} with a group there. */
+    public static void writeForServer(JsonGenerator json, ServiceName service, NacosInstance instance)
+            throws IOException {
+        writeValues(json, service.grouped(), instance);
+        writeMetadata(json, instance);
+    }
+
+    private static void writeValues(JsonGenerator json, String service, NacosInstance instance) throws IOException {
         json.writeStringField(
                 "instanceId", instance.ip() + "#" + instance.port() + "#" + instance.cluster() + "#" + service);
         json.writeStringField("ip", instance.ip());
@@ -51,7 +79,9 @@ public final class NacosJson {
         json.writeBooleanField("enabled", instance.enabled());
         json.writeBooleanField("ephemeral", instance.ephemeral());
         json.writeStringField("clusterName", instance.cluster());
-        json.writeStringField("serviceName", service);
+    }
+
+    private static void writeMetadata(JsonGenerator json, NacosInstance instance) throws IOException {
         json.writeObjectFieldStart("metadata");
         for (Map.Entry<String, String> pair : instance.metadata().entrySet()) {
             json.writeStringField(pair.getKey(), pair.getValue());

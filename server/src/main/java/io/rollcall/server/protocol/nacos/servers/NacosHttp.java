@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Sends GET requests to a Nacos server, with the token of a login if the source has credentials. For one thread. */
-final class NacosHttp {
+/** Sends requests to a Nacos server, with the token of a login if the source has credentials. For one thread. */
+public final class NacosHttp {
     /** Nacos 3 answers an unknown user with 500 at the second route, and earlier releases lack the first. */
     private static final List<String> LOGINS = List.of("v3/auth/user/login", "v1/auth/users/login");
 
@@ -31,7 +31,7 @@ final class NacosHttp {
     /** The last route at which {@link #find} got an answer with this token. */
     private @Nullable String permitted;
 
-    NacosHttp(ServerReader.Http http, ServerReader.Source source) {
+    public NacosHttp(ServerReader.Http http, ServerReader.Source source) {
         this.http = http;
         this.source = source;
     }
@@ -51,7 +51,7 @@ final class NacosHttp {
         }
     }
 
-    private static boolean isDenial(int status) {
+    static boolean isDenial(int status) {
         return status == 401 || status == 403;
     }
 
@@ -62,11 +62,11 @@ final class NacosHttp {
 
     /** Same as {@link #get}, but only the result waits. */
     Supplier<Fields> start(String path, Map<String, String> parameters) {
-        Supplier<ServerReader.Answer> pending = send(path, parameters);
+        Supplier<ServerReader.Answer> pending = send("GET", path, parameters);
         return () -> fields(pending.get());
     }
 
-    private Fields fields(ServerReader.Answer answer) {
+    Fields fields(ServerReader.Answer answer) {
         if (answer.status() != 200) {
             throw refused(answer);
         }
@@ -75,7 +75,7 @@ final class NacosHttp {
 
     /** Same as {@link #get}, but returns nothing if the server lacks the route, or this user may not call it. */
     Optional<Fields> find(String path, Map<String, String> parameters) {
-        ServerReader.Answer answer = send(path, parameters).get();
+        ServerReader.Answer answer = send("GET", path, parameters).get();
         // By default, Nacos 3 checks tokens only at its routes for administrators, so only they show an expiry.
         boolean lacksRight = isDenial(answer.status()) && !path.equals(permitted);
         if (lacksRight || NO_ROUTE.contains(answer.status())) {
@@ -86,24 +86,39 @@ final class NacosHttp {
         return Optional.of(found);
     }
 
-    private Supplier<ServerReader.Answer> send(String path, Map<String, String> parameters) {
-        if (token == null) {
-            token = source.credentials().map(this::logIn).orElse("");
+    /** A POST has its parameters in the body, because metadata can be too long for a URL. */
+    Supplier<ServerReader.Answer> send(String method, String path, Map<String, String> parameters) {
+        boolean hasBody = method.equals("POST");
+        Map<String, String> query = new TreeMap<>(hasBody ? Map.of() : parameters);
+        if (!token().isEmpty()) {
+            query.put("accessToken", token());
         }
-        Map<String, String> query = new TreeMap<>(parameters);
-        if (!token.isEmpty()) {
-            query.put("accessToken", token);
-        }
-        return http.start(request("GET", path + "?" + form(query)));
+        OutgoingRequest request = request(method, path + "?" + form(query));
+        return http.start(hasBody ? withForm(request, parameters) : request);
+    }
+
+    /** Logs in at the first call. Empty if the server needs no token. */
+    public String token() {
+        return token == null ? renewToken() : token;
+    }
+
+    /** Logs in, or throws {@link ServerReader.RefusedException} and keeps the last token. */
+    public String renewToken() {
+        token = source.credentials().map(this::logIn).orElse("");
+        return token;
+    }
+
+    private static OutgoingRequest withForm(OutgoingRequest request, Map<String, String> fields) {
+        return request.withBody(
+                "application/x-www-form-urlencoded", form(new TreeMap<>(fields)).getBytes(StandardCharsets.UTF_8));
     }
 
     private String logIn(String credentials) {
         String[] user = credentials.split(":", 2);
-        String form = form(new TreeMap<>(Map.of("username", user[0], "password", user.length == 2 ? user[1] : "")));
+        Map<String, String> login = Map.of("username", user[0], "password", user.length == 2 ? user[1] : "");
         for (String path : LOGINS) {
-            ServerReader.Answer answer = http.start(request("POST", path)
-                            .withBody("application/x-www-form-urlencoded", form.getBytes(StandardCharsets.UTF_8)))
-                    .get();
+            ServerReader.Answer answer =
+                    http.start(withForm(request("POST", path), login)).get();
             if (answer.status() == 200) {
                 return Fields.parse(answer.body()).text("accessToken");
             }
@@ -132,7 +147,7 @@ final class NacosHttp {
     }
 
     /** The message has no part of the body, because Nacos may repeat the URL there, and so the token. */
-    private ServerReader.RefusedException refused(ServerReader.Answer answer) {
+    ServerReader.RefusedException refused(ServerReader.Answer answer) {
         String why =
                 switch (answer.status()) {
                     case 401, 403 ->

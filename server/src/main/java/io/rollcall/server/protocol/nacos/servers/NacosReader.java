@@ -9,6 +9,7 @@ import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.client.wire.UnusableInstance;
 import io.rollcall.server.feature.ServerReader;
+import io.rollcall.server.protocol.nacos.mapping.CopyMark;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
 import io.rollcall.server.protocol.nacos.mapping.InstanceMapping;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
@@ -32,7 +33,7 @@ import java.util.function.Supplier;
 
 /**
  * Reads one namespace of a Nacos server: first the names of its services, then the instances of each. Nacos leaves
- * disabled instances out of these lists.
+ * disabled instances out of these lists, and this reader skips the copies from {@code rollcall export}.
  */
 public final class NacosReader implements ServerReader {
     private static final int PAGE_SIZE = 500;
@@ -80,19 +81,28 @@ public final class NacosReader implements ServerReader {
         List<UnusableInstance> unusable = new ArrayList<>();
         Optional<? extends Collection<Service>> all = services();
         Collection<Service> services = all.isPresent() ? all.get() : ofGroup(ServiceName.DEFAULT_GROUP);
+        int persistentCopies = 0;
         Iterator<Service> unasked = services.iterator();
         Queue<Supplier<Fields>> inFlight = new ArrayDeque<>();
         for (Service service : services) {
             while (inFlight.size() < IN_FLIGHT && unasked.hasNext()) {
                 inFlight.add(ask(unasked.next()));
             }
-            List<RegisteredInstance> instances =
-                    instances(service, inFlight.remove().get(), unusable);
+            List<RegisteredInstance> instances = new ArrayList<>();
+            for (RegisteredInstance listed :
+                    instances(service, inFlight.remove().get(), unusable)) {
+                Map<String, String> metadata = listed.instance().metadata();
+                if (!CopyMark.isIn(metadata)) {
+                    instances.add(listed);
+                } else if (metadata.containsKey(ConsistencyRules.MARK)) {
+                    persistentCopies++;
+                }
+            }
             if (!instances.isEmpty()) {
                 applications.add(new Application(instances.get(0).key().app(), instances));
             }
         }
-        return new Content(applications, unusable, all.isEmpty());
+        return new Content(applications, unusable, all.isEmpty(), persistentCopies);
     }
 
     /** Returns nothing if no group is named, and the server does not list them. */

@@ -1,0 +1,31 @@
+package io.rollcall.server.cli.export;
+
+import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
+import io.rollcall.server.protocol.nacos.mapping.ServiceName;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * A connection to Nacos that owns copies. Nacos keeps the instances of each connection apart, so no request here can change
+ * the instance of another client. For one thread.
+ *
+ * <p>A request returns at once, and its result waits for the answer. The result throws {@link ServerReader.RefusedException}
+ * if Nacos refuses the request, or {@link CommandFailedException} if this connection must be replaced.
+ */
+interface CopyConnection extends AutoCloseable {
+    /** Returns the enabled instances of a service, from all clients. */
+    Supplier<List<NacosInstance>> list(ServiceName service);
+
+    /** Makes these copies the connection's only instances of a service. */
+    Runnable replace(ServiceName service, List<NacosInstance> copies);
+
+    /** Asks the server for a sign of life. */
+    Runnable ping();
+
+    /** See {@link NacosChannel#answerServer}. */
+    boolean answerServer();
+
+    /** Ends the connection, and so removes its copies. */
+    @Override
+    void close();
+}

@@ -1,0 +1,43 @@
+package io.rollcall.server.cli.export;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.server.protocol.nacos.mapping.CopyMark;
+import io.rollcall.server.protocol.nacos.mapping.InstanceMapping;
+import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
+import io.rollcall.server.protocol.nacos.mapping.ServiceName;
+import io.rollcall.server.registry.compose.Origin;
+import io.rollcall.server.registry.view.Endpoint;
+import java.util.Optional;
+
+/** An instance of Rollcall as the command registers it at Nacos. */
+record Export(InstanceKey key, ServiceName service, NacosInstance copy) {
+    /** Whether an instance has registered at Rollcall itself. Exporting any other could start a loop. */
+    static boolean isOwn(Instance instance) {
+        return !Origin.isMarked(instance) && !CopyMark.isIn(instance.metadata());
+    }
+
+    /** Empty if Nacos clients cannot see the instance, because of its name or its address. */
+    static Optional<Export> of(RegisteredInstance listed, boolean ephemeral) {
+        Instance instance = listed.instance();
+        // A drained instance that reports DOWN has that status, but Nacos clients do not see it.
+        boolean isDrained = listed.registration().overriddenStatus() == InstanceStatus.OUT_OF_SERVICE;
+        Endpoint endpoint =
+                Endpoint.of(instance, isDrained ? InstanceStatus.OUT_OF_SERVICE : instance.status(), ephemeral);
+        return ServiceName.of(instance.app(), instance.vips().plain())
+                .flatMap(service -> InstanceMapping.toNacos(endpoint)
+                        .map(seen -> new Export(instance.key(), service, CopyMark.copyOf(seen, ephemeral))));
+    }
+
+    /**
+     * Whether an instance that has registered at Nacos itself makes a copy needless. An unhealthy ephemeral one does not
+     * replace a healthy copy, because it may be left over from the process that has moved.
+     */
+    static boolean isReplacedBy(NacosInstance copy, NacosInstance listed) {
+        return listed.address().equals(copy.address())
+                && !CopyMark.isIn(listed.metadata())
+                && (listed.healthy() || !listed.ephemeral() || !copy.healthy() || !copy.ephemeral());
+    }
+}

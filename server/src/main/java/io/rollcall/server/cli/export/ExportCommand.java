@@ -1,0 +1,183 @@
+package io.rollcall.server.cli.export;
+
+import ch.qos.logback.classic.Level;
+import io.rollcall.client.internal.net.ClientTls;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.cli.console.JsonOption;
+import io.rollcall.server.cli.console.OptionValue;
+import io.rollcall.server.cli.console.Subcommand;
+import io.rollcall.server.cli.migration.Listing;
+import io.rollcall.server.cli.migration.ListingReader;
+import io.rollcall.server.cli.remote.AccessOptions;
+import io.rollcall.server.cli.remote.NodeAccess;
+import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.cli.remote.RegistryAddress;
+import io.rollcall.server.cli.serve.NodeProcess;
+import io.rollcall.server.feature.ServerReader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import org.slf4j.Logger;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "export",
+        exitCodeList = {
+            "0:all entries are at Nacos; with --dry-run: none is known to be refused",
+            "1:something was refused; it is named",
+            "2:a registry cannot be reached, or an argument is wrong"
+        },
+        description =
+                "Copies the persistent entries of a namespace to a Nacos server. With --follow, keeps all instances registered there.")
+public final class ExportCommand implements Subcommand {
+    /** The longest time that a change waits for an idle export. */
+    private static final Duration TICK = Duration.ofMillis(100);
+
+    /** A comma in a password does not end a URL. */
+    private static final String BETWEEN_URLS = ",(?= *https?://)";
+
+    @Option(
+            names = "--from",
+            paramLabel = "URL",
+            split = BETWEEN_URLS,
+            splitSynopsisLabel = ",",
+            description = "The nodes to read. Default: ROLLCALL_AT, or " + NodeClient.LOCAL_NODE + ".")
+    private List<String> sources = new ArrayList<>();
+
+    @Option(
+            names = "--to",
+            paramLabel = "URL",
+            split = BETWEEN_URLS,
+            splitSynopsisLabel = ",",
+            required = true,
+            description = "The servers of one Nacos cluster. Each URL ends with /nacos.")
+    private List<String> targets = new ArrayList<>();
+
+    @Option(names = "--follow", description = "Runs until it is stopped. Nacos then removes this command's copies.")
+    private boolean follows;
+
+    @Option(names = "--dry-run", description = "Lists what would be copied, and changes nothing.")
+    private boolean dryRun;
+
+    @Option(
+            names = "--group",
+            paramLabel = "NAME",
+            split = ",",
+            description = "The Nacos groups to export. Default: all.")
+    private List<String> groups = new ArrayList<>();
+
+    @Option(names = "--rate", paramLabel = "N", description = "The most requests to Nacos in a second. Default 200.")
+    private int rate = 200;
+
+    private Duration within = Duration.ofSeconds(10);
+
+    @Mixin
+    private final AccessOptions accessOptions = new AccessOptions();
+
+    @Mixin
+    private final JsonOption json = new JsonOption();
+
+    @Option(names = "--within", paramLabel = "TIME", description = "Time limit for each answer. Default 10s.")
+    void setWithin(String typed) {
+        within = OptionValue.duration("within", typed, "100ms", "10m");
+    }
+
+    @Override
+    public int run(Console console) {
+        if (rate < 10 || rate > 10_000) {
+            throw new CommandFailedException("--rate is " + rate + "; use 10 to 10000");
+        }
+        NodeAccess access = accessOptions.open(console);
+        NodeClient nodes = nodes(access, console);
+        NacosTarget target = target(nodes, console);
+        // This request explains a wrong URL or login, and finds a node that answers.
+        nodes.ask("GET", "applications");
+        return follows && !dryRun ? follow(nodes, target, console) : copyOnce(nodes, target, console);
+    }
+
+    /** A namespace in a URL wins, so that the namespace can have another id at Nacos. */
+    private NodeClient nodes(NodeAccess access, Console console) {
+        List<RegistryAddress> named =
+                sources.isEmpty() ? access.ownNodes(console.environment()) : parse("--from", sources, access, console);
+        if (named.stream().anyMatch(node -> ServerReader.Source.isNacos(node.typed()))) {
+            throw new CommandFailedException("export reads Rollcall's main port; to read a Nacos server, use import");
+        }
+        List<RegistryAddress> nodes = (named.isEmpty()
+                        ? List.of(access.address("--from", NodeClient.LOCAL_NODE))
+                        : named)
+                .stream()
+                        .map(node -> node.namespace().isPresent() ? node : access.inNamespace(node))
+                        .toList();
+        if (nodes.stream().map(RegistryAddress::namespace).distinct().count() > 1) {
+            throw new CommandFailedException(
+                    "the URLs of the nodes name different namespaces; run one export for each");
+        }
+        return new NodeClient(access, access.http(within), nodes, new AtomicInteger());
+    }
+
+    private NacosTarget target(NodeClient nodes, Console console) {
+        NodeAccess access = nodes.access();
+        List<RegistryAddress> servers = parse("--to", targets, access, console);
+        if (servers.isEmpty() || !servers.stream().allMatch(server -> ServerReader.Source.isNacos(server.typed()))) {
+            throw new CommandFailedException(
+                    "--to needs the URL of a Nacos server, which ends with /nacos; to fill another registry, use import");
+        }
+        return new NacosTarget(
+                servers,
+                access.namespace()
+                        .map(OptionValue::value)
+                        .orElse(nodes.namespace().name()),
+                groups.stream().map(String::strip).toList(),
+                nodes.http(),
+                ClientTls.of(access.trusted(), access.identity()),
+                console.timeouts().apply(within),
+                new RequestRate(rate, console));
+    }
+
+    private static List<RegistryAddress> parse(String option, List<String> urls, NodeAccess access, Console console) {
+        return urls.stream()
+                .distinct()
+                .map(url -> access.anyRegistry(option, url, console.environment()))
+                .toList();
+    }
+
+    private int follow(NodeClient nodes, NacosTarget target, Console console) {
+        NodeProcess.setLogLevel(Logger.ROOT_LOGGER_NAME, Level.WARN);
+        IntFunction<CopyConnection> connections =
+                attempt -> target.atAnyServer(attempt, server -> GrpcCopyConnection.open(target, server, console));
+        StatusPrinter printer = new StatusPrinter(console, json.isWanted());
+        try (WantedCopies wanted = new WantedCopies(nodes, target::takes, console);
+                CopyKeeper keeper = new CopyKeeper(connections, wanted.byService(), console.nanos())) {
+            while (true) {
+                if (wanted.update()) {
+                    keeper.want(wanted.byService());
+                }
+                boolean wasBusy = keeper.work();
+                printer.update(keeper.status(wanted.isCurrent()));
+                if (!wasBusy) {
+                    console.sleep(TICK);
+                }
+            }
+        }
+    }
+
+    private int copyOnce(NodeClient nodes, NacosTarget target, Console console) {
+        Listing listing = new ListingReader(nodes.http())
+                .read(nodes.addresses().get(nodes.answering().get()));
+        List<RegisteredInstance> instances = listing.instances().stream()
+                .filter(listed -> Export.isOwn(listed.instance()) && (follows || Listing.isPersistent(listed)))
+                .toList();
+        // After a failure, the next server gets all entries again. That is safe, because each is compared first.
+        return target.atAnyServer(0, server -> {
+            ExportReport report = new ExportReport(console, json.isWanted());
+            new SingleExport(target.openApiOf(server), dryRun).run(instances, follows, target::takes, report::add);
+            return report.finish(follows);
+        });
+    }
+}

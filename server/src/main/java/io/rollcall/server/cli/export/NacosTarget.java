@@ -1,0 +1,98 @@
+package io.rollcall.server.cli.export;
+
+import io.rollcall.client.internal.http.HttpFailure;
+import io.rollcall.client.wire.MalformedDocumentException;
+import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.remote.RegistryAddress;
+import io.rollcall.server.cli.remote.RegistryHttp;
+import io.rollcall.server.feature.ServerReader;
+import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.protocol.nacos.NacosFeature;
+import io.rollcall.server.protocol.nacos.servers.NacosChannel;
+import io.rollcall.server.protocol.nacos.servers.NacosHttp;
+import io.rollcall.server.protocol.nacos.servers.NacosOpenApi;
+import java.io.IOException;
+import java.net.URI;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+
+/**
+ * The namespace at Nacos that gets the copies, and how to reach it.
+ *
+ * @param servers the nodes of one Nacos cluster
+ * @param groups the groups to export; empty for all
+ * @param within the time limit of each answer
+ */
+record NacosTarget(
+        List<RegistryAddress> servers,
+        String namespace,
+        List<String> groups,
+        RegistryHttp http,
+        Supplier<Optional<SSLContext>> tls,
+        Duration within,
+        RequestRate rate) {
+    boolean takes(Export export) {
+        return groups.isEmpty() || groups.stream().anyMatch(export.service().group()::equalsIgnoreCase);
+    }
+
+    NacosHttp httpOf(RegistryAddress server) {
+        return new NacosHttp(
+                request -> {
+                    rate.acquire();
+                    return http.toNacos(server).start(request);
+                },
+                new ServerReader.Source(server.typed(), server.credentials(), namespace, groups));
+    }
+
+    /** Logs in at once, so that a wrong password fails an export that has nothing to copy. */
+    NacosOpenApi openApiOf(RegistryAddress server) {
+        NacosHttp nacos = httpOf(server);
+        nacos.renewToken();
+        return new NacosOpenApi(nacos, namespace);
+    }
+
+    /** Opens a gRPC connection. It uses TLS if the URL does, because each request has the token. */
+    NacosChannel channelTo(RegistryAddress server) {
+        URI url = server.typed();
+        boolean isSecure = url.getScheme().equalsIgnoreCase("https");
+        int port = NacosFeature.GRPC_OFFSET + (url.getPort() > 0 ? url.getPort() : isSecure ? 443 : 80);
+        try {
+            Optional<SSLContext> context =
+                    isSecure ? Optional.of(tls.get().orElse(SSLContext.getDefault())) : Optional.empty();
+            return new NacosChannel(http.reach(url.getHost(), port), url.getHost() + ":" + port, context, within);
+        } catch (IOException | NoSuchAlgorithmException | IllegalArgumentException failed) {
+            throw new CommandFailedException("cannot connect to the gRPC port " + port + " of " + server + " ("
+                    + HttpFailure.of(failed).why() + "): does Nacos 2.1.1 or later run there, and is the port open?");
+        }
+    }
+
+    /** Tries each server once, beginning at an index, and returns the first result. */
+    <T> T atAnyServer(int first, Function<RegistryAddress, T> action) {
+        List<String> failures = new ArrayList<>();
+        for (int tried = 0; tried < servers.size(); tried++) {
+            RegistryAddress server = servers.get(Math.floorMod(first + tried, servers.size()));
+            try {
+                return action.apply(server);
+            } catch (CommandFailedException failed) {
+                failures.add(failed.getMessage());
+            } catch (ServerReader.RefusedException refused) {
+                failures.add(explain(server, refused));
+            } catch (MalformedDocumentException broken) {
+                failures.add("the answer of " + server + " is not that of a Nacos server: " + broken.getMessage());
+            }
+        }
+        Collections.sort(failures);
+        throw new CommandFailedException(String.join("; ", failures));
+    }
+
+    static String explain(Object server, ServerReader.RefusedException refused) {
+        return Words.printable(server + " answers " + refused.status() + ". It " + refused.getMessage());
+    }
+}

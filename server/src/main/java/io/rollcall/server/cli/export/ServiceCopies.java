@@ -1,0 +1,158 @@
+package io.rollcall.server.cli.export;
+
+import io.rollcall.server.feature.ServerReader;
+import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The copies of one service on one connection. Decides which batch to send next, and sends nothing itself.
+ *
+ * <p>Nacos refuses a whole batch if one copy is invalid, for example because of long metadata. That copy must not block the
+ * others, so this class finds it by halving the new copies of each batch.
+ */
+final class ServiceCopies {
+    private static final int INVALID = 400;
+    private static final int ALL = Integer.MAX_VALUE;
+
+    private List<NacosInstance> wanted = List.of();
+
+    /** The wanted copies whose address has no instance of a Nacos client, as of the last comparison. */
+    private List<NacosInstance> needed = List.of();
+
+    private int replaced;
+
+    /** The last batch that Nacos has accepted, by id. */
+    private Map<String, NacosInstance> registered = Map.of();
+
+    private final Set<NacosInstance> invalid = new HashSet<>();
+
+    /** The most new copies that the next batch may have. */
+    private int limit = ALL;
+
+    private Optional<String> problem = Optional.empty();
+
+    /** @param added the copies of this batch that Nacos has not accepted before */
+    record Batch(List<NacosInstance> copies, List<NacosInstance> added) {}
+
+    /** Returns whether the wanted copies have changed. */
+    boolean want(List<NacosInstance> copies) {
+        boolean differs = !wanted.equals(copies);
+        wanted = copies;
+        return differs;
+    }
+
+    /**
+     * Compares the wanted copies with the list of Nacos. Returns nothing if Nacos needs no change.
+     *
+     * @param isPeriodic whether to repeat lost and invalid copies. Right after a batch, the list of Nacos is still the old one
+     */
+    Optional<Batch> compare(List<NacosInstance> listed, boolean isPeriodic) {
+        Map<String, List<NacosInstance>> byAddress =
+                listed.stream().collect(Collectors.groupingBy(NacosInstance::address));
+        needed = wanted.stream()
+                .filter(copy -> byAddress.getOrDefault(copy.address(), List.of()).stream()
+                        .noneMatch(other -> Export.isReplacedBy(copy, other)))
+                .toList();
+        replaced = wanted.size() - needed.size();
+        invalid.retainAll(isPeriodic ? Set.of() : Set.copyOf(needed));
+
+        // During the search for an invalid copy, removals go first, in a batch that Nacos will accept.
+        Batch batch = batchWith(List.of());
+        if (limit == ALL || isRegistered(batch)) {
+            batch = batchWith(untried().limit(limit).toList());
+        }
+        boolean isLost = isPeriodic && !Set.copyOf(listed).containsAll(registered.values());
+        if (isLost || !isRegistered(batch)) {
+            return Optional.of(batch);
+        }
+        settle();
+        return Optional.empty();
+    }
+
+    private Stream<NacosInstance> untried() {
+        return needed.stream().filter(copy -> !isRegistered(copy) && !invalid.contains(copy));
+    }
+
+    private boolean isRegistered(NacosInstance copy) {
+        return copy.equals(registered.get(copy.id()));
+    }
+
+    private boolean isRegistered(Batch batch) {
+        return batch.copies.size() == registered.size() && batch.copies.stream().allMatch(this::isRegistered);
+    }
+
+    /** A registered copy keeps its old metadata until Nacos accepts the new one, so that it stays listed. */
+    private Batch batchWith(List<NacosInstance> added) {
+        Set<NacosInstance> isAdded = Set.copyOf(added);
+        List<NacosInstance> copies = new ArrayList<>();
+        for (NacosInstance copy : needed) {
+            NacosInstance before = registered.get(copy.id());
+            if (isAdded.contains(copy) || copy.equals(before)) {
+                copies.add(copy);
+            } else if (before != null) {
+                copies.add(copy.withMetadata(before.metadata()));
+            }
+        }
+        return new Batch(copies, added);
+    }
+
+    void accepted(Batch batch) {
+        registered = batch.copies.stream().collect(Collectors.toMap(NacosInstance::id, copy -> copy));
+        if (!batch.added.isEmpty()) {
+            limit = (int) Math.min(ALL, 2L * limit);
+        }
+        settle();
+    }
+
+    private void settle() {
+        if (!hasUntried()) {
+            limit = ALL;
+            problem = problem.filter(any -> !invalid.isEmpty());
+        }
+    }
+
+    /** Notes the refusal of a batch, or rethrows it if no copy can be its cause. */
+    void refused(Batch batch, ServerReader.RefusedException refusal) {
+        if (refusal.status() != INVALID || batch.added.isEmpty()) {
+            throw refusal;
+        }
+        limit = Math.max(1, batch.added.size() / 2);
+        if (batch.added.size() == 1 && invalid.add(batch.added.get(0)) && invalid.size() == 1) {
+            problem = Optional.of(batch.added.get(0).id() + ": " + NacosTarget.explain("Nacos", refusal));
+        }
+    }
+
+    /** Notes that Nacos refuses to list or to change the service. */
+    void failed(ServerReader.RefusedException refusal) {
+        problem = Optional.of(NacosTarget.explain("Nacos", refusal));
+    }
+
+    /** Whether the last comparison has left copies for another batch. */
+    boolean hasUntried() {
+        return untried().findAny().isPresent();
+    }
+
+    boolean isEmpty() {
+        return wanted.isEmpty() && registered.isEmpty();
+    }
+
+    int registered() {
+        return registered.size();
+    }
+
+    /** The number of instances that need no copy, because they have also registered at Nacos. */
+    int replaced() {
+        return replaced;
+    }
+
+    Optional<String> problem() {
+        return problem;
+    }
+}

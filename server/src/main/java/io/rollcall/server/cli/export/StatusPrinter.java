@@ -1,0 +1,46 @@
+package io.rollcall.server.cli.export;
+
+import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.protocol.v1.document.Documents;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Prints the status of an export after a change, and once a minute. Each new problem goes to standard error once. */
+final class StatusPrinter {
+    private static final Duration SHORTEST_GAP = Duration.ofSeconds(2);
+    private static final Duration LONGEST_GAP = Duration.ofMinutes(1);
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
+
+    /** A missing right is a problem of each service, so only this many new problems are printed at once. */
+    private static final int MAX_PROBLEMS = 10;
+
+    private final Console console;
+    private final boolean json;
+    private @Nullable ExportStatus printed;
+    private long printedNanos;
+
+    StatusPrinter(Console console, boolean json) {
+        this.console = console;
+        this.json = json;
+    }
+
+    void update(ExportStatus status) {
+        Duration gap = status.equals(printed) ? LONGEST_GAP : SHORTEST_GAP;
+        if (printed != null && console.since(printedNanos).compareTo(gap) < 0) {
+            return;
+        }
+        Set<String> known = printed == null ? Set.of() : Set.copyOf(printed.problems());
+        status.problems().stream()
+                .filter(problem -> !known.contains(problem))
+                .limit(MAX_PROBLEMS)
+                .forEach(problem -> console.err().println("rollcall: " + Words.printable(problem)));
+        String time = console.wall().instant().atZone(ZoneId.systemDefault()).format(TIME);
+        console.out().println(json ? Documents.tree(status).toString() : time + "  " + status.line());
+        printed = status;
+        printedNanos = console.nanos().getAsLong();
+    }
+}

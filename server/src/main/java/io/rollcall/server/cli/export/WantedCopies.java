@@ -1,0 +1,154 @@
+package io.rollcall.server.cli.export;
+
+import io.rollcall.client.ClientEnvironment;
+import io.rollcall.client.ClientSettings;
+import io.rollcall.client.Directory;
+import io.rollcall.client.RegistryChange;
+import io.rollcall.client.RegistryClient;
+import io.rollcall.client.RegistryUnavailableException;
+import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
+import io.rollcall.server.protocol.nacos.mapping.ServiceName;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Watches a namespace of Rollcall, and computes the copies that Nacos should have. For one thread. */
+final class WantedCopies implements AutoCloseable {
+    /** How long the copies stay if Rollcall has lost its list. Its clients register again in this time. */
+    static final Duration RETENTION = Duration.ofSeconds(90);
+
+    private final Console console;
+    private final Predicate<Export> isSelected;
+    private final ClientEnvironment environment;
+    private final RegistryClient client;
+    private final UnhealthyPoll poll;
+
+    private Reading last;
+    private final Map<InstanceKey, Export> listed = new HashMap<>();
+    private final Map<InstanceKey, Export> retained = new HashMap<>();
+    private long retainedNanos;
+    private Set<InstanceKey> unhealthy = Set.of();
+
+    /** @param fullLists how often the client has loaded the whole namespace */
+    private record Reading(Directory directory, long fullLists) {}
+
+    /** Waits for the first list, or throws {@link CommandFailedException}. */
+    WantedCopies(NodeClient nodes, Predicate<Export> isSelected, Console console) {
+        this.console = console;
+        this.isSelected = isSelected;
+        poll = new UnhealthyPoll(nodes, console);
+        poll.latest();
+        // The client's distrust would count borrowed instances too, and would delay the cancels of a large deployment.
+        ClientSettings settings =
+                nodes.clientSettings().everyStatus().distrust(Duration.ZERO).build();
+        environment = nodes.clientEnvironment(settings);
+        client = RegistryClient.start(settings, environment);
+        try {
+            client.awaitReady(console.timeouts().apply(NodeClient.TIMEOUT));
+        } catch (RegistryUnavailableException unread) {
+            client.close();
+            throw new CommandFailedException("cannot read " + nodes + ": " + unread.getMessage());
+        }
+        last = read();
+        Directory first = last.directory;
+        first.applicationNames().stream()
+                .flatMap(name -> first.application(name).stream())
+                .forEach(instance -> first.instance(instance.key()).ifPresent(this::add));
+        unhealthy = poll.latest();
+    }
+
+    /** Reads on the client's thread, so that the count belongs to the directory. */
+    private Reading read() {
+        Supplier<Reading> reading = () -> new Reading(
+                client.directory(),
+                client.counts().watchedSnapshots() + client.counts().fullFetches());
+        return CompletableFuture.supplyAsync(reading, environment.loop()::execute)
+                .join();
+    }
+
+    private void add(RegisteredInstance instance) {
+        if (Export.isOwn(instance.instance())) {
+            Export.of(instance, true).filter(isSelected).ifPresent(export -> listed.put(export.key(), export));
+            retained.remove(instance.key());
+        }
+    }
+
+    /** Applies what has changed at Rollcall. Returns whether {@link #byService} may differ now. */
+    boolean update() {
+        boolean differs = apply(read());
+        if (!retained.isEmpty() && console.since(retainedNanos).compareTo(RETENTION) >= 0) {
+            retained.clear();
+            differs = true;
+        }
+        Set<InstanceKey> before = unhealthy;
+        unhealthy = poll.latest();
+        return differs || !unhealthy.equals(before);
+    }
+
+    private boolean apply(Reading next) {
+        Map<InstanceKey, Export> before = next.fullLists == last.fullLists ? Map.of() : Map.copyOf(listed);
+        List<RegistryChange> changes =
+                next.directory == last.directory ? List.of() : next.directory.changesSince(last.directory);
+        last = next;
+        for (RegistryChange change : changes) {
+            listed.remove(change.key());
+            if (change.action() != ActionType.DELETED) {
+                add(change.instance());
+            }
+        }
+        // A new full list with less than half of the instances means that the nodes have restarted without their lists.
+        if (2 * listed.size() < before.size()) {
+            retained.putAll(before);
+            retained.keySet().removeAll(listed.keySet());
+            retainedNanos = console.nanos().getAsLong();
+        }
+        return !changes.isEmpty();
+    }
+
+    /** Returns one copy for each address. As in a node's lists, the first id wins, unless its instance is held. */
+    Map<ServiceName, List<NacosInstance>> byService() {
+        Map<ServiceName, Map<String, Export>> services = new HashMap<>();
+        BinaryOperator<Export> preferred = BinaryOperator.minBy(Comparator.comparing(this::isHeld)
+                .thenComparing(export -> export.key().id()));
+        Stream.concat(listed.values().stream(), retained.values().stream())
+                .filter(export -> export.copy().enabled())
+                .forEach(export -> services.computeIfAbsent(export.service(), first -> new TreeMap<>())
+                        .merge(export.copy().id(), export, preferred));
+        Map<ServiceName, List<NacosInstance>> copies = new HashMap<>();
+        services.forEach((name, exports) -> copies.put(
+                name,
+                exports.values().stream()
+                        .map(export -> isHeld(export) ? export.copy().unhealthy() : export.copy())
+                        .toList()));
+        return copies;
+    }
+
+    private boolean isHeld(Export export) {
+        return unhealthy.contains(export.key());
+    }
+
+    /** Whether a node pushes its changes, is not behind, and has not lost its list. */
+    boolean isCurrent() {
+        return client.isWatching() && !client.freshness().stale() && retained.isEmpty();
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

@@ -1,0 +1,99 @@
+package io.rollcall.server.protocol.nacos.servers;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rollcall.client.wire.Excerpt;
+import io.rollcall.server.feature.ServerReader;
+import io.rollcall.server.platform.logging.Secrets;
+import io.rollcall.server.protocol.nacos.mapping.Fields;
+import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
+import io.rollcall.server.protocol.nacos.mapping.NacosJson;
+import io.rollcall.server.protocol.nacos.mapping.ServiceName;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads and writes single instances in one namespace of a Nacos server, by HTTP. A refusal is a {@link
+ * ServerReader.RefusedException}. For one thread.
+ */
+public record NacosOpenApi(NacosHttp http, String namespace) {
+    /** Nacos 3 answers with this status at the routes of version 1 that it has moved to its administrators' API. */
+    private static final int MOVED = 410;
+
+    /** Returns the enabled instances of a service. */
+    public List<NacosInstance> list(ServiceName service) {
+        return http.withValidToken(() -> NacosJson.readValidHosts(http.get("v1/ns/instance/list", naming(service))));
+    }
+
+    /** Returns the instance with the same address and cluster, even a disabled one. Nacos 2 omits "enabled" and "ephemeral". */
+    public Optional<NacosInstance> find(ServiceName service, NacosInstance instance) {
+
+        return http.withValidToken(() -> {
+            ServerReader.Answer answer = administer("GET", "instance", naming(service, instance));
+            if (answer.status() == 404) {
+                return Optional.empty();
+            }
+            Fields found = http.fields(answer);
+            return Optional.of(NacosJson.read(found.has("data") ? found.object("data") : found));
+        });
+    }
+
+    /** Registers a persistent instance. It replaces the persistent instance at its address, whoever has registered that. */
+    public void register(ServiceName service, NacosInstance instance) {
+        Map<String, String> form = naming(service, instance);
+        form.put("ephemeral", "false");
+        form.put("weight", Double.toString(instance.weight()));
+        form.put("healthy", Boolean.toString(instance.healthy()));
+        form.put("enabled", Boolean.toString(instance.enabled()));
+        ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+        instance.metadata().forEach(metadata::put);
+        form.put("metadata", metadata.toString());
+        http.withValidToken(
+                () -> requireSuccess(http.send("POST", "v1/ns/instance", form).get()));
+    }
+
+    /** Deletes a service, and returns true. Nacos refuses that while the service has an instance. */
+    public boolean deleteIfEmpty(ServiceName service) {
+        return http.withValidToken(() -> administer("DELETE", "service", naming(service)))
+                        .status()
+                == 200;
+    }
+
+    private ServerReader.Answer administer(String method, String route, Map<String, String> parameters) {
+        ServerReader.Answer answer =
+                http.send(method, "v1/ns/" + route, parameters).get();
+        if (answer.status() != MOVED) {
+            return answer;
+        }
+        answer = http.send(method, "v3/admin/ns/" + route, parameters).get();
+        if (NacosHttp.isDenial(answer.status())) {
+            throw new ServerReader.RefusedException(
+                    answer.status(),
+                    "hides disabled instances from this login, and export must not overwrite one: log in as an administrator");
+        }
+        return answer;
+    }
+
+    private static ServerReader.Answer requireSuccess(ServerReader.Answer answer) {
+        if (answer.status() != 200) {
+            String text = Secrets.hide(new String(answer.body(), StandardCharsets.UTF_8).strip());
+            throw new ServerReader.RefusedException(answer.status(), "says: " + Excerpt.of(text, 300));
+        }
+        return answer;
+    }
+
+    private Map<String, String> naming(ServiceName service) {
+        return Map.of("namespaceId", namespace, "groupName", service.group(), "serviceName", service.name());
+    }
+
+    private Map<String, String> naming(ServiceName service, NacosInstance instance) {
+        Map<String, String> parameters = new HashMap<>(naming(service));
+        parameters.put("ip", instance.ip());
+        parameters.put("port", Integer.toString(instance.port()));
+        parameters.put("clusterName", instance.cluster());
+        return parameters;
+    }
+}

@@ -1,0 +1,156 @@
+package io.rollcall.server.cli.export;
+
+import static com.github.tomakehurst.wiremock.client.WireMock.delete;
+import static com.github.tomakehurst.wiremock.client.WireMock.get;
+import static com.github.tomakehurst.wiremock.client.WireMock.post;
+import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
+import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.Port;
+import io.rollcall.server.CommandRun;
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.testkit.JsonText;
+import java.io.IOException;
+import java.time.Duration;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Exports to a server that gives the recorded answers of Nacos 3. */
+class RecordedExportTest {
+    private static final Instance SHOP = Instance.of("shop", "shop-1", "127.0.0.1", "127.0.0.1", new Port(1, true));
+    private static final String BATCH = "BatchInstanceRequest";
+    private static final String INSTANCE = "/nacos/v1/ns/instance";
+    private static final String SERVICE = "/nacos/v3/admin/ns/service";
+
+    @AutoClose
+    private final LocalNode node = new LocalNode();
+
+    @AutoClose
+    private final RecordedNacos nacos;
+
+    RecordedExportTest() throws IOException {
+        nacos = new RecordedNacos();
+    }
+
+    private RunningExport follow() {
+        node.register(SHOP);
+        return new RunningExport(node.url(), nacos.url());
+    }
+
+    private CommandRun once(String instanceAtNacos) {
+        node.persist(SHOP);
+        nacos.http.stubFor(get(urlPathEqualTo(INSTANCE + "/list")).willReturn(nacos.response("http-empty-service")));
+        nacos.http.stubFor(get(urlPathEqualTo(INSTANCE)).willReturn(nacos.response("http-moved")));
+        nacos.http.stubFor(delete(urlPathEqualTo("/nacos/v1/ns/service")).willReturn(nacos.response("http-moved")));
+        nacos.http.stubFor(
+                get(urlPathEqualTo("/nacos/v3/admin/ns/instance")).willReturn(nacos.response(instanceAtNacos)));
+        return CommandRun.of("export", "--from", node.url(), "--to", nacos.url());
+    }
+
+    @Test
+    void requests_have_the_form_that_nacos_accepts() {
+        try (RunningExport export = follow()) {
+            export.awaitStatus("1 copied");
+            node.cancel(SHOP.key());
+            export.await(() -> assertThat(nacos.received("InstanceRequest")).hasSize(1));
+            export.await(
+                    () -> assertThat(nacos.received("ClientDetectionResponse")).hasSize(2));
+
+            assertThat(nacos.received(BATCH).get(0))
+                    .isEqualTo(
+                            JsonText.read(
+                                    """
+                    {"namespace":"public","groupName":"DEFAULT_GROUP","serviceName":"shop","type":"batchRegisterInstance",
+                     "instances":[{"instanceId":"127.0.0.1#1#DEFAULT#DEFAULT_GROUP@@shop","ip":"127.0.0.1","port":1,
+                       "weight":1.0,"healthy":true,"enabled":true,"ephemeral":true,"clusterName":"DEFAULT",
+                       "metadata":{"rollcall.copy":"true","rollcall.origin":"export"}}]}"""));
+            assertThat(nacos.received("ConnectionSetupRequest")
+                            .get(0)
+                            .at("/labels/module")
+                            .asText())
+                    .isEqualTo("naming");
+        }
+    }
+
+    @Test
+    void an_expired_token_is_renewed_on_the_same_connection() {
+        try (RunningExport export = follow()) {
+            export.awaitStatus("1 copied");
+            export.pass(Duration.ofHours(5));
+            nacos.issue("second");
+            nacos.expiredToken = "first";
+
+            node.cancel(SHOP.key());
+
+            export.await(() -> assertThat(nacos.received("InstanceRequest")).hasSize(1));
+            assertThat(nacos.received("ConnectionSetupRequest")).hasSize(1);
+            assertThat(export.err.toString()).isEmpty();
+        }
+    }
+
+    @Test
+    void the_address_of_a_nacos_client_gets_no_copy() {
+        nacos.answers.put("ServiceQueryRequest", "service-with-client");
+        try (RunningExport export = follow()) {
+            export.awaitStatus("0 copied; 1 registered at Nacos itself");
+
+            assertThat(nacos.received(BATCH)).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "long-metadata,      should not exceed 1024",
+        "persistent-service, is persistent service",
+        "unknown-request,    needs Nacos 2.1.1 or later"
+    })
+    void a_repeated_refusal_is_named_once(String answer, String cause) {
+        nacos.answers.put(BATCH, answer);
+        try (RunningExport export = follow()) {
+            export.awaitStatus("0 copied; Nacos refuses changes of 1 service");
+            export.passUntil(() -> assertThat(nacos.received(BATCH)).hasSizeGreaterThan(2));
+
+            assertThat(export.err.toString()).hasLineCount(1).contains("rollcall: shop: ", cause);
+        }
+    }
+
+    @Test
+    void a_missing_login_ends_the_command_at_its_start() {
+        CommandRun.of(
+                        "export",
+                        "--follow",
+                        "--from",
+                        node.url(),
+                        "--to",
+                        nacos.url().replace("ops:secret@", ""))
+                .expectFailure(2, "needs a login");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"http-disabled-instance, 0, registered at Nacos itself", "http-denied, 1, log in as an administrator"})
+    void a_single_run_overwrites_no_disabled_instance(String answer, int exitCode, String message) {
+        assertThat(once(answer).expect(exitCode).out()).contains(message);
+
+        nacos.http.verify(0, postRequestedFor(urlPathEqualTo(INSTANCE)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"http-deleted, 0, 1 copied", "http-not-empty, 1, is ephemeral service"})
+    void a_single_run_replaces_an_ephemeral_service_only_if_it_is_empty(String deletion, int exitCode, String message) {
+        nacos.http.stubFor(post(urlPathEqualTo(INSTANCE)).willReturn(nacos.response("http-ephemeral-service")));
+        nacos.http.stubFor(delete(urlPathEqualTo(SERVICE))
+                .inScenario("mode")
+                .willSetStateTo("deleted")
+                .willReturn(nacos.response(deletion)));
+        nacos.http.stubFor(post(urlPathEqualTo(INSTANCE))
+                .inScenario("mode")
+                .whenScenarioStateIs("deleted")
+                .willReturn(nacos.response("http-registered")));
+
+        assertThat(once("http-no-instance").expect(exitCode).out()).contains(message);
+    }
+}
