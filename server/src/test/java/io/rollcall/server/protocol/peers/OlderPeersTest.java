@@ -10,7 +10,6 @@ import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.server.process.RollcallProcess;
-import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.TlsMock;
 import java.nio.file.Path;
@@ -74,12 +73,7 @@ class OlderPeersTest {
     @CsvSource({"'', 1", "{}, 0"})
     void a_node_warns_of_a_peer_that_does_not_know_the_question_for_a_history(String answer, int warnings) {
         history = answer;
-        // The virtual clock must wait for a slow answer. Otherwise the question would time out.
-        server.addMockServiceRequestListener((request, response) -> {
-            if (request.getUrl().equals(HttpPeerTransport.path(PeerRequest.Kind.INQUIRY))) {
-                Eventually.pass(Duration.ofMillis(500));
-            }
-        });
+
         try (LocalNode node = startWithPeerThatOmits(PeerHeaders.RELEASE)) {
             node.pass(Duration.ofSeconds(12));
 
