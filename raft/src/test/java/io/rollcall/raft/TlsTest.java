@@ -145,6 +145,14 @@ public class TlsTest {
         assertThat(settings(far, PeerSecurity.INSECURE).members()).hasSize(2);
     }
 
+    @Test
+    void a_single_member_without_tls_listens_only_on_loopback() {
+        List<Member> alone = List.of(new Member("a", "10.0.0.1", 1));
+
+        assertThat(settings(alone, PeerSecurity.LOOPBACK_ONLY).listeningHost()).isEqualTo("127.0.0.1");
+        assertThat(settings(alone, PeerSecurity.INSECURE).listeningHost()).isEqualTo("10.0.0.1");
+    }
+
     private RaftSettings settings(List<Member> members, PeerSecurity security) {
         return new RaftSettings("a", "test", directory, members, security, Stores.ELECTION, Stores.LIMITS, null);
     }

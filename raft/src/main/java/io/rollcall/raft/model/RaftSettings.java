@@ -111,9 +111,15 @@ public record RaftSettings(
         return members.stream().filter(member -> member.id().equals(self)).findFirst();
     }
 
-    /** Address on which this member's engine listens. It is loopback for a node without other members. */
+    /** Address on which this member's engine listens. Without TLS or {@code insecure}, it is always on loopback. */
     public String listeningHost() {
-        return bind != null ? bind : selfMember().map(Member::host).orElse("127.0.0.1");
+        if (bind != null) {
+            return bind;
+        }
+        return selfMember()
+                .filter(member -> member.isLoopback() || !(security instanceof PeerSecurity.LoopbackOnly))
+                .map(Member::host)
+                .orElse("127.0.0.1");
     }
 
     /** Derived from the cluster's name, so that only members of the same cluster share it. */
