@@ -15,7 +15,7 @@ public record ConfigClient(String address, String dataId, String group, boolean 
     /** Names the settings that the client needs. */
     public String advice() {
         return dubbo
-                ? "Add use-as-config-center=false and use-as-metadata-center=false to dubbo.registry.address."
+                ? "Set dubbo.registry.use-as-config-center=false and dubbo.registry.use-as-metadata-center=false."
                         + " A consumer that discovers applications also needs provided-by; see docs/nacos-configuration.md."
                 : "Set spring.cloud.nacos.config.server-addr, or the address of the client's ConfigService, to a Nacos"
                         + " server, or remove the nacos: import; see docs/nacos-configuration.md.";

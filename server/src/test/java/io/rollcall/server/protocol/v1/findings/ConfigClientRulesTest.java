@@ -23,7 +23,7 @@ class ConfigClientRulesTest {
         assertThat(found.get(0).what()).contains("node a").endsWith(": 10.0.0.2 (data id 'orders.yaml').");
         assertThat(found.get(0).change()).contains("spring.cloud.nacos.config.server-addr");
         assertThat(found.get(1).what()).endsWith(": 10.0.0.1 (Dubbo).");
-        assertThat(found.get(1).change()).contains("use-as-config-center=false", "provided-by");
+        assertThat(found.get(1).change()).contains("dubbo.registry.use-as-config-center=false", "provided-by");
     }
 
     @Test
