@@ -20,7 +20,7 @@ final class ConnectionCopies {
     static final Duration SHORT_PERIOD = Duration.ofSeconds(5);
 
     /** The requests of this many services are under way at once, so that a slow link delays them only once. */
-    private static final int IN_FLIGHT = 16;
+    private static final int IN_FLIGHT = 32;
 
     /** Why a service is due, in the order of priority. So a drain does not wait while a new connection is filled. */
     private enum Reason {

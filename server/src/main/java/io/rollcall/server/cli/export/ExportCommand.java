@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -97,7 +96,11 @@ public final class ExportCommand implements Subcommand {
         NodeClient nodes = nodes(access, console);
         NacosTarget target = target(nodes, console);
         // This request explains a wrong URL or login, and finds a node that answers.
-        nodes.ask("GET", "applications");
+        if (nodes.ask("GET", "applications").path("applications").isEmpty()) {
+            console.err()
+                    .println("rollcall: namespace " + nodes.namespace()
+                            + " has no instances at Rollcall; rollcall namespaces lists the others");
+        }
         return follows && !dryRun ? follow(nodes, target, console) : copyOnce(nodes, target, console);
     }
 
@@ -148,18 +151,19 @@ public final class ExportCommand implements Subcommand {
     }
 
     private int follow(NodeClient nodes, NacosTarget target, Console console) {
-        NodeProcess.setLogLevel(Logger.ROOT_LOGGER_NAME, Level.WARN);
-        IntFunction<CopyConnection> connections =
-                attempt -> target.atAnyServer(attempt, server -> GrpcCopyConnection.open(target, server, console));
+        // The client's warnings of each failed request would bury the status, which names the cause once.
+        NodeProcess.setLogLevel(Logger.ROOT_LOGGER_NAME, Level.ERROR);
+
         StatusPrinter printer = new StatusPrinter(console, json.isWanted());
         try (WantedCopies wanted = new WantedCopies(nodes, target::takes, console);
-                CopyKeeper keeper = new CopyKeeper(connections, wanted.byService(), console.nanos())) {
+                NacosCopies atNacos =
+                        new NacosCopies(GrpcCopyConnection.to(target, console), wanted.byService(), console.nanos())) {
             while (true) {
                 if (wanted.update()) {
-                    keeper.want(wanted.byService());
+                    atNacos.want(wanted.byService());
                 }
-                boolean wasBusy = keeper.work();
-                printer.update(keeper.status(wanted.isCurrent()));
+                boolean wasBusy = atNacos.work();
+                printer.update(new ExportStatus(wanted.status(), atNacos.status()));
                 if (!wasBusy) {
                     console.sleep(TICK);
                 }

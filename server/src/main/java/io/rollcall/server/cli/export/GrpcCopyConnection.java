@@ -11,12 +11,13 @@ import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.mapping.NacosJson;
 import io.rollcall.server.protocol.nacos.mapping.ServiceName;
 import io.rollcall.server.protocol.nacos.servers.NacosChannel;
-import io.rollcall.server.protocol.nacos.servers.NacosHttp;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /** Registers copies as batches over gRPC, and logs in again when Nacos refuses the token. */
@@ -27,44 +28,41 @@ final class GrpcCopyConnection implements CopyConnection {
 
     private static final Duration SETUP_POLL = Duration.ofMillis(50);
 
-    /** A missing right looks like an expired token, and each login costs Nacos a password hash. */
-    private static final Duration BETWEEN_LOGINS = Duration.ofSeconds(5);
-
     /** A deregistration needs an instance. Nacos ignores it, and removes the connection's whole batch. */
     private static final NacosInstance ANY = new NacosInstance("0.0.0.0", 0, "", 1, true, true, true, Map.of());
 
     private final NacosTarget target;
     private final RegistryAddress server;
     private final Console console;
-    private final NacosHttp http;
+    private final NacosToken token;
     private final NacosChannel channel;
-    private long loginNanos;
 
-    private GrpcCopyConnection(NacosTarget target, RegistryAddress server, Console console) {
+    private GrpcCopyConnection(NacosTarget target, RegistryAddress server, NacosToken token, Console console) {
         this.target = target;
         this.server = server;
         this.console = console;
-        http = target.httpOf(server);
-        logIn();
+        this.token = token;
         channel = target.channelTo(server);
     }
 
-    /** Returns a connection that Nacos has accepted. Fails like the result of a request. */
-    static CopyConnection open(NacosTarget target, RegistryAddress server, Console console) {
-        GrpcCopyConnection connection = new GrpcCopyConnection(target, server, console);
-        try {
-            connection.awaitSetup();
-            connection.requireLoginIfNeeded();
-            return connection;
-        } catch (RuntimeException failed) {
-            connection.close();
-            throw failed;
-        }
+    /** Returns the source of connections for {@link NacosCopies}. It returns a connection once Nacos has accepted it. */
+    static IntFunction<CopyConnection> to(NacosTarget target, Console console) {
+        Map<RegistryAddress, NacosToken> tokens = new HashMap<>();
+        return attempt -> target.atAnyServer(attempt, server -> {
+            NacosToken token = tokens.computeIfAbsent(server, first -> new NacosToken(target.httpOf(server), console));
+            return new GrpcCopyConnection(target, server, token, console).open();
+        });
     }
 
-    private void logIn() {
-        loginNanos = console.nanos().getAsLong();
-        http.renewToken();
+    private CopyConnection open() {
+        try {
+            awaitSetup();
+            requireLoginIfNeeded();
+            return this;
+        } catch (RuntimeException failed) {
+            close();
+            throw failed;
+        }
     }
 
     /** Nacos 2.1 does not acknowledge the set-up, so this method repeats a request that needs it. */
@@ -137,25 +135,18 @@ final class GrpcCopyConnection implements CopyConnection {
     }
 
     private NacosChannel.Call ask(String type, Json.Writing fields) {
-        String token = http.token();
+        String sentToken = token.text();
         NacosChannel.Call call = send(type, fields);
         return () -> {
             try {
                 return call.await();
             } catch (ServerReader.RefusedException refused) {
-                if (refused.status() == DENIED && hasNewerToken(token)) {
+                if (refused.status() == DENIED && token.replace(sentToken)) {
                     return send(type, fields).await();
                 }
                 throw explained(refused);
             }
         };
-    }
-
-    private boolean hasNewerToken(String refused) {
-        if (http.token().equals(refused) && console.since(loginNanos).compareTo(BETWEEN_LOGINS) >= 0) {
-            logIn();
-        }
-        return !http.token().equals(refused);
     }
 
     private RuntimeException explained(ServerReader.RefusedException refused) {
@@ -164,6 +155,11 @@ final class GrpcCopyConnection implements CopyConnection {
                     DENIED, "needs a login: put name and password into the URL, or into a --credentials-file");
         }
         return switch (refused.status()) {
+            case DENIED ->
+                new ServerReader.RefusedException(
+                        DENIED,
+                        refused.getMessage() + " The login needs the rights to read and write namespace "
+                                + target.namespace());
             case NO_SETUP -> new CommandFailedException(server + " has ended the connection");
             case UNKNOWN_REQUEST ->
                 new ServerReader.RefusedException(
@@ -174,7 +170,7 @@ final class GrpcCopyConnection implements CopyConnection {
 
     private NacosChannel.Call send(String type, Json.Writing fields) {
         target.rate().acquire();
-        NacosChannel.Call call = channel.ask(type, http.token(), fields);
+        NacosChannel.Call call = channel.ask(type, token.text(), fields);
         return () -> {
             try {
                 return call.await();

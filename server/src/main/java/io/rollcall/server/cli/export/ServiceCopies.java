@@ -38,6 +38,9 @@ final class ServiceCopies {
 
     private Optional<String> problem = Optional.empty();
 
+    /** The id of a registered copy that Nacos did not list at the last periodic comparison. */
+    private Optional<String> unlisted = Optional.empty();
+
     /** @param added the copies of this batch that Nacos has not accepted before */
     record Batch(List<NacosInstance> copies, List<NacosInstance> added) {}
 
@@ -62,6 +65,13 @@ final class ServiceCopies {
                 .toList();
         replaced = wanted.size() - needed.size();
         invalid.retainAll(isPeriodic ? Set.of() : Set.copyOf(needed));
+
+        if (isPeriodic) {
+            unlisted = registered.values().stream()
+                    .filter(copy -> !byAddress.containsKey(copy.address()))
+                    .map(NacosInstance::id)
+                    .findFirst();
+        }
 
         // During the search for an invalid copy, removals go first, in a batch that Nacos will accept.
         Batch batch = batchWith(List.of());
@@ -153,6 +163,8 @@ final class ServiceCopies {
     }
 
     Optional<String> problem() {
-        return problem;
+        return problem.or(() -> unlisted.filter(registered::containsKey)
+                .map(id ->
+                        id + ": Nacos has accepted this copy, but does not list it. Is its address disabled there?"));
     }
 }

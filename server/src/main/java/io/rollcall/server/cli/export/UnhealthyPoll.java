@@ -12,7 +12,10 @@ import io.rollcall.server.protocol.nacos.http.UnhealthyResource;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,7 @@ final class UnhealthyPoll {
     private long sentNanos;
     private @Nullable Future<WholeAnswer> pending;
     private Set<InstanceKey> unhealthy = Set.of();
+    private final Map<Integer, String> failures = new TreeMap<>();
 
     UnhealthyPoll(NodeClient nodes, Console console) {
         this.nodes = nodes;
@@ -48,14 +52,20 @@ final class UnhealthyPoll {
                                 MAX_ANSWER_BYTES);
             } else if (pending != null && pending.isDone()) {
                 unhealthy = read(address, nodes.http().await(address, pending));
+                failures.clear();
                 pending = null;
             }
         } catch (CommandFailedException | MalformedDocumentException failed) {
-            // The watch reports a node that cannot be read.
+            failures.put(node, String.valueOf(failed.getMessage()));
             pending = null;
             node = (node + 1) % nodes.addresses().size();
         }
         return unhealthy;
+    }
+
+    /** Why each node has failed since the last answer of any node. */
+    List<String> failures() {
+        return List.copyOf(failures.values());
     }
 
     private static Set<InstanceKey> read(RegistryAddress address, RegistryHttp.Answer answer) {

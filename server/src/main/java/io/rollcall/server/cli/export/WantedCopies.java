@@ -142,9 +142,9 @@ final class WantedCopies implements AutoCloseable {
         return unhealthy.contains(export.key());
     }
 
-    /** Whether a node pushes its changes, is not behind, and has not lost its list. */
-    boolean isCurrent() {
-        return client.isWatching() && !client.freshness().stale() && retained.isEmpty();
+    ExportStatus.Source status() {
+        boolean isCurrent = client.isWatching() && !client.freshness().stale();
+        return new ExportStatus.Source(isCurrent, retained.size(), poll.failures());
     }
 
     @Override

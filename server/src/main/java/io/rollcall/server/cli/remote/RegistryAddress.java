@@ -39,7 +39,8 @@ public record RegistryAddress(URI typed, Optional<Supplier<String>> login) {
                     what,
                     "cannot be read (" + broken.getReason() + "); odd characters in a password are written as %xx");
         } catch (IllegalArgumentException broken) {
-            throw wrong(what, "is not one of a registry: " + broken.getMessage());
+            String hint = text.contains("@") ? "; odd characters in a password are written as %xx" : "";
+            throw wrong(what, "is not one of a registry: " + broken.getMessage() + hint);
         }
     }
 

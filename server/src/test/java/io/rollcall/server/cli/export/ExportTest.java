@@ -204,12 +204,14 @@ class ExportTest {
             export.pass(Duration.ofHours(1));
             export.awaitStatus("3 copied; Rollcall gives no current list");
             assertThat(ports("shop")).containsExactly(1, 2, 3);
+            export.passUntil(() -> assertThat(export.err.toString()).contains("127.0.0.1:" + link.port()));
 
             restarted.register(instance("shop", 4));
             link.leadTo(restarted.port());
             link.heal();
             export.await(() -> assertThat(ports("shop")).containsExactly(1, 2, 3, 4));
 
+            export.awaitStatus("waiting for 3 instances to register at Rollcall again");
             export.pass(WantedCopies.RETENTION);
             export.await(() -> assertThat(ports("shop")).containsExactly(4));
         }
@@ -288,7 +290,21 @@ class ExportTest {
     }
 
     @Test
+    void an_empty_namespace_is_named() {
+        assertThat(once("--namespace", "development").err()).contains("namespace development has no instances");
+    }
+
+    @Test
+    void a_name_keeps_a_letter_that_becomes_two_in_upper_case() {
+        register(source, "stra%C3%9Fe&port=1&ephemeral=false");
+
+        assertThat(once().out()).startsWith("straße  10.0.0.1:1  copied");
+    }
+
+    @Test
     void wrong_arguments_end_the_command_with_one_line() {
+        register(source, "shop&port=1");
+        CommandRun.of("export", "--to", "http://ops:p@s,s#1@127.0.0.1:1/nacos").expectFailure(2, "written as %xx");
         once("--rate", "0").expectFailure(2, "--rate is 0");
         CommandRun.of("export", "--from", source.url(), "--to", target.url()).expectFailure(2, "ends with /nacos");
         CommandRun.of("export", "--from", nacosUrl(source), "--to", nacosUrl(target))

@@ -1,9 +1,11 @@
 package io.rollcall.server.cli.export;
 
+import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.delete;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
+import static com.github.tomakehurst.wiremock.client.WireMock.serviceUnavailable;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -88,7 +90,20 @@ class RecordedExportTest {
 
             export.await(() -> assertThat(nacos.received("InstanceRequest")).hasSize(1));
             assertThat(nacos.received("ConnectionSetupRequest")).hasSize(1);
-            assertThat(export.err.toString()).isEmpty();
+            assertThat(export.err.toString()).doesNotContain("403");
+        }
+    }
+
+    @Test
+    void a_new_connection_needs_no_new_login() {
+        try (RunningExport export = follow()) {
+            export.awaitStatus("1 copied");
+            nacos.http.stubFor(post(anyUrl()).willReturn(serviceUnavailable()));
+
+            nacos.answers.put("ServiceQueryRequest", "before-setup");
+
+            export.passUntil(
+                    () -> assertThat(nacos.received("ConnectionSetupRequest")).hasSizeGreaterThan(1));
         }
     }
 
@@ -111,7 +126,7 @@ class RecordedExportTest {
     void a_repeated_refusal_is_named_once(String answer, String cause) {
         nacos.answers.put(BATCH, answer);
         try (RunningExport export = follow()) {
-            export.awaitStatus("0 copied; Nacos refuses changes of 1 service");
+            export.awaitStatus("0 copied; problems in 1 service");
             export.passUntil(() -> assertThat(nacos.received(BATCH)).hasSizeGreaterThan(2));
 
             assertThat(export.err.toString()).hasLineCount(1).contains("rollcall: shop: ", cause);
@@ -120,6 +135,8 @@ class RecordedExportTest {
 
     @Test
     void a_missing_login_ends_the_command_at_its_start() {
+        node.register(SHOP);
+
         CommandRun.of(
                         "export",
                         "--follow",

@@ -45,7 +45,7 @@ public record ServiceName(String group, String name) {
      */
     public static Optional<ServiceName> of(String application, @Nullable String vip) {
         int group = Math.max(0, application.indexOf(SEPARATOR));
-        String spelled = application.equalsIgnoreCase(vip) && vip != null
+        String spelled = vip != null && vip.toUpperCase(Locale.ROOT).equals(application)
                 ? vip
                 : application.substring(0, group) + application.substring(group).toLowerCase(Locale.ROOT);
         try {

@@ -41,7 +41,7 @@ public record NacosOpenApi(NacosHttp http, String namespace) {
         });
     }
 
-    /** Registers a persistent instance. It replaces the persistent instance at its address, whoever has registered that. */
+    /** Registers a persistent instance. It replaces any persistent instance at its address. */
     public void register(ServiceName service, NacosInstance instance) {
         Map<String, String> form = naming(service, instance);
         form.put("ephemeral", "false");

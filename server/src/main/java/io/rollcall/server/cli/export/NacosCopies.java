@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Nacos may still apply a request whose answer is missing, even after a later request. So a connection gets no more
  * requests after a failure. It stays open until the next connection has all copies, because Nacos may only be slow.
  */
-final class CopyKeeper implements AutoCloseable {
+final class NacosCopies implements AutoCloseable {
     static final Duration RECONNECT = Duration.ofSeconds(1);
     private static final Duration PING = Duration.ofSeconds(3);
 
@@ -41,7 +41,7 @@ final class CopyKeeper implements AutoCloseable {
      *
      * @param connections gets the number of the attempt, so that it can begin at another server each time
      */
-    CopyKeeper(
+    NacosCopies(
             IntFunction<CopyConnection> connections, Map<ServiceName, List<NacosInstance>> wanted, LongSupplier nanos) {
         this.connections = connections;
         this.wanted = wanted;
@@ -113,16 +113,15 @@ final class CopyKeeper implements AutoCloseable {
         current = null;
     }
 
-    ExportStatus status(boolean readsRollcall) {
+    ExportStatus.Target status() {
         int instances = wanted.values().stream().mapToInt(List::size).sum();
         return current == null
-                ? new ExportStatus(instances, wanted.size(), 0, 0, readsRollcall, false, List.of(failure))
-                : new ExportStatus(
+                ? new ExportStatus.Target(instances, wanted.size(), 0, 0, false, List.of(failure))
+                : new ExportStatus.Target(
                         instances,
                         wanted.size(),
                         current.sum(ServiceCopies::registered),
                         current.sum(ServiceCopies::replaced),
-                        readsRollcall,
                         true,
                         current.problems());
     }

@@ -13,14 +13,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class CopyKeeperTest {
+class NacosCopiesTest {
     private final MemoryNacos nacos = new MemoryNacos();
     private final AtomicLong nanos = new AtomicLong();
     private final Map<ServiceName, List<NacosInstance>> wanted = new LinkedHashMap<>();
-    private final CopyKeeper keeper = start();
+    private final NacosCopies export = start();
 
-    private CopyKeeper start() {
-        return new CopyKeeper(attempt -> nacos.connect(), Map.copyOf(wanted), nanos::get);
+    private NacosCopies start() {
+        return new NacosCopies(attempt -> nacos.connect(), Map.copyOf(wanted), nanos::get);
     }
 
     private static NacosInstance original(int port) {
@@ -38,7 +38,7 @@ class CopyKeeperTest {
     private void change(String service, NacosInstance... copies) {
         wanted.put(new ServiceName("", service), List.of(copies));
         wanted.values().removeIf(List::isEmpty);
-        keeper.want(new LinkedHashMap<>(wanted));
+        export.want(new LinkedHashMap<>(wanted));
     }
 
     private void want(String service, NacosInstance... copies) {
@@ -48,7 +48,7 @@ class CopyKeeperTest {
 
     private void pass(Duration time) {
         nanos.addAndGet(time.toNanos());
-        for (int rounds = 0; keeper.work(); rounds++) {
+        for (int rounds = 0; export.work(); rounds++) {
             assertThat(rounds).as("rounds without a pause").isLessThan(1_000);
         }
     }
@@ -58,7 +58,7 @@ class CopyKeeperTest {
     }
 
     private List<String> problems() {
-        return keeper.status(true).problems();
+        return export.status().problems();
     }
 
     @Test
@@ -82,6 +82,10 @@ class CopyKeeperTest {
 
         assertThat(nacos.writes).containsExactly("s7");
         assertThat(nacos.ports("s7")).containsExactly(1);
+        assertThat(problems()).singleElement().asString().contains("s7: 10.0.0.1:1", "does not list it");
+
+        pass(ConnectionCopies.PERIOD);
+        assertThat(problems()).isEmpty();
     }
 
     @Test
@@ -92,8 +96,7 @@ class CopyKeeperTest {
 
         pass(ConnectionCopies.PERIOD);
         assertThat(nacos.list("shop")).containsExactly(original(1));
-        assertThat(keeper.status(true).line())
-                .isEqualTo("1 instance of 1 service: 0 copied; 1 registered at Nacos itself");
+        assertThat(export.status().line()).isEqualTo("1 instance of 1 service: 0 copied; 1 registered at Nacos itself");
 
         client.close();
         pass(ConnectionCopies.SHORT_PERIOD);
@@ -114,7 +117,7 @@ class CopyKeeperTest {
         want("shop", copy(1));
         start().work();
 
-        keeper.close();
+        export.close();
 
         assertThat(nacos.ports("shop")).containsExactly(1);
     }
@@ -124,17 +127,17 @@ class CopyKeeperTest {
         wantHundredServices();
         nacos.connections.clear();
         pass(Duration.ZERO);
-        assertThat(keeper.status(true).line()).contains("no connection to Nacos");
-        nanos.addAndGet(CopyKeeper.RECONNECT.toNanos());
-        keeper.work();
+        assertThat(export.status().line()).contains("no connection to Nacos");
+        nanos.addAndGet(NacosCopies.RECONNECT.toNanos());
+        export.work();
 
         change("s99", copy(2));
-        keeper.work();
+        export.work();
 
         assertThat(nacos.ports("s99")).containsExactly(2);
         assertThat(nacos.ports("s98")).isEmpty();
         pass(Duration.ZERO);
-        assertThat(keeper.status(true).line()).isEqualTo("100 instances of 100 services: 100 copied");
+        assertThat(export.status().line()).isEqualTo("100 instances of 100 services: 100 copied");
     }
 
     @Test
@@ -144,9 +147,9 @@ class CopyKeeperTest {
         want("s0");
         pass(Duration.ofMinutes(1));
         nacos.isSilent = false;
-        nanos.addAndGet(CopyKeeper.RECONNECT.toNanos());
+        nanos.addAndGet(NacosCopies.RECONNECT.toNanos());
 
-        while (keeper.work()) {
+        while (export.work()) {
             assertThat(nacos.ports("s99")).containsExactly(1);
         }
 
@@ -185,8 +188,8 @@ class CopyKeeperTest {
         want("shop", copy(1), copy(2), copy(3));
 
         change("shop", tooLong(1), tooLong(2).unhealthy());
-        keeper.work();
-        keeper.work();
+        export.work();
+        export.work();
 
         assertThat(nacos.list("shop")).containsExactly(copy(1), copy(2).unhealthy());
     }

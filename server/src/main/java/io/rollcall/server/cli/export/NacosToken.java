@@ -1,0 +1,42 @@
+package io.rollcall.server.cli.export;
+
+import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.protocol.nacos.servers.NacosHttp;
+import java.time.Duration;
+
+/**
+ * The token for one Nacos server. It outlasts a connection, because a restarted Nacos serves gRPC clients some seconds
+ * before it accepts a login. For one thread.
+ */
+final class NacosToken {
+    /** A missing right looks like an expired token, and each login costs Nacos a password hash. */
+    private static final Duration BETWEEN_LOGINS = Duration.ofSeconds(5);
+
+    private final NacosHttp http;
+    private final Console console;
+    private long loginNanos;
+
+    /** Logs in. */
+    NacosToken(NacosHttp http, Console console) {
+        this.http = http;
+        this.console = console;
+        logIn();
+    }
+
+    private void logIn() {
+        loginNanos = console.nanos().getAsLong();
+        http.renewToken();
+    }
+
+    String text() {
+        return http.token();
+    }
+
+    /** Tries to replace a token that Nacos has refused. Returns whether the token differs now. */
+    boolean replace(String refused) {
+        if (text().equals(refused) && console.since(loginNanos).compareTo(BETWEEN_LOGINS) >= 0) {
+            logIn();
+        }
+        return !text().equals(refused);
+    }
+}
