@@ -111,12 +111,12 @@ public final class ExportCommand implements Subcommand {
         if (named.stream().anyMatch(node -> ServerReader.Source.isNacos(node.typed()))) {
             throw new CommandFailedException("export reads Rollcall's main port; to read a Nacos server, use import");
         }
-        List<RegistryAddress> nodes = (named.isEmpty()
-                        ? List.of(access.address("--from", NodeClient.LOCAL_NODE))
-                        : named)
-                .stream()
-                        .map(node -> node.namespace().isPresent() ? node : access.inNamespace(node))
-                        .toList();
+        if (named.isEmpty()) {
+            named = List.of(access.address("--from", NodeClient.LOCAL_NODE));
+        }
+        List<RegistryAddress> nodes = named.stream()
+                .map(node -> node.namespace().isPresent() ? node : access.inNamespace(node))
+                .toList();
         if (nodes.stream().map(RegistryAddress::namespace).distinct().count() > 1) {
             throw new CommandFailedException(
                     "the URLs of the nodes name different namespaces; run one export for each");

@@ -1,6 +1,9 @@
 package io.rollcall.server.cli.export;
 
+import io.rollcall.client.wire.MalformedDocumentException;
+import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.protocol.nacos.servers.NacosHttp;
 import java.time.Duration;
 
@@ -35,7 +38,13 @@ final class NacosToken {
     /** Tries to replace a token that Nacos has refused. Returns whether the token differs now. */
     boolean replace(String refused) {
         if (text().equals(refused) && console.since(loginNanos).compareTo(BETWEEN_LOGINS) >= 0) {
-            logIn();
+            try {
+                logIn();
+            } catch (CommandFailedException | MalformedDocumentException failed) {
+                // The gRPC connection must stay, because a new one could not register the copies without a token.
+                throw new ServerReader.RefusedException(
+                        403, "needs a new login, which has failed: " + failed.getMessage());
+            }
         }
         return !text().equals(refused);
     }

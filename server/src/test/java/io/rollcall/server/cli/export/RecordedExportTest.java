@@ -9,6 +9,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.serviceUnavailable
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.github.tomakehurst.wiremock.http.Fault;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.CommandRun;
@@ -91,6 +92,19 @@ class RecordedExportTest {
             export.await(() -> assertThat(nacos.received("InstanceRequest")).hasSize(1));
             assertThat(nacos.received("ConnectionSetupRequest")).hasSize(1);
             assertThat(export.err.toString()).doesNotContain("403");
+        }
+    }
+
+    @Test
+    void the_connection_keeps_its_copies_while_logins_get_no_answer() {
+        try (RunningExport export = follow()) {
+            export.awaitStatus("1 copied");
+            nacos.http.stubFor(post(anyUrl()).willReturn(serviceUnavailable().withFault(Fault.EMPTY_RESPONSE)));
+            nacos.expiredToken = "first";
+
+            export.passUntil(() -> assertThat(export.err.toString()).contains("needs a new login"));
+
+            assertThat(nacos.received("ConnectionSetupRequest")).hasSize(1);
         }
     }
 
