@@ -6,6 +6,7 @@ import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.protocol.nacos.servers.NacosHttp;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The token for one Nacos server. It outlasts a connection, because a restarted Nacos serves gRPC clients some seconds
@@ -18,6 +19,9 @@ final class NacosToken {
     private final NacosHttp http;
     private final Console console;
     private long loginNanos;
+
+    /** Null unless the last login has failed. */
+    private ServerReader.@Nullable RefusedException failure;
 
     /** Logs in. */
     NacosToken(NacosHttp http, Console console) {
@@ -35,16 +39,22 @@ final class NacosToken {
         return http.token();
     }
 
-    /** Tries to replace a token that Nacos has refused. Returns whether the token differs now. */
+    /** Tries to replace a token that Nacos has refused. Returns whether the token differs now, or throws the login's failure. */
     boolean replace(String refused) {
         if (text().equals(refused) && console.since(loginNanos).compareTo(BETWEEN_LOGINS) >= 0) {
             try {
                 logIn();
+                failure = null;
+            } catch (ServerReader.RefusedException denied) {
+                failure = denied;
             } catch (CommandFailedException | MalformedDocumentException failed) {
                 // The gRPC connection must stay, because a new one could not register the copies without a token.
-                throw new ServerReader.RefusedException(
+                failure = new ServerReader.RefusedException(
                         403, "needs a new login, which has failed: " + failed.getMessage());
             }
+        }
+        if (failure != null) {
+            throw failure;
         }
         return !text().equals(refused);
     }

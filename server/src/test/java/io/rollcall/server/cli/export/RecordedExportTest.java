@@ -97,12 +97,16 @@ class RecordedExportTest {
 
     @Test
     void the_connection_keeps_its_copies_while_logins_get_no_answer() {
+        node.register("CART", "cart-1");
         try (RunningExport export = follow()) {
-            export.awaitStatus("1 copied");
+            export.awaitStatus("2 copied");
             nacos.http.stubFor(post(anyUrl()).willReturn(serviceUnavailable().withFault(Fault.EMPTY_RESPONSE)));
             nacos.expiredToken = "first";
 
-            export.passUntil(() -> assertThat(export.err.toString()).contains("needs a new login"));
+            export.passUntil(() -> assertThat(export.err.toString())
+                    .contains(
+                            "shop: Nacos answers 403. It needs a new login",
+                            "CART: Nacos answers 403. It needs a new login"));
 
             assertThat(nacos.received("ConnectionSetupRequest")).hasSize(1);
         }
