@@ -46,11 +46,18 @@ final class Demand {
         /** Called on the loop. */
         void demandChanged();
 
-        /** A wait has ended without an answer. The subject is a phrase for the log. Called on any thread. */
+        /**
+         * Called on any thread when a wait has ended without an answer. For the log, {@code subject} describes what the
+         * client waited for.
+         */
         void waitExpired(String subject, Duration wait);
     }
 
-    /** @param name the name that a look-up waits for; {@link #ALL} if it does not wait for a single name */
+    /**
+     * The wait for one part of the registry.
+     *
+     * @param name the name that a look-up waits for; {@link #ALL} if it does not wait for a single name
+     */
     private record Wait(String name, Extent part, CompletableFuture<Void> end) {}
 
     private final boolean isOnDemand;

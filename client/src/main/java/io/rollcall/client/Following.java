@@ -131,7 +131,8 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
         if (!settings.lookUp().watch()) {
             poller.resume();
         } else if (!isComplete() && opening == null) {
-            // With a live watch, the first poll can wait: it is only for new names, which the loader has just read.
+            // While a watch is live, delay the first poll by a whole interval. The poll is needed only for new names,
+            // and the loader has just read those.
             polling.setUnlessSet(
                     live == null ? POLLING_DELAY : settings.lookUp().interval());
             if (!pause.isSet()) {
@@ -192,7 +193,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
         loop.execute(poller::hurry);
     }
 
-    /** A server that answers again may have been replaced by one that supports watches. */
+    /** Reconsiders a server that answers again, because it may have been replaced by one that supports watches. */
     void serverAnswers(ServerAddress server) {
         if (servers.mayHaveChanged(server, loop.nanos())) {
             pause.cancel();
@@ -200,7 +201,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
         }
     }
 
-    /** The new servers may be another cluster, so the next watch begins with a snapshot. */
+    /** Makes the next watch begin with a snapshot, because the new servers may belong to another cluster. */
     void serversChanged() {
         if (live != null) {
             live.applyLastChanges();

@@ -208,7 +208,8 @@ final class Poller {
             } else if (cache.extent().covers(demand.wanted()) || demand.isUrgent()) {
                 succeeded(current);
             } else {
-                // A name was added during this request and has timed out, so fetch again to load it.
+                // A look-up added a name during this request, and its wait has timed out. Fetch again to load that
+                // name.
                 fetchAll(current);
             }
         });

@@ -105,7 +105,10 @@ final class RegistryCache {
         return extent;
     }
 
-    /** Merges an answer into the directory. Only names in {@code answered} change, except for those in {@code kept}. */
+    /**
+     * Returns the directory with an answer merged in. A name changes only if it is in {@code answered} and not in
+     * {@code kept}.
+     */
     private Directory after(Directory answer, Extent answered, Extent kept) {
         return answered.covers(extent) && kept.equals(Extent.NOTHING)
                 ? answer

@@ -80,7 +80,7 @@ final class RegistryWatch {
             owner.refused(this, refusal);
         } else if (signal instanceof WatchSignal.Unreadable unreadable) {
             events.unreadableAnswers.increment();
-            // A new stream with the same token might contain the same invalid data.
+            // Discard the state, because a stream that resumes from its token might repeat the unreadable data.
             applyLastChanges();
             state.discard();
             owner.failed(this, unreadable.reason());
@@ -96,7 +96,7 @@ final class RegistryWatch {
         }
         events.watchedChanges.increment();
         if (!state.hasPending()) {
-            // Runs after all queued signals, so changes in quick succession create only one new directory.
+            // This task runs after all queued signals, so changes in quick succession create only one new directory.
             loop.execute(() -> {
                 if (!stream.isClosed()) {
                     state.applyPending(live, loop.nanos());

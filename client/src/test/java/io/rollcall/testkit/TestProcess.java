@@ -102,7 +102,7 @@ public final class TestProcess implements AutoCloseable {
         notifyAll();
     }
 
-    /** Stops reading the output, so that its pipe fills up. The result resumes reading. */
+    /** Stops reading the output, so that its pipe fills up. Returns an action that resumes reading. */
     public Runnable blockOutput() {
         CompletableFuture<Void> resumed = new CompletableFuture<>();
         mayRead = resumed;

@@ -27,7 +27,10 @@ final class ReactiveLookUps {
 
     private final Scheduler afterWait;
 
-    /** Idle threads end, so the pool needs no closing. Its queue holds at most one task for each waiting call. */
+    /**
+     * Creates the pool. It needs no closing, because its idle threads end. Its queue holds at most one task for each
+     * waiting call.
+     */
     ReactiveLookUps() {
         ClassLoader application = Thread.currentThread().getContextClassLoader();
         ThreadPoolExecutor pool = new ThreadPoolExecutor(

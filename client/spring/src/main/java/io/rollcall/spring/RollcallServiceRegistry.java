@@ -51,7 +51,7 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
     private OwnStatus status = OwnStatus.AT_START;
     private volatile CompletableFuture<Void> accepted = CompletableFuture.completedFuture(null);
 
-    // Deferred calls use the following fields, and must not take the lock.
+    // The following fields are volatile or atomic, because deferred calls use them and must not take the lock.
     /** The override that this application has set, in this run or by the drain of a killed one. */
     private volatile InstanceStatus ownOverride = InstanceStatus.UNKNOWN;
     /** Whether calls that have not ended yet may fail without a reason to worry. */
@@ -131,7 +131,10 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
         }
     }
 
-    /** Stale data does not imply an outage: a lagging server still accepts registrations and drains. */
+    /**
+     * Whether the client reaches a server. A watch counts even if its data is stale, because a lagging server still
+     * accepts registrations and drains.
+     */
     private boolean reachesServer() {
         return client.isWatching() || !client.freshness().stale();
     }

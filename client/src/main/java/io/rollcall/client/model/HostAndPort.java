@@ -28,7 +28,10 @@ public final class HostAndPort {
         }
     }
 
-    /** Parses four numbers from 0 to 255 without leading zeros. A pattern would slow down each registration. */
+    /**
+     * Parses four numbers from 0 to 255 without leading zeros. It uses no regular expression, because that would slow
+     * down each registration.
+     */
     private static Optional<InetAddress> ipv4(String text) throws UnknownHostException {
         byte[] bytes = new byte[4];
         int part = 0;

@@ -24,7 +24,10 @@ final class ReloadedFiles<T> {
 
     static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    /** Longest wait for another thread that reads the files. So a disk that hangs blocks only that thread. */
+    /**
+     * The longest wait for another thread that is reading the files. With this limit, a hanging disk blocks only the
+     * reading thread.
+     */
     private static final Duration OTHER_READER = Duration.ofSeconds(1);
 
     private final Lock reading = new ReentrantLock();

@@ -70,7 +70,10 @@ class FirstLookUpTest {
         assertThat(link.polls).isZero();
     }
 
-    /** Spring waits 5 s at startup, and a gateway with the discovery locator follows the whole registry. */
+    /**
+     * The limit of 4 s matters for a gateway with the discovery locator. It follows the whole registry, and waits only
+     * 5 s for it at startup.
+     */
     @Test
     void a_client_of_the_whole_registry_skips_a_silent_node_within_four_seconds() {
         nodes.register(up("S0", "one"));

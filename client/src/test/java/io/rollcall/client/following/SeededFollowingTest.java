@@ -86,7 +86,8 @@ class SeededFollowingTest {
                 sound = anyOf(SimulatedNodes.HOSTS);
                 boolean isFull = random.nextInt(4) == 0;
                 nodes.set(sound, isFull ? Condition.FULL : Condition.HEALTHY);
-                // A full node needs two connections: for the refused stream, and for the poll.
+                // A full node gets half the delay, because the client connects twice: for the refused stream, and then
+                // for the poll.
                 nodes.delays.put(sound, ofMillis(random.nextInt(isFull ? 200 : 400)));
                 for (int step = 0; step < 40; step++) {
                     step();

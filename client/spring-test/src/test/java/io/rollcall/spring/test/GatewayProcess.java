@@ -42,7 +42,10 @@ final class GatewayProcess {
     @FeignClient("users")
     interface Users {}
 
-    /** Feign's child context makes the gateway read its routes while Spring creates this bean. */
+    /**
+     * A gateway with a bean that needs a Feign client. Creating the bean starts Feign's child context, which makes the
+     * gateway read its routes.
+     */
     @EnableAutoConfiguration
     @EnableFeignClients(clients = Users.class)
     static class WithFeign {

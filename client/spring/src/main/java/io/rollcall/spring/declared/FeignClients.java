@@ -14,7 +14,10 @@ import reactor.core.publisher.Flux;
 /** The services of the Feign clients that have no fixed URL. Reading them creates no client. */
 final class FeignClients implements Declarations {
     private final ConfigurableListableBeanFactory beans;
-    /** Cached, because a gateway asks after each refresh of its routes, and Feign's names never change. */
+    /**
+     * The service names. They are cached, because they never change and a gateway asks for them after each refresh of
+     * its routes.
+     */
     private final Flux<String> services;
 
     FeignClients(ConfigurableListableBeanFactory beans) {

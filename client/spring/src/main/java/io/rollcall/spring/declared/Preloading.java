@@ -25,7 +25,10 @@ import reactor.core.publisher.Mono;
  */
 @Configuration(proxyBeanMethods = false)
 public class Preloading {
-    /** A client with a fixed list of applications logs a warning for each declared service outside that list. */
+    /**
+     * Loads the declared services, unless the client follows the whole registry anyway. A client with a fixed list of
+     * applications logs a warning for each declared service outside that list.
+     */
     @Bean
     DeclaredServices rollcallDeclaredServices(
             List<Declarations> sources, RegistryClient client, RollcallProperties properties) {

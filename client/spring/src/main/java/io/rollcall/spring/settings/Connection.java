@@ -46,7 +46,10 @@ public final class Connection {
         return (properties.lookUp() ? settings : settings.withoutLookUp()).build();
     }
 
-    /** The property alone is not enough, because other applications may share a gateway's configuration. */
+    /**
+     * Whether this application is a reactive gateway with the discovery locator enabled. The class path is checked as
+     * well as the property, because other applications may share a gateway's configuration.
+     */
     private static boolean hasDiscoveryLocator(PropertyLookup lookup) {
         return ClassUtils.isPresent(REACTIVE_GATEWAY, null)
                 && lookup.flag(

@@ -150,7 +150,7 @@ public final class HttpWatch implements RegistryTransport.Stream {
                 return;
             }
             decode(ByteBuffer.wrap(piece, 0, length));
-            // Runs after the signals of this piece, so the loop has processed them by then.
+            // This task runs after the loop has processed the signals of this piece.
             loop.execute(room::release);
         }
     }

@@ -42,7 +42,9 @@ public final class RealEnvironment {
     private final ThreadLoop loop = new ThreadLoop(named(EventLoops.CLIENT_LOOP));
     private final ThreadLoop callbacks = new ThreadLoop(named("rollcall-client-callbacks"));
 
-    /** A thread for each request, watch and look-up, so that no slow server or large list delays a renewal. */
+    /**
+     * Gives each request, watch and DNS look-up its own thread, so that no slow server or large list delays a renewal.
+     */
     private final ExecutorService requests = Executors.newCachedThreadPool(named("rollcall-client-request"));
 
     /** Reloads the trusted certificates. Tasks submitted after shutdown are discarded. */

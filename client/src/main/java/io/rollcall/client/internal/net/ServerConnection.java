@@ -97,7 +97,10 @@ final class ServerConnection {
         return socket;
     }
 
-    /** Honors the property that disables host name verification in the JDK's client, which earlier releases used. */
+    /**
+     * Whether to verify host names. Earlier releases used the JDK's HTTP client, so its system property for turning the
+     * check off still applies.
+     */
     private static boolean checksNames() {
         String off = System.getProperty("jdk.internal.httpclient.disableHostnameVerification", "false");
         return !off.isEmpty() && !Boolean.parseBoolean(off);

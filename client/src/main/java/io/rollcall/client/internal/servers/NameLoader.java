@@ -25,7 +25,10 @@ public final class NameLoader {
 
     private static final Duration SHORTEST_TURN = Duration.ofMillis(100);
 
-    /** A second read is useful if the URL leads to a load balancer, which may pick another node. */
+    /**
+     * Limits the reads at one server. A second read is allowed because the URL may lead to a load balancer, which may
+     * then pick another node.
+     */
     private static final int MOST_READS_PER_SERVER = 2;
 
     /** Tells the loader which names are missing, and receives the replies. */

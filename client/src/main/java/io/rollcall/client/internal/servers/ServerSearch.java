@@ -72,7 +72,10 @@ public final class ServerSearch {
         });
     }
 
-    /** Asks once whether a server that the client usually prefers to the watched one is up to date again. */
+    /**
+     * Checks once whether the client can return to a server that it prefers to the watched one. That server must be up
+     * to date.
+     */
     public void returnFrom(ServerAddress watched, @Nullable Interest interest) {
         stop();
         askNext(new Round(
