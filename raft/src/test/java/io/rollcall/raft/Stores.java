@@ -117,7 +117,7 @@ public final class Stores implements AutoCloseable {
         return this;
     }
 
-    /** Sets what the members know of host names from their next start on. */
+    /** Sets the resolver of host names that each member uses from its next start on. */
     public Stores withHosts(KnownHosts hosts) {
         environment = new RaftEnvironment(
                 environment.clock(),

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
  * calls {@link #check}; any thread may read.
  */
 final class LinkHistory {
-    /** The number of checks before a link counts as one-way. A member replaces a dead connection sooner. */
+    /**
+     * The number of checks before a link counts as one-way. This leaves a member enough time to replace a dead
+     * connection first.
+     */
     static final int PATIENCE = 6;
 
     private long checksWithoutCall = PATIENCE;

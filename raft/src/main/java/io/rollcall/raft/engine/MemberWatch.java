@@ -196,8 +196,8 @@ public final class MemberWatch {
     }
 
     /**
-     * Whether this member leads, and the other one acknowledges its messages. That shows a working link even while a
-     * probe is queued behind a snapshot.
+     * Whether this member leads, and the given member acknowledges its messages. The acknowledgements prove that the
+     * link works, even while a probe is queued behind a snapshot.
      */
     private boolean follows(RaftPeerId id) {
         return group.role() == Role.LEADER

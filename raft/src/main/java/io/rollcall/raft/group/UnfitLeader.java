@@ -27,7 +27,8 @@ final class UnfitLeader {
     private static final Logger log = LoggerFactory.getLogger(UnfitLeader.class);
 
     /**
-     * The number of checks before each search for a successor. The delay lets members with the same fault notice it.
+     * The number of checks before each search for a successor. A follower that has the same fault as the leader needs
+     * this time to notice its own fault.
      */
     private static final int PATIENCE = 3;
 

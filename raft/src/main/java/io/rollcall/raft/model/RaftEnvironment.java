@@ -31,7 +31,10 @@ public record RaftEnvironment(
                 clock, RaftEnvironment::usableBytes, random, hosts, member -> Optional.empty(), HeapLimit.NONE);
     }
 
-    /** Uses FileStore only if File returns 0, which may mean an error. FileStore reads the whole mount table. */
+    /**
+     * Returns the free disk space. It asks FileStore only if File returns 0, which may mean an error, because FileStore
+     * reads the whole mount table.
+     */
     private static long usableBytes(Path directory) throws IOException {
         long usable = directory.toFile().getUsableSpace();
         return usable > 0 ? usable : Files.getFileStore(directory).getUsableSpace();

@@ -23,7 +23,7 @@ class DnsOutageTest {
     @AutoClose
     private final Stores stores;
 
-    /** Completes with whether DNS knows the name. */
+    /** The result of each DNS look-up: true if the name is found. Look-ups hang while this future is incomplete. */
     private volatile CompletableFuture<Boolean> answer = CompletableFuture.completedFuture(true);
 
     DnsOutageTest(@TempDir Path directory) {

@@ -71,7 +71,7 @@ final class BareFollower implements AutoCloseable {
         division = server.getDivision(id);
     }
 
-    /** The engine needs a transport, but no member connects to it. */
+    /** A guard that checks nothing. The engine's transport needs a guard, but no member connects to that transport. */
     private static final class NoGuard implements RequestGuard {
         @Override
         public byte[] fingerprint() {

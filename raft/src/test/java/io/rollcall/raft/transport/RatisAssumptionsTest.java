@@ -258,7 +258,7 @@ class RatisAssumptionsTest {
         }
     }
 
-    /** MemberRpc carries each of these messages. */
+    /** Fails if Ratis changes its set of messages, because MemberRpc must carry each of them. */
     @Test
     void members_exchange_only_the_known_messages() {
         assertThat(Stream.of(RaftServerProtocol.class, RaftServerAsynchronousProtocol.class)

@@ -143,8 +143,9 @@ public final class Synchronizer {
     }
 
     /**
-     * Refuses writes if at least two peers call this starting node while it reaches none, as when DNS is down. A single
-     * such peer cannot take the clients: no node calls it, so it is not ready either.
+     * Refuses writes if at least two peers call this starting node while it reaches none, as when DNS is down. The
+     * clients then move to those peers. One calling peer is not enough: no node calls that peer, so it is not ready
+     * either.
      *
      * @return whether the first sync must go on beyond its time-out
      */

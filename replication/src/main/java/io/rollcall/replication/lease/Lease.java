@@ -31,7 +31,8 @@ public final class Lease {
     private volatile boolean home;
 
     /**
-     * Whether an import or an operator started this lease, and no client has renewed it. Self-preservation ignores it.
+     * Whether an import or an operator started this lease, and no client has renewed it. Self-preservation ignores such
+     * a lease.
      */
     private volatile boolean unconfirmed;
 

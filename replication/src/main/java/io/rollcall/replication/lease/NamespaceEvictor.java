@@ -69,14 +69,17 @@ public final class NamespaceEvictor {
         }
     }
 
-    /** Forgets a lease that was renewed, or has left the book. */
+    /** Forgets a lease that was renewed, or removed from the {@link LeaseBook}. */
     void remove(Lease lease) {
         overdue.remove(lease);
         waiting.remove(lease);
         kept.remove(lease);
     }
 
-    /** Leaves the spared leases out of this tick. */
+    /**
+     * Sets aside the expired leases that {@code sparing} protects, so that this tick does not end them. Takes back
+     * those that it no longer protects.
+     */
     void setAside(Evictor.Sparing sparing) {
         for (Lease lease :
                 waiting.stream().filter(each -> !sparing.spares(each)).toList()) {
@@ -96,8 +99,12 @@ public final class NamespaceEvictor {
     }
 
     /**
-     * Whether this tick must count the missed renewals, which scans most leases. If the overdue leases alone trigger
-     * self-preservation, the count only appears in a message. It is then updated only while more instances fail.
+     * Whether this tick must count the leases that have missed a renewal and will soon expire. Counting scans most
+     * leases, so a tick avoids it where possible.
+     *
+     * <p>If enough leases have already expired to trigger self-preservation, the count cannot change the decision, and
+     * only appears in a message. In that case, a tick counts only if more leases have expired or the last count was
+     * above 0.
      */
     boolean needsMissing(int leases) {
         return selfPreservation

@@ -169,8 +169,8 @@ public final class Vouches {
     }
 
     /**
-     * Takes the time at which each node last confirmed its instances, and returns the earliest that is not before
-     * {@code since}. Returns {@code now} if there is none.
+     * Returns the oldest of the times at which the nodes last confirmed their instances, ignoring times before
+     * {@code since}. Returns {@code now} if no time remains.
      */
     public long oldestVouch(long since, long now) {
         long oldest = now;

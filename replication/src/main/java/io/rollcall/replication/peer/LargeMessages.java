@@ -15,7 +15,7 @@ final class LargeMessages {
     /** A message of this size may need a full packet. */
     private static final int PACKET_BYTES = 1_400;
 
-    /** These requests may be small, and have a large answer. */
+    /** The kinds of request that count as large whatever their size, because their answers may be large. */
     private static final Set<PeerRequest.Kind> COPYING =
             EnumSet.of(PeerRequest.Kind.PULL, PeerRequest.Kind.BUCKETS, PeerRequest.Kind.REPAIR);
 

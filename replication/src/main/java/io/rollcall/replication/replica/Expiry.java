@@ -14,7 +14,10 @@ import java.util.function.Consumer;
 
 /** Removes the expired records of a {@link Replica}, unless self-preservation holds them. Thread-safe. */
 public final class Expiry {
-    /** The longest time between two ticks. They detect a pause of the process, and remove old records. */
+    /**
+     * The longest time between two ticks. Even an idle node needs ticks, to detect a pause of the process and to remove
+     * old records.
+     */
     public static final Duration LONGEST_SLEEP = Duration.ofSeconds(1);
 
     private final Replica replica;

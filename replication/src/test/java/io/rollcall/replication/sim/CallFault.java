@@ -13,7 +13,10 @@ public enum CallFault {
     EXPIRED_CERTIFICATE(PeerReply.Cause.INVALID_CERTIFICATE, 0),
     CLOSED_BY_PROXY(PeerReply.Cause.OTHER, 0),
     DROPPED_BY_FIREWALL(PeerReply.Cause.CONNECT_TIMEOUT, 1),
-    /** If this fault affects both directions, nodes cannot tell it from a stopped process. */
+    /**
+     * A firewall refuses the connection, just as the host of a stopped node does. If calls are refused in both
+     * directions, each node therefore looks stopped to the other.
+     */
     REJECTED_BY_FIREWALL(PeerReply.Cause.REFUSED, 0);
 
     private final PeerReply.Cause cause;

@@ -249,8 +249,9 @@ public record ClientOperations(
     }
 
     /**
-     * Whether a change also renews the lease, as in a Eureka server. It renews only a confirmed, unexpired lease at its
-     * home, because the change may come from an operator and does not prove that the instance is alive.
+     * Whether a change of an instance also renews its lease, as in a Eureka server. The change may come from an
+     * operator, so it does not prove that the instance is alive. It therefore renews only a confirmed, unexpired lease
+     * whose home is this node.
      */
     private boolean isRenewedByChange(Lease lease) {
         return lease.isHome() && !lease.isUnconfirmed() && lease.dueAt() > state.now();

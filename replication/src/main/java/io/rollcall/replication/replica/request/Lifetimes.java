@@ -72,7 +72,7 @@ public final class Lifetimes {
 
     /**
      * Writes a tombstone for an override that this node does not have, if the cluster may be partitioned. A client may
-     * have drained on the other side and then moved here. The tombstone makes its later request win.
+     * have drained on the other side and then moved here. When the partition heals, the tombstone ends that drain.
      */
     void endUnseenOverride(InstanceKey key, RequestOrigin origin) {
         if (origin == RequestOrigin.CLIENT && state.table().overrideStatus(key) == null && cluster.mayBeSplit()) {

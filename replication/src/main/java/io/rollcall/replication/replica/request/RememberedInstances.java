@@ -213,7 +213,10 @@ public final class RememberedInstances {
         }
     }
 
-    /** Whether the saved override is newer. It has no dot to break a tie, so the stored record wins a tie. */
+    /**
+     * Whether the saved override is newer than the stored one. The stored one wins a tie, because a saved override
+     * lacks the dot (the id of its write) that usually breaks ties.
+     */
     private static boolean hasLaterOverride(SavedInstance saved, OverrideRecord stored) {
         return new OverrideRecord(stored.key(), saved.override(), saved.overrideStamp(), stored.dot())
                 .isNewerThan(stored);

@@ -187,7 +187,10 @@ public record InstancePublisher(
         return next;
     }
 
-    /** Returns a lease for a remembered instance that an operator changes. It does not postpone the expiry. */
+    /**
+     * Returns a new lease for a remembered instance that an operator changes. The new lease expires no later than the
+     * old one.
+     */
     public Lease restOfStay(LiveInstance remembered, EncodedInstance encoded) {
         Lease stay = remembered.lease();
         long renewedAt = Math.min(state.now(), stay.dueAt() - state.leases().durationNanos(encoded.lease()));

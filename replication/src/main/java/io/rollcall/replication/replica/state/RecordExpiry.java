@@ -116,7 +116,9 @@ public final class RecordExpiry {
         return longTombstones.bytes();
     }
 
-    /** Whether tombstones have just been added, so that more may soon exceed their limits. */
+    /**
+     * Whether a tombstone was added within the last second. If so, more may follow and exceed the limits on tombstones.
+     */
     public boolean isGrowing() {
         return state.now() - lastTombstoneAt < TimeUnit.SECONDS.toNanos(1);
     }

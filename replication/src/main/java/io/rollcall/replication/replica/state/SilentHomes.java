@@ -38,7 +38,10 @@ public final class SilentHomes {
 
     private static final Logger log = LoggerFactory.getLogger(SilentHomes.class);
 
-    /** Relays may deliver beats of a home for this long after it stopped. Such beats do not show that it runs. */
+    /**
+     * How long other nodes may still relay the beats of a home that has stopped. A beat within this time does not prove
+     * that the home is running.
+     */
     private static final Duration LATE_BEATS = Duration.ofSeconds(10);
 
     /** A peer that missed more of the last beats of a home than this cannot judge its end, and is ignored. */
@@ -123,8 +126,8 @@ public final class SilentHomes {
     }
 
     /**
-     * Whether a home sent beats after the last one that this node received. Its leases would then expire here too early
-     * for its clients to move.
+     * Whether this node has missed the last beats of a home. The home's leases would then expire here before its
+     * clients have had time to move.
      */
     private boolean missedItsEnd(NodeId home, long lastBeat) {
         return isJudgedHere(home) && vouches.beat(home) + SAME_BEAT < lastBeat;

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** No request of an operator revives an instance. */
+/** Tests that no request of an operator revives an instance whose lease has ended. */
 class EndedLeaseTest {
     private static final Instance DEAD = up("a").withStatus(InstanceStatus.STARTING);
 

@@ -14,7 +14,10 @@ import io.rollcall.replication.sim.SimSettings;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** One request goes to a node that is cut off, and the next one to a node that has not seen it. */
+/**
+ * Tests a client that moves during a partition. Its first request goes to a node that is cut off, and its next request
+ * to a node that has not seen the first.
+ */
 class MovedClientHistoriesTest {
     private static final InstanceKey KEY = key("k");
 
