@@ -32,7 +32,10 @@ public final class ClusterHolds {
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final Duration SYNC_POLL = Duration.ofMillis(50);
 
-    /** A starting node asks for the holds of all nodes, because its own previous run may have been their home. */
+    /**
+     * The question by which a starting node learns of the held instances. A peer answers with those of all nodes,
+     * because the starting node itself may have held some before its restart.
+     */
     private static final PeerQuestion<PeerQuestion.None, HeldReport> QUESTION =
             PeerQuestion.withoutParameters("held-anywhere", HeldReport.CODEC);
 
@@ -78,12 +81,15 @@ public final class ClusterHolds {
         }
     }
 
-    /** Must precede {@link #start}. */
+    /** Adds a follower. Call this before {@link #start}. */
     public void follow(Consumer<Held> follower) {
         follow(follower, () -> true);
     }
 
-    /** Adds a follower that needs calls only after a change and while {@code hasWork}, which must be thread-safe. */
+    /**
+     * Adds a follower that needs to be called only after a change, or while {@code hasWork} returns true. That supplier
+     * must be thread-safe.
+     */
     void follow(Consumer<Held> follower, BooleanSupplier hasWork) {
         followers.add(follower);
         followersHaveWork.add(hasWork);
@@ -159,7 +165,10 @@ public final class ClusterHolds {
                 || last.all().getOrDefault(StoredName.of(key), Set.of()).contains(key.id());
     }
 
-    /** False while a starting node with fallbacks does not know the held instances, and would treat them as living. */
+    /**
+     * Whether clients may read this node's lists. A starting node with fallbacks must first learn which instances are
+     * held, or it would treat them as living.
+     */
     public boolean mayBeRead() {
         return isKnown || !hasFallbacks;
     }

@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
  * The instances that self-preservation holds at one node. It travels between nodes as JSON, so later releases may only
  * add fields.
  *
- * @param stamp identifies the report; an asker that names it is not sent the report again
+ * @param stamp identifies the report; a peer that sends this stamp does not get the report again
  * @param isTooLong whether the node holds more instances than a report may name; it then names only applications
- * @param applications those of which the node holds each instance that is UP and has its home there
+ * @param applications in a report that is too long, the applications whose UP instances at this home are all held
  */
 record HeldReport(String stamp, HeldKeys keys, boolean isTooLong, Set<StoredName> applications) {
     /** The empty report. As an answer, it means that the asking node's copy is up to date. */
@@ -38,10 +38,13 @@ record HeldReport(String stamp, HeldKeys keys, boolean isTooLong, Set<StoredName
     static final TextCodec<HeldReport> CODEC =
             TextCodec.of(report -> report.equals(NONE) ? UNCHANGED : report.text(), HeldReport::decode);
 
-    /** The characters of all names together, which is enough for about 20,000 instances. */
+    /** The limit on the total length of the names in a report. It is enough for about 20,000 instances. */
     private static final int MAX_CHARACTERS = 1_000_000;
 
-    /** @param isHeldWhole selects the {@link #applications} */
+    /**
+     * Creates a report of the held instances. If they are too many, the report names only the applications that pass
+     * {@code isHeldWhole}.
+     */
     static HeldReport of(String stamp, HeldKeys held, Predicate<StoredName> isHeldWhole) {
         if (fits(held)) {
             return new HeldReport(stamp, held, false, Set.of());

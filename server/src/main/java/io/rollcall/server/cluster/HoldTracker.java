@@ -169,7 +169,10 @@ final class HoldTracker {
                                 || report.keys().applications().contains(application.text()));
     }
 
-    /** A report counts only while its node is the home, because an instance may have moved. */
+    /**
+     * Whether the instance's current home reports it as held. Reports of other nodes do not count, because the instance
+     * may have moved away from them.
+     */
     private boolean isReported(LiveInstance instance) {
         return home(instance.key())
                 .map(byHome::get)
@@ -205,7 +208,7 @@ final class HoldTracker {
         return home(key).equals(Optional.of(node));
     }
 
-    /** Empty for an instance that is persistent, remembered or gone. */
+    /** Returns the node that keeps an instance's lease; empty if the instance is persistent, remembered or gone. */
     Optional<NodeId> home(InstanceKey key) {
         return Optional.ofNullable(core.registry().registered(key))
                 .filter(instance -> instance.kind() == InstanceKind.EPHEMERAL)

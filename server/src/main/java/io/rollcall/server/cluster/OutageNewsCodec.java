@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * The text of {@link OutageNews}: one line for each item, with URL-encoded words. Readers skip unknown kinds of lines.
  */
 final class OutageNewsCodec implements TextCodec<OutageNews> {
-    /** The text ends at about this length, which is enough for a few thousand applications. */
+    /** The encoder cuts the text off at about this length, which is enough for a few thousand applications. */
     private static final int MAX_LENGTH = 256 << 10;
 
     private static final String ABSENT = "absent";

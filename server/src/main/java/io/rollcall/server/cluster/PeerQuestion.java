@@ -30,7 +30,7 @@ public record PeerQuestion<Q, A>(String name, TextCodec<Q> parameters, TextCodec
         return asked instanceof None ? name : prefix() + parameters.encode(asked);
     }
 
-    /** @param text begins with the name */
+    /** Decodes the parameters from a text that begins with this question's name. */
     Optional<Q> decode(String text) {
         return parameters.decode(text.equals(name) ? "" : text.substring(prefix().length()));
     }

@@ -52,7 +52,10 @@ public final class PeerQuestions {
         return handlers.getOrDefault(PeerQuestion.nameIn(text), unknown -> "").apply(text);
     }
 
-    /** The executor decodes the answers and runs {@code whenAll}, so that a large answer delays no replication. */
+    /**
+     * Asks all peers. The executor decodes the answers and runs {@code whenAll}, so that a large answer does not delay
+     * replication.
+     */
     public <Q, A> void ask(PeerQuestion<Q, A> question, Q asked, Executor executor, Consumer<PeerAnswers<A>> whenAll) {
         transport.askAll(
                 new PeerRequest.Inquiry(question.encode(asked)),

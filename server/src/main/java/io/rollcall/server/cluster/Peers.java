@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** The other nodes of the cluster. Thread-safe. */
 public interface Peers extends DeliveryTracker.Others {
-    /** The links to them at this moment. */
+    /** Returns the current state of the links to the other nodes. */
     ClusterView view();
 
     PeerQuestions questions();

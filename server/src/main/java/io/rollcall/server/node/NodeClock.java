@@ -22,7 +22,7 @@ final class NodeClock {
     private final Expiry expiry;
     private final Runnable checks;
 
-    /** The number of the scheduled tick. Belongs to the loop after the start. */
+    /** The sequence number of the scheduled tick. After the start, only the loop uses this field. */
     private long ticks;
 
     NodeClock(Loop loop, Expiry expiry, Runnable checks) {

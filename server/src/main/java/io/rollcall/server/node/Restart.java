@@ -132,7 +132,8 @@ final class Restart {
                     loop.after(RETRY, () -> askPeers(deadlineNanos));
                     return;
                 }
-                // Without that peer's answer, even a node with a new disk must assume that the cluster had clients.
+                // The peer whose registry this node copied has not answered in time. So even a node with a new disk
+                // must assume that the cluster had clients.
                 when(hasAllElse, this::assumeEarlierClients);
             }
             knowledge = judge(said);
@@ -152,7 +153,10 @@ final class Restart {
                         .isPresent();
     }
 
-    /** Decides whether the copied registry is complete. If its source has not answered, any peer's KNOWS counts. */
+    /**
+     * Decides whether the copied registry is complete. It is if the peer that supplied the copy answers KNOWS. If that
+     * peer has not answered, a KNOWS from any other peer is enough.
+     */
     private Knowledge judge(Map<String, Knowledge> said) {
         boolean sourceKnows = node.peers()
                 .copiedFrom()

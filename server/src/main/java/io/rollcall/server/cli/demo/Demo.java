@@ -63,7 +63,10 @@ public final class Demo {
             return new Share(Integer.parseInt(parts[0]) - 1, Integer.parseInt(parts[1]));
         }
 
-        /** The special samples run on the last node, because the demo invites the user to kill the first. */
+        /**
+         * Whether this node runs the special samples. The last node does, because the demo invites the user to kill the
+         * first.
+         */
         boolean hasSpecialSamples() {
             return number == nodes - 1;
         }

@@ -18,7 +18,11 @@ import java.util.stream.Stream;
 /** The table of {@code ls} without arguments. */
 record ApplicationTable(NodeClient node, OverviewDocument overview) {
 
-    /** @param verdicts if not empty, the table gets a verdict column, and rows for applications without instances */
+    /**
+     * Prints one row for each application.
+     *
+     * @param verdicts if not empty, the table gets a verdict column, and rows for applications without instances
+     */
     void print(List<VerdictDocument> verdicts, PrintWriter out) {
         if (overview.applications().isEmpty() && verdicts.isEmpty()) {
             out.println(

@@ -11,7 +11,7 @@ public record HostClient(NodeClient node, String host, boolean allNamespaces) {
     /** A node answers a drain only after its wait for watchers. */
     public static final Duration TIMEOUT = NodeClient.TIMEOUT.plus(Parameters.LONGEST_DRAIN);
 
-    /** Checks the name, because a wrong one would change the path of a request. */
+    /** Rejects a host name that would change the path of a request, such as one with a slash. */
     public HostClient {
         if (host.replace('.', ' ').isBlank() || host.contains("/")) {
             throw new CommandFailedException(

@@ -40,14 +40,20 @@ public record NodeAccess(
         return orWithSaved(RegistryAddress.parse(what, url).orWith(credentials));
     }
 
-    /** Adds the saved login only if the user gave no other. The node would prefer it to the user's certificate. */
+    /**
+     * Adds the saved login, unless the user gave a login or a certificate. A node would ignore the certificate if it
+     * also got the saved login.
+     */
     private RegistryAddress orWithSaved(RegistryAddress address) {
         return address.login().isPresent() || identity.isPresent()
                 ? address
                 : address.orWith(saved.flatMap(logins -> logins.find(address)));
     }
 
-    /** A sign-in needs no namespace and no earlier login, which may be damaged. */
+    /**
+     * Returns a copy without the namespace and the earlier login. A sign-in needs neither, and must work even if that
+     * login is damaged.
+     */
     NodeAccess forSignIn() {
         return new NodeAccess(trusted, identity, Optional.empty(), false, Optional.empty(), Optional.empty(), timeouts);
     }

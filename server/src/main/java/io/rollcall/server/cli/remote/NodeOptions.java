@@ -42,7 +42,10 @@ public final class NodeOptions {
         return connect(access.open(console).withoutDefaultNamespace(), console, within);
     }
 
-    /** Same as {@link #connect}, for a sign-in. Its answer has a token, so a URL without a scheme means https. */
+    /**
+     * Same as {@link #connect}, for a sign-in. A URL without a scheme means https here, because the node's answer
+     * contains a token.
+     */
     public NodeClient connectForSignIn(Console console) {
         OptionValue at = at(console);
         String secure = Stream.of(at.value().split(",", -1))

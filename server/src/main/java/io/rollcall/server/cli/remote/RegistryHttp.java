@@ -45,7 +45,7 @@ public final class RegistryHttp {
     private static final int MAX_PROBE_BYTES = 1 << 16;
     private static final int MAX_NACOS_BYTES = 64 << 20;
 
-    /** Ends with the process. Its threads are daemons. */
+    /** The environment that all requests of a command share. It needs no closing, because its threads are daemons. */
     private static final Environment PROCESS = new SystemEnvironment();
 
     private static final Loop TIMERS = PROCESS.loop("command-timers");

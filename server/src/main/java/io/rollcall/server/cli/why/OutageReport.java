@@ -31,7 +31,7 @@ record OutageReport(
     private static final int MOST_PRINTED = 10;
 
     /**
-     * Uses the node that knows of the most losses, because a restarted node remembers none.
+     * Builds the report from the node that knows of the most losses, because a restarted node remembers none.
      *
      * @param answered the clients of {@code nodes}, by name
      * @param failures gets a line if the callers are missing

@@ -34,7 +34,11 @@ final class AccessFileReloads {
     /** @param failure why the file could not be read; empty if it was read */
     private record Reading(List<String> lines, String failure) {}
 
-    /** @param changed may refuse a version with an {@link InvalidConfigException} */
+    /**
+     * Prepares to reload the file.
+     *
+     * @param changed receives each new version, and may refuse it with an {@link InvalidConfigException}
+     */
     AccessFileReloads(Path file, AccessFile first, Loop loop, Consumer<AccessFile> changed) {
         this.file = file;
         this.loop = loop;

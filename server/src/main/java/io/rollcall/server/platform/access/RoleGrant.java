@@ -37,10 +37,11 @@ public record RoleGrant(Role role, List<String> patterns, List<String> namespace
      * Parses a role as it is written in the access file, for example {@code register=ORDERS*,CART} or
      * {@code register@dev,test=ORDERS*}.
      *
-     * @throws IllegalArgumentException if it is not allowed; the message says what is
+     * @throws IllegalArgumentException if the role is invalid; the message names the valid forms
      */
     static RoleGrant parse(String role) {
-        // An application's name may contain an at sign, so the namespaces stand before the equals sign.
+        // Only an at sign before the equals sign starts the namespaces, because an application's name may contain one
+        // too.
         int equals = role.contains("=") ? role.indexOf('=') : role.length();
         int at = role.substring(0, equals).indexOf('@');
         return at < 0
@@ -83,7 +84,7 @@ public record RoleGrant(Role role, List<String> patterns, List<String> namespace
                 return patterns;
             }
         } catch (IllegalArgumentException wrong) {
-            // refused below
+            // Fall through to the exception below, which explains the syntax.
         }
         throw new IllegalArgumentException("the role register needs names of applications, * for any part of one, with"
                 + " commas between: register=ORDERS*,CART or register=*");

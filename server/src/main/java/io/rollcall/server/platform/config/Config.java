@@ -88,8 +88,9 @@ public final class Config {
     }
 
     /**
-     * Returns a file beside the node's own directory in {@code data-dir}, where earlier releases and the Raft store
-     * never look. A node's name has no plus sign, so no directory of a node has this name.
+     * Returns the path {@code NAME+KIND} in {@code data-dir}. It lies outside the node's own directory, so earlier
+     * releases and the Raft store ignore it. It cannot collide with another node's directory, because node names
+     * contain no plus sign.
      */
     public Path nodeFile(String kind) {
         return get(Keys.DATA_DIR).resolve(get(Keys.NAME) + "+" + kind);

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Replaces what people know from shells, Spring and YAML: {@code ~/} at the start of a path, {@code ${VARIABLE}}, a
- * trailing {@code # comment}, and a list in brackets. Earlier releases took these literally. A value stays literal,
- * with a warning, if a node may depend on that.
+ * Expands the notations of shells, Spring and YAML: {@code ~/} at the start of a path, {@code ${VARIABLE}}, a trailing
+ * {@code # comment}, and a list in brackets. Earlier releases took these literally. A value stays literal, with a
+ * warning, if a node may depend on its literal meaning.
  */
 record ValueExpansion(Map<String, String> environment, List<String> warnings) {
     /** {@code ${NAME}}, or with a default {@code ${NAME:text}} as in Spring and {@code ${NAME:-text}} as in shells. */

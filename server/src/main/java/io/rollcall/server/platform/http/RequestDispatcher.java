@@ -114,8 +114,8 @@ final class RequestDispatcher extends HttpHandler {
     }
 
     /**
-     * Runs a peer's fully received message on the I/O thread. Its handler only queues it, which is cheaper than waking
-     * a worker.
+     * Chooses the thread for a request. A peer's fully received message stays on the I/O thread, because its handler
+     * only queues the message, which is cheaper than waking a worker.
      */
     private @Nullable Executor executor(Request request) {
         HttpRequestPacket packet = request.getRequest();

@@ -20,7 +20,10 @@ public final class IssuerKeys {
 
     private static final Duration REFRESH = Duration.ofMinutes(1);
 
-    /** Any caller can send an unknown key id, so requests cause at most one fetch in this time. */
+    /**
+     * The shortest time between two fetches that requests cause. The limit is needed because any caller can send an
+     * unknown key id.
+     */
     private static final Duration LOOK_UP_INTERVAL = Duration.ofSeconds(10);
 
     /** Requests wait for a fetch only this long, so that clients get an answer before their own timeout. */
@@ -108,7 +111,10 @@ public final class IssuerKeys {
                 + (keys.size() == 0 ? "its tokens get 503" : "its last keys apply") + ": " + why;
     }
 
-    /** Fetches the keys if that is allowed now. The result says whether they are current. Call it on the loop. */
+    /**
+     * Fetches the keys, at most once per {@link #LOOK_UP_INTERVAL}. The result says whether the keys are current. Call
+     * this on the loop.
+     */
     CompletableFuture<Boolean> lookUp() {
         if (!isFetching && loop.nanos() - nextLookUpNanos >= 0) {
             nextLookUpNanos = loop.nanos() + LOOK_UP_INTERVAL.toNanos();

@@ -31,7 +31,11 @@ final class SigningKeys {
 
     private static final int MIN_RSA_BITS = 2_048;
 
-    /** @param thumbprint identifies the key, also if the issuer reuses a key id */
+    /**
+     * A public key with its verifier.
+     *
+     * @param thumbprint identifies the key, even if the issuer reuses a key id
+     */
     record Entry(JWK key, String thumbprint, JWSVerifier verifier) {
         boolean hasSigned(SignedJWT token) {
             JWSAlgorithm algorithm = token.getHeader().getAlgorithm();

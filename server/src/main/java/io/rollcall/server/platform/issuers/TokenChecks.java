@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
  * limit, so a provider that hangs delays no token of a known key. Thread-safe.
  */
 final class TokenChecks {
-    /** An ID token with 200 groups has about 12,000 characters. */
+    /** The longest accepted token. For comparison, an ID token with 200 groups has about 12,000 characters. */
     static final int MAX_TOKEN_CHARS = 65_536;
 
     private static final TokenResult BUSY = new TokenResult.Undecided("too many tokens are waiting for their check");

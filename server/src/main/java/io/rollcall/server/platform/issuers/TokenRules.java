@@ -28,7 +28,11 @@ final class TokenRules {
     private final Map<String, IssuerKeys> byUrl;
     private final InstantSource wall;
 
-    /** @param lacksKey the issuer whose newer keys could change the result */
+    /**
+     * The result for a token with the current keys.
+     *
+     * @param lacksKey the issuer whose newer keys could change the result
+     */
     record Decision(TokenResult result, Optional<IssuerKeys> lacksKey) {}
 
     TokenRules(List<IssuerKeys> issuers, InstantSource wall) {

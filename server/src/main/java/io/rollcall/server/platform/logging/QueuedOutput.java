@@ -41,7 +41,9 @@ final class QueuedOutput extends OutputStream {
     private long progressAtNanos;
 
     /**
-     * @param writer may be blocked without a limit
+     * Creates a queue in front of {@code target}.
+     *
+     * @param writer runs the writes, which may block indefinitely
      * @param report receives the number of newly dropped lines when the queue is empty again. It may write to this
      *     stream
      */

@@ -31,7 +31,7 @@ public enum Share {
     COPIES("copies of remotes", 0, 46),
     /** The {@link Grant}s of reads, and the replaced instances that slow readers keep. */
     READS("reads in progress", 6, 20),
-    /** Verified JWTs. One that is dropped needs another check of its signature. */
+    /** The cache of verified JWTs. If a token is dropped, its signature is checked again at its next use. */
     TOKENS("remembered tokens", 0, 20),
     /** The table of callers. A small base amount of it is kept outside the budget, and is not counted here. */
     CALLERS("remembered callers", 0, 20),

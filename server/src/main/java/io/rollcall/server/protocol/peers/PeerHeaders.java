@@ -24,13 +24,19 @@ public final class PeerHeaders {
     /** Name and incarnation of the sender. */
     public static final String NODE = "X-Rollcall-Node";
 
-    /** In the answer to a hello. Without this header, the release 82508503 refuses writes to namespaces. */
+    /**
+     * The header by which the answer to a hello announces support for namespaces. Release 82508503 refuses writes to
+     * namespaces if a peer omits it.
+     */
     static final String NAMESPACES = "X-Rollcall-Namespaces";
 
     /** Like {@link #NAMESPACES}, for an operator's weight and metadata. The first three releases do not send it. */
     static final String VALUES = "X-Rollcall-Values";
 
-    /** In the answer to a hello: the ordinal number of the node's release. The first five releases do not send it. */
+    /**
+     * The header by which the answer to a hello gives the ordinal number of the node's release. The first five releases
+     * do not send it.
+     */
     static final String RELEASE = "X-Rollcall-Release";
 
     public static final String SMILE = "application/x-jackson-smile";

@@ -32,8 +32,10 @@ public record PeerHistoryResource(NodeContext node, HistoryResource history) {
             "history-of", new DocumentCodec<>(Asked.class), new DocumentCodec<>(HistoryDocument.class));
 
     /**
+     * The parameters of a peer's question about the history.
+     *
      * @param app the stored name
-     * @param id empty for the recent changes of the application
+     * @param id empty to ask for the recent changes of the whole application
      */
     record Asked(String app, String id, boolean showsAuthors) {}
 

@@ -88,7 +88,10 @@ public record WatchResource(WatchHub hub, OwnStanding standing, ReceiptRelay rec
         return start(request, WatchFilter.following(ContextPath.namespace(request.getRequest()), interest));
     }
 
-    /** The receipt shows which watcher confirms, so the route needs no more rights than a watch. */
+    /**
+     * Accepts a watcher's receipt for a drain. The right to read is enough, because only that watcher knows the
+     * receipt.
+     */
     @POST
     @Path("confirm")
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, immediate = true)

@@ -63,7 +63,11 @@ record AllSources(RegistryView own, List<RegistryView> lent, Doubts doubts, List
         return !name.contains("/") && own(name).filter(Source::hasLiving).isPresent();
     }
 
-    /** @param served has the {@link #servedAliases} of all applications */
+    /**
+     * Collects the facts that decide from which source an application is listed.
+     *
+     * @param served the {@link #servedAliases} of all applications
+     */
     Borrowing of(String name, AliasTable served) {
         List<Source> fallbacks = fallbacks(name);
         return new Borrowing(

@@ -32,7 +32,11 @@ final class Layer {
 
     private static final int ENTRY_BYTES = 250;
 
-    /** @param below the view of the offer; empty in the offer itself */
+    /**
+     * The layer's view, and the inputs from which it was computed.
+     *
+     * @param below the view of the shared layer (the offer); empty in that layer itself
+     */
     record State(AllSources sources, RegistryView below, RegistryView view) {}
 
     /** Receives each choice whose sources or doubts have changed. */

@@ -89,7 +89,11 @@ public final class CheckScheduler {
 
     private final Map<String, Long> counters = new ConcurrentHashMap<>();
 
-    /** @param found the result of the look-up; null before it */
+    /**
+     * One scheduled attempt of a health check.
+     *
+     * @param found the addresses of the entry's host; null until they have been looked up
+     */
     private record ScheduledDial(EntryCheck entry, long number, @Nullable List<InetAddress> found) {}
 
     /** @param readyNodes names of the nodes that share the checks; called before each dial, so it must not block */

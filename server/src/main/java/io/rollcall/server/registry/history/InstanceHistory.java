@@ -104,9 +104,10 @@ public final class InstanceHistory {
     }
 
     /**
-     * Returns all events of the instances of a namespace that changed last, oldest first.
+     * Returns all events of a namespace's most recently changed instances, oldest first.
      *
-     * @param app adds the instances of this application with {@link #recentChanges}
+     * @param app if not null, limits the result to this application, and includes its instances with
+     *     {@link #recentChanges}
      */
     public List<EventOf> latest(Namespace namespace, @Nullable String app) {
         Set<InstanceKey> keys;

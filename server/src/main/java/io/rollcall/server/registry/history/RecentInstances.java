@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The instances of each application that changed last. With this index, a question about an application does not
+ * The most recently changed instances of each application. With this index, a question about an application does not
  * search the whole history while writes wait. The lock of {@link InstanceHistory} guards it.
  */
 final class RecentInstances {

@@ -35,7 +35,10 @@ public final class FollowedList {
         this.isFollowed = isFollowed;
     }
 
-    /** Hands the aliases over to a later list, which then need not visit all applications. */
+    /**
+     * Returns the successor for a later list. The successor takes over the cached aliases, so it need not visit all
+     * applications to find them.
+     */
     FollowedList next(CallerList later, List<ApplicationChange> changes, Predicate<String> isFollowedLater) {
         FollowedList next = new FollowedList(later, isFollowedLater);
         Map<String, Set<String>> known = aliases;
@@ -51,7 +54,7 @@ public final class FollowedList {
         return next;
     }
 
-    /** Must be called if a name is followed that was not followed in the previous list. */
+    /** Drops the cached aliases. Call this if a name is followed that was not followed in the previous list. */
     public void forgetAliases() {
         aliases = null;
     }

@@ -89,8 +89,8 @@ final class Incident {
     }
 
     /**
-     * Extends the time for which the application counts as crashed, because readers of the whole list may call it. The
-     * total time is limited, because such readers never stop reading.
+     * Extends the time for which the application counts as crashed, because clients that read the whole list may still
+     * call the application. The total time is limited, because such clients never stop reading.
      */
     void prolongCrash(long now) {
         crashedUntil = later(
@@ -138,7 +138,10 @@ final class Incident {
         }
     }
 
-    /** Merges a peer's report. It can turn the absence into a crash only if this node has missed its start. */
+    /**
+     * Merges a peer's report of the absence. If this node saw the absence begin and does not count it as a crash, the
+     * report cannot turn it into one.
+     */
     void adopt(Absence told, long now) {
         addAliases(told.aliases());
         long toldAt = now - told.length().toNanos();

@@ -28,7 +28,10 @@ final class IncidentRecorder implements InstanceEventListener {
     private final LongSupplier nanos;
     private final BooleanSupplier isRecording;
 
-    /** The instance whose tombstone comes next, because its connection has closed. Guarded by the replica's lock. */
+    /**
+     * The instance whose connection has just closed, and whose removal the replica reports next. Guarded by the
+     * replica's lock.
+     */
     private @Nullable InstanceKey disconnected;
 
     IncidentRecorder(

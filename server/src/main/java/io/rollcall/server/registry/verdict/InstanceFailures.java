@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** The recent failures of the instances of one application. Times are in nanoseconds. Guarded by {@link Incidents}. */
 final class InstanceFailures {
     /**
-     * An instance is forgotten this long after its last failure or return. Kubernetes restarts a pod within 5 minutes.
+     * An instance is forgotten this long after its last failure or return. The time covers a crash loop in Kubernetes,
+     * which waits up to 5 minutes before it restarts a pod.
      */
     static final Duration KEPT = Duration.ofMinutes(10);
 

@@ -16,16 +16,25 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /**
- * Notes when outages begin and end, finds their callers, and writes the log. An update examines the changed
- * applications, and from time to time those with an incident. One thread calls {@link #update}, and any thread the
- * other methods.
+ * Keeps the {@link Incidents} up to date. It records and logs when outages begin and end, and checks whether clients
+ * still ask for the absent applications.
+ *
+ * <p>Each update examines the applications that have changed. Once per {@link Verdicts#REVIEW_INTERVAL}, it also
+ * examines all applications that have an incident.
+ *
+ * <p>Only one thread may call {@link #update}. Any thread may call the other methods.
  */
 public final class VerdictUpdates {
-    /** Each update sends the peers the {@link CleanEnds} that are at most this old. */
+    /**
+     * For this long after an instance has stopped cleanly, each update reports the stop to the peers. See
+     * {@link CleanEnds}.
+     */
     private static final Duration FRESH = Duration.ofSeconds(2);
 
     /**
-     * A crash is extended once less than this time remains. That leaves several attempts if a peer misses a message.
+     * An application counts as crashed for a limited time, which the node extends while clients read the whole list.
+     * The node does so as soon as less than this time remains. Extending early leaves several more attempts if a peer
+     * misses the message.
      */
     private static final Duration PROLONGED_BELOW = Incident.CRASH_KEPT.minusMinutes(10);
 
@@ -57,7 +66,7 @@ public final class VerdictUpdates {
         reviewedAt = nanos.getAsLong();
     }
 
-    /** Whether an update has work although no instance has changed. */
+    /** Whether {@link #update} must run even if no instance has changed. */
     public boolean isDue() {
         return !hasSeenAll || isWaiting || incidents.hasChanged() || isReviewDue();
     }
@@ -105,7 +114,9 @@ public final class VerdictUpdates {
         return new OutageNews(List.copyOf(told), isReview ? cleanEnds.all(now) : fresh);
     }
 
-    /** Returns the absent applications that a client of this node still asks for, which keeps their outage open. */
+    /**
+     * Finds the absent applications that a client of this node may still call, extends their outages, and returns them.
+     */
     private Set<StoredName> findCallers(List<Absence> absences, long now) {
         Set<StoredName> found = new LinkedHashSet<>(waitingCallers.among(absences));
         found.forEach(application -> incidents.ifOpen(application, incident -> incident.asked(now)));
@@ -148,7 +159,10 @@ public final class VerdictUpdates {
                 .toList();
     }
 
-    /** Returns the full state for a starting peer, with the outages first. */
+    /**
+     * Returns all absent applications, for a peer that is starting. Those that have crashed or are still asked for come
+     * first.
+     */
     public OutageNews known() {
         return new OutageNews(
                 absences(incidents.applications(), nanos.getAsLong()).stream()

@@ -32,8 +32,8 @@ public final class Verdicts {
     static final Duration REVIEW_INTERVAL = Duration.ofSeconds(10);
 
     /**
-     * The incidents may use the heap divided by this number. That is outside the budget, so a full registry cannot
-     * displace them.
+     * The heap size divided by this number limits the memory for incidents. That memory is outside the heap budget, so
+     * a full registry cannot displace incidents.
      */
     private static final int HEAP_PART = 100;
 
@@ -66,7 +66,7 @@ public final class Verdicts {
     }
 
     /**
-     * Sets the state of the node. Neither supplier may take a lock.
+     * Connects the verdicts to the node's state, and returns their updater. Neither supplier may take a lock.
      *
      * @param synced false while the node copies the registry or replays its log. The changes in that phase are old, and
      *     are not recorded

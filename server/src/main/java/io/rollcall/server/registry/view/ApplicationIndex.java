@@ -134,7 +134,7 @@ public final class ApplicationIndex implements ListVersion {
      * Returns an index with other versions of some applications. Returns this index if none differs, so cached lists
      * stay valid.
      *
-     * @param similar supplies the rows that are equal, to save memory
+     * @param similar an index whose rows are reused where they are equal, to save memory
      */
     ApplicationIndex replaced(
             Set<String> shownNames, Function<String, @Nullable ApplicationView> versions, ApplicationIndex similar) {

@@ -62,8 +62,8 @@ final class CatchUp {
     }
 
     /**
-     * Whether the watcher is new and follows only some names. No search for missed changes runs for it: each such
-     * watcher has its own position, so a node failure would cause thousands of searches.
+     * Whether the watcher is new and follows only some names. The node does not search for the changes that such a
+     * watcher has missed. Each has its own position, so the failure of another node would cause thousands of searches.
      */
     private static boolean isNewFollower(Watcher watcher) {
         return watcher.group.filter.interest() != null && watcher.isNew();

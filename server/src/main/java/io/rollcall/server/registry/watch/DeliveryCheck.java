@@ -27,7 +27,11 @@ final class DeliveryCheck {
     private int sent;
     private int confirmed;
 
-    /** @param messages how many the watcher must confirm; 0 until the change is written */
+    /**
+     * A watcher that this check still waits for.
+     *
+     * @param messages how many messages the watcher must confirm; 0 until the change is written
+     */
     private record Open(Watcher watcher, long messages) {}
 
     /** @param until when to give up, by the loop's clock */

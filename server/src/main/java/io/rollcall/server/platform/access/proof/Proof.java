@@ -54,7 +54,10 @@ public record Proof(String source, String name, Map<String, List<String>> claims
         return new Proof(source, name, claims, end);
     }
 
-    /** Nested claims come last, so that an exact name takes precedence over a path. */
+    /**
+     * Adds the JSON fields to {@code claims}, nested ones under their dotted paths. Nested fields are added last, so a
+     * field named {@code a.b} takes precedence over the path {@code a.b}.
+     */
     private static void flatten(String prefix, Map<?, ?> json, Map<String, List<String>> claims) {
         if (prefix.length() > LONGEST_CLAIM) {
             return;

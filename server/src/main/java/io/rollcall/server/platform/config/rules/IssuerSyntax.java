@@ -60,7 +60,10 @@ public final class IssuerSyntax {
                 "only one issuer may have sign-in, and " + earlier.name() + " has it");
     }
 
-    /** Commas separate words too, so a plain word after {@code scopes=} is a further scope. */
+    /**
+     * Parses the options of one issuer. Commas separate words just as spaces do, so a plain word after {@code scopes=}
+     * is read as a further scope.
+     */
     private static Map<String, String> options(String text) {
         Map<String, String> options = new HashMap<>();
         String key = "";

@@ -15,7 +15,7 @@ import java.util.Map;
  * @param retrySeconds 0 for no header {@code Retry-After}
  */
 public record Problem(ProblemCode code, int status, String title, String detail, int retrySeconds) {
-    /** The value of the header Connection with which a 503 keeps its connection. Any other 503 closes it. */
+    /** A 503 answer keeps its connection open only if its Connection header has this value. */
     public static final String KEEP_ALIVE = "keep-alive";
 
     /** Maximum length in characters. A detail can quote long texts from the request. */

@@ -10,7 +10,10 @@ import java.util.stream.Stream;
 
 /** Finds the code in another node's error answer. No other class may decide by the words of such an answer. */
 public final class ReceivedProblem {
-    /** Limits the work for the error page of another program. No refusal of a node is longer. */
+    /**
+     * Longer answers are not parsed. They can only be error pages of other programs, because a node's refusals are
+     * shorter.
+     */
     private static final int MAX_BYTES = 8_192;
 
     private ReceivedProblem() {}

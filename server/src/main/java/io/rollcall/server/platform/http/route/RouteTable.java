@@ -78,7 +78,7 @@ public final class RouteTable {
         return ROUTE.get(request);
     }
 
-    /** Whether the dispatcher has received the request for a route with {@link RoutePolicy#eurekaList}. */
+    /** Whether the dispatcher has matched this request to a route with {@link RoutePolicy#eurekaList}. */
     public static boolean isEurekaList(HttpRequestPacket request) {
         Route route = kept(request);
         return route != null && route.eurekaList();

@@ -105,7 +105,9 @@ public final class EurekaReplication implements Feature.Part {
         trust.update(List.of(), credentials.stream().toList());
     }
 
-    /** May wait for DNS. */
+    /**
+     * Returns the bind address, or the local host's address if the node listens on all interfaces. May wait for DNS.
+     */
     private static String ownAddress(InetAddress bind) {
         try {
             return (bind.isAnyLocalAddress() ? InetAddress.getLocalHost() : bind).getHostAddress();

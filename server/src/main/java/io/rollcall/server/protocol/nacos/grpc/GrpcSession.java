@@ -116,7 +116,10 @@ final class GrpcSession implements PushChannel {
                 shown == null || isFromProxy ? null : shown.proof());
     }
 
-    /** Continues on the thread of the connection after a check. The waiting request counts in the heap budget. */
+    /**
+     * Returns a future that completes on the connection's thread once the check is done. Until then, the waiting
+     * request counts against the heap budget.
+     */
     <T> CompletableFuture<T> await(CompletableFuture<T> check, Payload request) {
         if (check.isDone()) {
             return check;

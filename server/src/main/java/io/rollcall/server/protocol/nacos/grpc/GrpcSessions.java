@@ -171,7 +171,10 @@ public final class GrpcSessions {
         }
     }
 
-    /** Runs on the thread of the connection. */
+    /**
+     * Charges the session's certificates and logins to the heap budget, and closes the connection if they do not fit.
+     * Runs on the thread of the connection.
+     */
     private void countProofs(GrpcSession session) {
         ClientCertificates.Shown shown = session.certificate;
         int more = (shown == null ? 0 : shown.chainBytes()) + session.used.heapBytes() - session.proofBytes.get();
@@ -231,7 +234,8 @@ public final class GrpcSessions {
         boolean isUnproven = state == UsedLogins.State.PROOF_ENDED || session.needsNewCertificate;
         int unproven = session.unprovenTicks.updateAndGet(ticks -> isUnproven ? ticks + 1 : 0);
         if ((unproven > 0 || hasExpiringCertificate(session)) && !session.isMoving()) {
-            // An idle client sends a new token only when it reconnects. Its instances stay listed meanwhile.
+            // Ask the client to reconnect, because an idle client sends a new token only then. Its instances stay
+            // listed meanwhile.
             session.askToMove();
         }
         if (silent > SILENT_TICKS) {

@@ -88,7 +88,10 @@ public final class ConnectionLeases {
         }
     }
 
-    /** A connection knows its own changes. Reporting them would wake the loop for each registration. */
+    /**
+     * Whether a connection other than the one making the change follows this instance. A connection is not notified of
+     * its own changes, because that would wake the loop for each registration.
+     */
     private boolean concernsAnotherConnection(InstanceKey key) {
         for (ConnectionInstances connection : followers.getOrDefault(key, Set.of())) {
             if (!connection.isWriter()) {

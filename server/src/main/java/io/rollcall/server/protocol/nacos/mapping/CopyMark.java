@@ -14,12 +14,15 @@ public final class CopyMark {
         return metadata.containsKey(KEY);
     }
 
-    /** The mark does not name the process. Nacos lists equal instances once, so two commands add no duplicates. */
+    /**
+     * Returns the instance marked as a copy. All export processes use the same mark, so their copies are equal and
+     * Nacos lists them only once.
+     */
     public static NacosInstance copyOf(NacosInstance original, boolean ephemeral) {
         Map<String, String> metadata = new TreeMap<>(original.metadata());
         metadata.put(KEY, "true");
-        // Remotes of earlier releases skip only this mark. It cannot be the only one, because a node's Nacos port drops
-        // it.
+        // Earlier releases that read Nacos as a remote recognize a copy only by ORIGIN. KEY is needed too, because a
+        // node's Nacos port drops ORIGIN.
         metadata.put(Destination.ORIGIN, "export");
         return new NacosInstance(
                 original.ip(),

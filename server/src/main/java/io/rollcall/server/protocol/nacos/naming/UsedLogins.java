@@ -55,7 +55,7 @@ public final class UsedLogins {
         return true;
     }
 
-    /** Null for an anonymous client. */
+    /** Returns the client's identity, or null for an anonymous client. */
     public @Nullable Identity identity() {
         List<Login> now = used;
         return now.isEmpty() ? null : now.get(0).identity();

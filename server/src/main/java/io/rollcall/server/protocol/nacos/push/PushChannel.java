@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public interface PushChannel {
     InetAddress address();
 
-    /** Null for an anonymous client. */
+    /** Returns the client's identity, or null for an anonymous client. */
     @Nullable
     Identity identity();
 

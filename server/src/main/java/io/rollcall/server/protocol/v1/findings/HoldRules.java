@@ -31,7 +31,10 @@ public final class HoldRules {
                 "Check the network of their clients. rollcall ls APP marks them as held.");
     }
 
-    /** Names both nodes, because the fault may lie with the node that holds the instances. Times are in ISO 8601. */
+    /**
+     * Reports that one node holds the instances of a silent node. The text names both, because either may be at fault.
+     * Times are in ISO 8601.
+     */
     public static Finding silentNode(String holder, String node, int held, String since, String until) {
         return Finding.problem(
                 "For node " + holder + ", node " + node + " has been silent since " + since + ". Node " + holder

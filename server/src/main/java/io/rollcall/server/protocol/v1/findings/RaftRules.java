@@ -26,7 +26,10 @@ public final class RaftRules {
         return of(raft, Set.of());
     }
 
-    /** Leaves out the links to the {@code stalled} members, whose hanging disks explain their silence. */
+    /**
+     * Returns the findings for one node. Links to the {@code stalled} members are not reported, because a hanging disk
+     * already explains why such a member is silent.
+     */
     static List<Finding> of(RaftDocument raft, Set<String> stalled) {
         if (raft.hasStalledDisk()) {
             // A node with a stalled disk has an outdated view of the other members.

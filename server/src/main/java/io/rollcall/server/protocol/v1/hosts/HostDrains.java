@@ -41,7 +41,11 @@ final class HostDrains {
     /** The instances whose drain is still being written to the Raft log. They no longer count as living. */
     private final Set<InstanceKey> leaving = ConcurrentHashMap.newKeySet();
 
-    /** @param seq the position of the change in the log; 0 if it has none */
+    /**
+     * The outcome for one instance.
+     *
+     * @param seq the position of the change in the Raft log; 0 if it has none
+     */
     private record Result(Item item, long seq) {}
 
     HostDrains(Registry registry, Inventory inventory, DeliveryTracker deliveries) {
@@ -68,7 +72,8 @@ final class HostDrains {
         synchronized (this) {
             plan = plan(request, found);
             approval.accept(plan);
-            // Real changes go first, so that a retry makes progress if the Raft log's queue has overflowed.
+            // Start with the instances that still need the change. If the Raft log's queue overflows, each retry then
+            // makes progress.
             results = plan.items().stream()
                     .sorted(Comparator.comparing(Item::step))
                     .map(item -> apply(request, item))
@@ -161,7 +166,10 @@ final class HostDrains {
         }
     }
 
-    /** One wait covers all changes of a namespace. The waits of several namespaces run at the same time. */
+    /**
+     * Waits until the watchers have the changes, and returns a report for each namespace. The namespaces are awaited in
+     * parallel.
+     */
     private CompletableFuture<Map<String, DrainDocument>> deliver(List<Result> results, Duration wait) {
         long seq = results.stream().mapToLong(Result::seq).max().orElse(0);
         Map<String, DrainDocument> reports = new ConcurrentSkipListMap<>();

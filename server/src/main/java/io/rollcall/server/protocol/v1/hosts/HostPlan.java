@@ -27,7 +27,11 @@ import org.jspecify.annotations.Nullable;
 record HostPlan(HostRequest request, List<Item> items, List<StoredName> lastOf) {
     private static final int ID_BYTES = 12;
 
-    /** @param precondition the version of a persistent entry, so that the change cannot replace a newer override */
+    /**
+     * The planned step for one instance.
+     *
+     * @param precondition the version of a persistent entry, so that the change cannot replace a newer override
+     */
     record Item(LiveInstance instance, Precondition precondition, Step step, @Nullable String problem) {
         InstanceKey key() {
             return instance.key();
@@ -38,7 +42,7 @@ record HostPlan(HostRequest request, List<Item> items, List<StoredName> lastOf) 
             return step == Step.CHANGE || step == Step.ALREADY;
         }
 
-        /** Whether the request has the right and the scope to change the instance, and has not failed to. */
+        /** Whether the instance is within the request's rights and scope, and no change of it has failed. */
         boolean isHandled() {
             return isWritten() || step == Step.OTHER_OVERRIDE || step == Step.GONE;
         }
@@ -73,7 +77,11 @@ record HostPlan(HostRequest request, List<Item> items, List<StoredName> lastOf) 
         return lastOf.stream().limit(Inventory.MAX_LISTED).map(request::name).toList();
     }
 
-    /** @param results the items before or after the action */
+    /**
+     * Builds the answer to the request.
+     *
+     * @param results the planned items for a preview, or the items after the action
+     */
     HostChangeDocument document(List<Item> results, Inventory inventory) {
         Map<String, Integer> steps = new TreeMap<>();
         results.forEach(item -> steps.merge(item.step.name(), 1, Integer::sum));

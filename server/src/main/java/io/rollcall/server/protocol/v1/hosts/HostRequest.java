@@ -45,7 +45,7 @@ record HostRequest(HostAction action, String host, Namespace namespace, boolean 
         return identity == null || right.test(identity);
     }
 
-    /** Names the namespace only if it is not that of the request. */
+    /** Returns an application's name for display, with its namespace if that differs from the request's. */
     String name(StoredName application) {
         return application.shown()
                 + (application.namespace().equals(namespace) ? "" : " in " + application.namespace());

@@ -52,7 +52,10 @@ record HostSearch(List<LiveInstance> onHost, List<LiveInstance> neighbours) {
                 .filter(name -> name.length() <= Inventory.MAX_TEXT);
     }
 
-    /** Suggests only a name with the same digits, because web-4 is another machine than web-3. */
+    /**
+     * Builds the error for an unknown host. It suggests a similar name only if that name adds a domain or has the same
+     * digits, because web-4 is not a misspelling of web-3.
+     */
     private static ProblemException unknown(HostRequest request, Stream<String> known) {
         String host = request.host();
         String digits = digits(host);

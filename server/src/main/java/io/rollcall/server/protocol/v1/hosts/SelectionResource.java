@@ -55,7 +55,10 @@ public final class SelectionResource {
                 found.subList(0, Inventory.MAX_LISTED), encode(last.app()) + "." + encode(last.id())));
     }
 
-    /** The cursor is a name and not an offset, so that a removal between two pages makes the client skip nothing. */
+    /**
+     * Selects the instances after a cursor. The cursor names an instance instead of an offset, so the client skips
+     * nothing if an instance is removed between two pages.
+     */
     private static Predicate<LiveInstance> follows(String after) {
         String[] names = after.split("\\.", -1);
         if (names.length != 2) {

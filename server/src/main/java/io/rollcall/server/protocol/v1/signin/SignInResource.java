@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class SignInResource {
     private static final String REQUEST = "POST /api/v1/login";
 
-    /** Leaves room for a browser's other headers within the limit of 8 KiB. */
+    /** The longest sign-in token. It leaves room for a browser's other headers within the limit of 8 KiB. */
     private static final int LONGEST_TOKEN = 6_000;
 
     private final Optional<CodeExchange> exchange;
@@ -87,7 +87,10 @@ public final class SignInResource {
                 "this node has no sign-in; it needs an entry with sign-in= in the setting issuers"));
     }
 
-    /** Never null during a sign-in, because a node with the setting {@code issuers} must have an access file. */
+    /**
+     * Returns the access control. It always exists during a sign-in, because a node with the setting {@code issuers}
+     * must have an access file.
+     */
     private AccessControl access() {
         return Objects.requireNonNull(access);
     }

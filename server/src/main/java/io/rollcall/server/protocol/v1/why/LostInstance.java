@@ -75,7 +75,10 @@ record LostInstance(
                 .map(end -> gone(key, end, events.subList(0, events.lastIndexOf(end))));
     }
 
-    /** If the instance was DOWN or hidden before its removal, the loss dates from that earlier event. */
+    /**
+     * Explains an instance that the event {@code end} removed. If the instance was already DOWN or hidden, its loss
+     * dates from that earlier event.
+     */
     private static LostInstance gone(InstanceKey key, InstanceEvent end, List<InstanceEvent> earlier) {
         Optional<InstanceEvent> before = last(earlier, InstanceEvent::changesAvailability);
         boolean wasDrained = before.filter(event -> event.status() == InstanceStatus.OUT_OF_SERVICE)

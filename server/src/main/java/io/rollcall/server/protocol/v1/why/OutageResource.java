@@ -28,7 +28,10 @@ import org.jspecify.annotations.Nullable;
 public record OutageResource(NodeContext node) {
     private static final int MOST_PLACES = 50;
 
-    /** An application without instances is no error, because it may have lost them all. */
+    /**
+     * Describes an application's outage. An application without instances gets an answer too, because it may have lost
+     * them all.
+     */
     @GET
     @Path("{app}/outage")
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)

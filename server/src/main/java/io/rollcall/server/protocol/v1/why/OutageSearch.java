@@ -104,7 +104,10 @@ final class OutageSearch {
         return withoutDeployments(lost);
     }
 
-    /** Drops cancelled and drained instances. If no instance is alive, drops only those before the first failure. */
+    /**
+     * Drops the planned losses: cancelled and drained instances. If no instance is alive, it drops only those before
+     * the first failure, and none if all losses were planned.
+     */
     private List<LostInstance> withoutDeployments(List<LostInstance> lost) {
         if (!living.isEmpty()) {
             return lost.stream().filter(each -> !each.isPlanned()).toList();

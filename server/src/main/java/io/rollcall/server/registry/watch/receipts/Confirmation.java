@@ -14,7 +14,10 @@ public final class Confirmation {
     /** The node asks again after this time, because a client does not retry a receipt that it failed to send. */
     private static final Duration REPEAT_AFTER = Duration.ofSeconds(2);
 
-    /** After this time without a receipt, the client has left: it replaces a silent stream after 25 s. */
+    /**
+     * A client that has not returned its receipt after this time counts as gone. A running client would have replaced a
+     * silent stream after 25 s.
+     */
     private static final Duration OVERDUE_AFTER = Duration.ofSeconds(30);
 
     private final Receipts receipts;
