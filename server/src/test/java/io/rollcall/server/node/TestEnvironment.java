@@ -174,7 +174,10 @@ final class TestEnvironment extends PatientEnvironment {
         return pool;
     }
 
-    /** The pool of an issuer saves keys in the background. JUnit fails a test if files appear while it deletes their folder. */
+    /**
+     * Stops a pool and waits for its threads. An issuer's pool saves keys in the background, and JUnit fails a test if
+     * files appear while it deletes their folder.
+     */
     private static void stopAndWait(ExecutorService pool) {
         pool.shutdownNow();
         try {

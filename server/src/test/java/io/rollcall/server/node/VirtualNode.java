@@ -80,7 +80,7 @@ public final class VirtualNode {
         remoteLink = link;
     }
 
-    /** Sets how the look-ups of this node's peers end. */
+    /** Sets whether this node's DNS look-ups of its peers succeed, fail or hang. */
     public void setDns(VirtualDns.State state) {
         cluster.note("DNS at " + name + ": " + state);
         dns.set(state);

@@ -46,12 +46,12 @@ public final class Keycloak implements AutoCloseable {
                 "start-dev",
                 "--import-realm",
                 "--db=dev-mem",
-                // Any other cache searches the network for members of a cluster.
+                // With any other cache mode, Keycloak searches the network for members of a cluster.
                 "--cache=local",
                 "--http-host=127.0.0.1",
                 "--http-port=" + port);
         Map<String, String> environment = program.environment();
-        // Keycloak looks for SSSD on the machine's D-Bus. Nothing listens at this address.
+        // Keycloak looks for SSSD on D-Bus. Give it an unused address, so that it stays off the machine's bus.
         environment.put("DBUS_SYSTEM_BUS_ADDRESS", "unix:path=" + folder.resolve("no-bus"));
         environment.put("KC_BOOTSTRAP_ADMIN_USERNAME", "admin");
         environment.put("KC_BOOTSTRAP_ADMIN_PASSWORD", ADMIN_PASSWORD);

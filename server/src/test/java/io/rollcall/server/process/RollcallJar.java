@@ -24,7 +24,7 @@ public enum RollcallJar {
     SECOND("80f284d7"),
     THIRD("d8c23127"),
     FOURTH("a1d8fab2"),
-    /** Only tests with {@code @LongRun} may use the jars of the releases before this one. */
+    /** The last release. Only tests with {@code @LongRun} may use the jars of earlier releases. */
     LAST("82508503"),
     CURRENT("");
 

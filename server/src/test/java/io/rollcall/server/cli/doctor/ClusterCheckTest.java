@@ -8,7 +8,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ClusterCheckTest {
-    /** @param links to a, b and c */
+    /**
+     * Returns a ready node with the given view of its cluster.
+     *
+     * @param links the states of its links to the nodes a, b and c, separated by spaces
+     * @param raft its Raft report as JSON
+     */
     private static RunningNode node(String name, String links, String raft) {
         String peers = "[{'node':'a','link':'%s'},{'node':'b','link':'%s'},{'node':'c','link':'%s'}]"
                 .formatted((Object[]) links.split(" ", -1));

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests that several lines with conditions permit an action only if, and whenever, one of them permits it alone. */
+/** Tests that several lines with conditions permit an action if and only if one of them permits it alone. */
 class LinesAddUpTest {
     private static final List<String> APPS = List.of("ORDERS", "CART", "PAY");
     private static final List<Namespace> NAMESPACES =

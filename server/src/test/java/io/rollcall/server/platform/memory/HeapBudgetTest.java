@@ -39,7 +39,10 @@ class HeapBudgetTest {
         assertThat(budget.capacity(Share.COPIES)).isLessThan(MIB);
     }
 
-    /** Copies, tokens and callers have no guaranteed part, so that a node without them loses no room. */
+    /**
+     * The shares for copies, tokens and callers are excluded. They have no guaranteed room, because a node that does
+     * not use them would waste it.
+     */
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,

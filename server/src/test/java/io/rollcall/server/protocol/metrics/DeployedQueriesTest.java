@@ -32,7 +32,7 @@ class DeployedQueriesTest {
     private static final Path RULES_TEST = Path.of("src", "test", "resources", "prometheus-rules-test.yml");
     private static final Path INCIDENTS_TEST = RULES_TEST.resolveSibling("prometheus-incidents-test.yml");
 
-    /** A metric, with its selector if it has one. The name registry_namespace is that of a label. */
+    /** Matches a metric with its optional selector. It skips registry_namespace, which is a label. */
     private static final Pattern METRIC =
             Pattern.compile("\\b((?:registry|jvm|process|eureka)_(?!namespace\\b)\\w+)(?:\\{([^}]*)})?");
 

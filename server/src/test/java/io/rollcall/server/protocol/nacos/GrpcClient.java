@@ -38,7 +38,7 @@ public final class GrpcClient implements AutoCloseable {
     String app = "unknown";
     String namespace = "";
 
-    /** Sent with each call. */
+    /** The headers that this client sends with each call. */
     final Metadata headers = new Metadata();
 
     private final ManagedChannel channel;

@@ -32,7 +32,7 @@ public final class SigningPeer implements ResponseDefinitionTransformerV2 {
     /** The received messages, in order. */
     final List<Message> messages = new CopyOnWriteArrayList<>();
 
-    /** The answer to a hello lacks these headers, as that of an earlier release does. */
+    /** The headers that this peer omits from its answer to a hello, to imitate an earlier release. */
     volatile Set<String> omittedHeaders = Set.of();
 
     @SuppressWarnings("ArrayRecordComponent") // never compared

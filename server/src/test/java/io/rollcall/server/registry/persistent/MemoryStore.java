@@ -85,7 +85,10 @@ public final class MemoryStore implements PersistentStore {
         CLOSED
     }
 
-    /** Makes the status say that the entries may be old; an empty text ends that. */
+    /**
+     * Makes the store report that its entries may be old, for this reason. An empty reason marks them as up to date
+     * again.
+     */
     public void staleBecause(String why) {
         staleBecause = why;
     }

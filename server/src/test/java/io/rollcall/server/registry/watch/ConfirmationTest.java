@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** A drain waits for the receipts of watchers that confirm. */
+/** Tests that a drain waits for the receipts of the watchers that support confirmations. */
 class ConfirmationTest {
     private final WatchRig rig = new WatchRig();
     private final ScriptedConnection watcher = rig.confirmingStream(WatchFilter.ALL);

@@ -40,7 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 class RenewedProofsIT {
-    /** Longer than a lease, and than the 30 s that a Nacos client has to replace its connection. */
+    /**
+     * How long the test waits for a removal after a token or certificate has expired. This is longer than a lease, and
+     * longer than the 30 s in which a Nacos client must replace its connection.
+     */
     private static final Duration UNTIL_REMOVAL = Duration.ofSeconds(40);
 
     private static final String NACOS_INSTANCE = "{'ip':'127.0.0.1','port':9001}";
@@ -216,7 +219,9 @@ class RenewedProofsIT {
                         "eureka.instance.lease-expiration-duration-in-seconds=15"));
     }
 
-    /** Spring reads its key store only at the start. */
+    /**
+     * Issues a certificate, and starts a new Spring client with it, because Spring reads its key store only at startup.
+     */
     private SpringClient springWithNewCertificate(SpringClient.Transport transport, String... more) throws IOException {
         proofs.authority.issue("shop", "dns:shop.example", 1);
         List<String> properties = new ArrayList<>(example("eureka-clients.md", "eureka.client.tls.enabled"));

@@ -29,7 +29,8 @@ class MachineFaultsIT {
                     Runnable resume = cluster.a.process().blockOutput();
                     try {
                         overflowLog(cluster.a);
-                        // Lost connections make the threads of replication and Raft log too.
+                        // Reset the connections, so that the threads of replication and Raft also write to the blocked
+                        // log.
                         cluster.network.resetConnections();
                         Shop.forOneLease(() -> {
                             shop.assertChangesArriveEverywhere();
@@ -78,7 +79,9 @@ class MachineFaultsIT {
         }
     }
 
-    /** Lets only one node accept clients until both have connected. */
+    /**
+     * Starts a shop whose two clients connect to the given node. The other nodes refuse them until they have done so.
+     */
     private static Shop shopWithClientsAt(RollcallProcess node, HostCluster cluster) throws IOException {
         cluster.without(node).forEach(other -> cluster.network.refuseLaterHosts(other.name()));
         Shop shop = new Shop(cluster);

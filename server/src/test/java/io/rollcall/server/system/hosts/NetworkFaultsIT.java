@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NetworkFaultsIT {
-    /** Longer than a node's JVM keeps the answer to a look-up. */
+    /** After this time, the DNS answers that a node's JVM has cached have expired. */
     private static final Duration DNS_CACHE = Duration.ofSeconds(6);
 
     private static final String DNS_FINDING = "problem DNS does not resolve";

@@ -100,7 +100,10 @@ final class Shop implements AutoCloseable {
         survivors.forEach(node -> node.awaitListed(living));
     }
 
-    /** Runs the steps, and then waits until an instance without renewals since their start would have expired. */
+    /**
+     * Runs the steps, and then waits long enough that an instance would be evicted if it had not renewed since the
+     * steps began.
+     */
     static void forOneLease(Runnable steps) {
         long start = System.nanoTime();
         steps.run();

@@ -30,13 +30,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Starts the packaged jar on the files that each release wrote. */
+/** Tests that the current jar can start on the data files that each earlier release wrote. */
 @Tag("system")
 class ReleasedDataIT {
     @TempDir
     Path folder = Path.of(".");
 
-    /** Returns the stored fields of each instance in a Eureka list, by id. */
+    /** Returns the instances of a Eureka list by id, reduced to the fields that must survive a restart. */
     private static Map<String, JsonNode> instances(JsonNode list) {
         Map<String, JsonNode> instances = new TreeMap<>();
         for (JsonNode instance : list.findParents("instanceId")) {
@@ -93,7 +93,8 @@ class ReleasedDataIT {
         }
         if (has("data/a+copy-west")) {
             String url = "http://127.0.0.1:" + Ports.refusing() + "/eureka/";
-            // In place of a port, the release stores this hash of the remote's settings.
+            // A node loads the saved copy of a remote only if its header has the hash of the remote's settings. The
+            // header keeps that hash in its port field. Rewrite it, because this test uses another URL.
             SavedLists.adopt(folder.resolve("data/a+copy-west"), Objects.hash(Set.of(url), "public", List.of()));
             node.with("remotes=west=" + url, "fallback=public=west");
         }
@@ -118,7 +119,8 @@ class ReleasedDataIT {
             throws IOException {
         RollcallJar.FIRST.unpackData(folder);
         TestIdentity identity = TestIdentity.create(folder, "member");
-        // The first release took the byte order mark for a part of the secret.
+        // The secret begins with a byte order mark, which the first release read as part of the secret. The cluster
+        // must still start with such a file.
         Path secret = Files.writeString(folder.resolve("secret"), "\uFEFF0123456789abcdef0123456789abcdef\r\n");
         try (ProcessCluster cluster = new ProcessCluster(folder)
                 .persistent()
@@ -141,7 +143,7 @@ class ReleasedDataIT {
 
             assertLists(added, "public");
             assertThat(added.raft().path("snapshotIndex").asLong()).isPositive();
-            // A majority now needs the new member.
+            // Kill the leader, so that the next write reaches a majority only if the new member takes part.
             leader.kill();
             new LedgerEntry("later", 1).awaitPut(added);
             assertThat(cluster.output()).doesNotContain("NoClassDefFoundError", "ClassNotFoundException");

@@ -21,7 +21,8 @@ record Answer(@Nullable Shown shown, boolean isDrained, boolean isHeld) {
         Optional<Shown> expected = Optional.ofNullable(shown)
                 .map(listed -> dialect.isNacos() && isDrained ? listed.withStatus("OUT_OF_SERVICE") : listed)
                 .flatMap(dialect::translate);
-        // Whether Nacos marks a held instance depends on the rest of the service.
+        // A Nacos client may see a held instance as healthy or unhealthy, depending on the service's other instances.
+        // Accept both.
         return seen.equals(expected)
                 || (isHeld && dialect.isNacos() && seen.equals(expected.map(held -> held.withStatus("DOWN"))));
     }

@@ -246,8 +246,8 @@ final class InstanceModel implements InstanceWriter.Listener {
     }
 
     /**
-     * An operator's request renews a running lease if it reaches the home. It never postpones the end of a held or
-     * remembered instance.
+     * Records an operator's change. The change renews an unexpired lease if it reaches the node that keeps the lease.
+     * It never postpones the end of a held or remembered instance.
      */
     void operatorChanged() {
         isMissedByStoppedNode = true;

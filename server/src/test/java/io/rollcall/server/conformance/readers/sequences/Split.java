@@ -13,26 +13,32 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * A partition between one node and its peers. Each address changes on one side only, so its model holds for that side
- * at once, and for all nodes after the partition. The other side may give any answer that the model had during the
- * partition.
+ * A partition between one node and its peers. The test changes each address on one side only. That side must answer as
+ * the address's model does, and so must all nodes after the partition. Until then, the other side may give any answer
+ * that the model has allowed during the partition.
  */
 final class Split {
-    /** The steps that leave the registration alone, so that no request of its client competes with them. */
+    /**
+     * The steps that change only an instance's override or operator values. They leave its registration alone, so they
+     * cannot conflict with its client's requests.
+     */
     private static final Set<Step.Verb> SETTINGS =
             EnumSet.of(Step.Verb.DRAIN, Step.Verb.SET, Step.Verb.REMOVE_OVERRIDE);
 
     private final VirtualNode isolated;
 
-    /** Whether the steps of an address went to the isolated node. */
+    /**
+     * For each address, the side of the partition that receives its steps: true for the isolated node, false for the
+     * peers. An address has no entry until a side has received a step.
+     */
     private final Map<Address, Boolean> sides = new HashMap<>();
 
     private final Map<Address, Set<Answer>> earlier = new HashMap<>();
     private final Set<Address> open = new HashSet<>();
 
     /**
-     * The addresses whose clients spread their renewals, but have not reached every node yet. A node that gets its
-     * first renewal assumes that the client has moved there, and can evict the instance.
+     * The addresses whose clients renew at several nodes, but have not reached every node yet. When such a client first
+     * renews at a node, that node assumes that the client has moved there, and may later evict the instance.
      */
     private final List<Address> strangers;
 
@@ -47,7 +53,7 @@ final class Split {
                 .toList();
     }
 
-    /** Must follow each change of the model. */
+    /** Records the answers that the model now allows for an address. Call this after each change of the model. */
     void note(Address address) {
         Set<Answer> answers = address.model.answers();
         if (answers.isEmpty()) {
@@ -61,7 +67,7 @@ final class Split {
         }
     }
 
-    /** As {@link InstanceModel#answers}, for one node. */
+    /** Returns the answers that one node may give for an address. See {@link InstanceModel#answers}. */
     Set<Answer> answers(Address address, VirtualNode node) {
         Set<Answer> answers = new LinkedHashSet<>(answersOfSide(address, node));
         if (!answers.isEmpty() && strangers.contains(address)) {
@@ -83,7 +89,8 @@ final class Split {
         if (step.verb() == Step.Verb.CRASH) {
             return true;
         }
-        // The isolated node sends its gRPC clients away, and misses their next registration.
+        // Allow no step for a gRPC client at the isolated node. That node sends such clients away, and misses their
+        // next registration.
         if ((isIsolated && model.kind() == InstanceWriter.Kind.NACOS_GRPC)
                 || open.contains(address)
                 || sides.getOrDefault(address, isIsolated) != isIsolated) {
@@ -95,7 +102,7 @@ final class Split {
                 !model.status.isPersistent
                         && !step.has("persistent")
                         && !address.clientOf(step).isNacos();
-            // A Nacos client can reach both sides.
+            // A Nacos client can reach both sides, so its ephemeral instance gets only the steps in SETTINGS.
             default ->
                 model.status.isPersistent ? !isIsolated : !model.kind().isNacos() || SETTINGS.contains(step.verb());
         };

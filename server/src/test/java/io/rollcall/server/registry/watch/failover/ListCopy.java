@@ -73,7 +73,7 @@ final class ListCopy {
         return snapshots;
     }
 
-    /** Of a snapshot with several frames, the copy keeps only the last one. */
+    /** Applies a message to the copy. If a snapshot has several frames, the copy keeps only the last frame. */
     private void apply(JsonNode message) {
         if (message.has("instances")) {
             snapshots++;
