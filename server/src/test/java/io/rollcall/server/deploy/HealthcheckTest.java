@@ -57,6 +57,30 @@ class HealthcheckTest {
     }
 
     @Test
+    void the_nested_port_of_another_protocol_is_ignored() throws Exception {
+        String port = String.valueOf(NODE.port());
+        String nacos = "nacos:\n  port: " + CLOSED + "\n";
+
+        assertThat(check(nacos, Map.of("SERVER_PORT", port))).isZero();
+        assertThat(check(nacos + "port: " + port, Map.of())).isZero();
+        assertThat(check((nacos + "port: " + port).indent(2), Map.of())).isZero();
+    }
+
+    @Test
+    void a_value_may_name_a_variable() throws Exception {
+        String port = String.valueOf(NODE.port());
+
+        assertThat(check("port: ${PORT:" + CLOSED + "}", Map.of("PORT", port))).isZero();
+        assertThat(check("port: ${UNSET_PORT:-" + port + "}", Map.of())).isZero();
+    }
+
+    @Test
+    void a_variable_may_have_quotes_and_a_comment() throws Exception {
+        assertThat(check("", Map.of("ROLLCALL_PORT", "\"" + NODE.port() + "\" # ours")))
+                .isZero();
+    }
+
+    @Test
     void a_node_that_does_not_answer_fails_the_check() throws Exception {
         assertThat(check("port: " + CLOSED, Map.of())).isNotZero();
     }
