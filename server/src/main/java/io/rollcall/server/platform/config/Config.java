@@ -182,9 +182,11 @@ public final class Config {
 
     /** One line for each key, with its value and source. */
     public List<String> describe() {
+        int width = keys().stream().mapToInt(key -> key.name().length()).max().orElse(1);
+        String format = "%-" + width + "s %-16s (%s)";
         return settings.keySet().stream()
                 .map(key -> String.format(
-                        "%-28s %-16s (%s)", key.name(), shown(key), setting(key).source()))
+                        format, key.name(), shown(key), setting(key).source()))
                 .toList();
     }
 

@@ -82,6 +82,18 @@ class ConfigTest {
                 .anyMatch(line -> line.startsWith("port ") && line.contains("1003") && line.endsWith("(flag --port)"));
     }
 
+    @Test
+    void values_of_short_and_long_keys_begin_in_the_same_column() {
+        Config config = Config.of(Map.of("lease.longest", "77m", "self-preservation.longest-hold", "77m"));
+
+        var columns = config.describe().stream()
+                .map(line -> line.indexOf(" 77m "))
+                .filter(column -> column >= 0)
+                .toList();
+
+        assertThat(columns).hasSize(2).containsOnly(columns.get(0));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
