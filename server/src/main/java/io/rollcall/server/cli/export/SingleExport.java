@@ -97,7 +97,7 @@ record SingleExport(NacosOpenApi nacos, boolean isDryRun) {
                 .toList();
         if (there.isEmpty() && !copy.ephemeral()) {
             // The list lacks disabled instances, and a persistent copy would overwrite one.
-            there = nacos.find(service, copy).stream().toList();
+            there = nacos.findAtAddress(service, copy);
         }
         if (there.stream().anyMatch(other -> Export.isReplacedBy(copy, other))) {
             return Result.REGISTERED_AT_NACOS;

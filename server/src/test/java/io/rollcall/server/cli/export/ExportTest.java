@@ -268,7 +268,7 @@ class ExportTest {
         register(source, "shop&port=1");
         IntStream.range(1, 4).forEach(port -> register(source, "db&ephemeral=false&weight=5&port=" + port));
         register(target, "db&ephemeral=false&port=1");
-        register(target, "db&ephemeral=false&port=2&enabled=false");
+        register(target, "db&ephemeral=false&port=2&enabled=false&clusterName=east");
 
         assertThat(once("--dry-run").expect(0).out()).contains("db  10.0.0.1:3  would be copied");
         assertThat(once("--dry-run", "--follow", "--json").json().findValuesAsText("service"))

@@ -1,7 +1,9 @@
 package io.rollcall.server.cli.export;
 
+import static com.github.tomakehurst.wiremock.client.WireMock.any;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.delete;
+import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
@@ -27,6 +29,7 @@ class RecordedExportTest {
     private static final Instance SHOP = Instance.of("shop", "shop-1", "127.0.0.1", "127.0.0.1", new Port(1, true));
     private static final String BATCH = "BatchInstanceRequest";
     private static final String INSTANCE = "/nacos/v1/ns/instance";
+    private static final String ADMIN_INSTANCE = "/nacos/v3/admin/ns/instance";
     private static final String SERVICE = "/nacos/v3/admin/ns/service";
 
     @AutoClose
@@ -44,13 +47,13 @@ class RecordedExportTest {
         return new RunningExport(node.url(), nacos.url());
     }
 
-    private CommandRun once(String instanceAtNacos) {
+    private CommandRun once(String serviceAtNacos, String instanceAtNacos) {
         node.persist(SHOP);
         nacos.http.stubFor(get(urlPathEqualTo(INSTANCE + "/list")).willReturn(nacos.response("http-empty-service")));
         nacos.http.stubFor(get(urlPathEqualTo(INSTANCE)).willReturn(nacos.response("http-moved")));
-        nacos.http.stubFor(delete(urlPathEqualTo("/nacos/v1/ns/service")).willReturn(nacos.response("http-moved")));
-        nacos.http.stubFor(
-                get(urlPathEqualTo("/nacos/v3/admin/ns/instance")).willReturn(nacos.response(instanceAtNacos)));
+        nacos.http.stubFor(any(urlPathEqualTo("/nacos/v1/ns/service")).willReturn(nacos.response("http-moved")));
+        nacos.http.stubFor(get(urlPathEqualTo(SERVICE)).willReturn(nacos.response(serviceAtNacos)));
+        nacos.http.stubFor(get(urlPathEqualTo(ADMIN_INSTANCE)).willReturn(nacos.response(instanceAtNacos)));
         return CommandRun.of("export", "--from", node.url(), "--to", nacos.url());
     }
 
@@ -168,8 +171,25 @@ class RecordedExportTest {
     @ParameterizedTest
     @CsvSource({"http-disabled-instance, 0, registered at Nacos itself", "http-denied, 1, log in as an administrator"})
     void a_single_run_overwrites_no_disabled_instance(String answer, int exitCode, String message) {
-        assertThat(once(answer).expect(exitCode).out()).contains(message);
+        assertThat(once("http-service-with-cluster-east", answer)
+                        .expect(exitCode)
+                        .out())
+                .contains(message);
 
+        nacos.http.verify(0, postRequestedFor(urlPathEqualTo(INSTANCE)));
+    }
+
+    @Test
+    void a_single_run_overwrites_no_disabled_instance_of_another_cluster() {
+        nacos.http.stubFor(get(urlPathEqualTo(ADMIN_INSTANCE))
+                .withQueryParam("clusterName", equalTo("east"))
+                .atPriority(1)
+                .willReturn(nacos.response("http-disabled-instance")));
+
+        assertThat(once("http-service-with-cluster-east", "http-no-instance")
+                        .expect(0)
+                        .out())
+                .contains("registered at Nacos itself");
         nacos.http.verify(0, postRequestedFor(urlPathEqualTo(INSTANCE)));
     }
 
@@ -186,6 +206,7 @@ class RecordedExportTest {
                 .whenScenarioStateIs("deleted")
                 .willReturn(nacos.response("http-registered")));
 
-        assertThat(once("http-no-instance").expect(exitCode).out()).contains(message);
+        assertThat(once("http-no-service", "http-no-instance").expect(exitCode).out())
+                .contains(message);
     }
 }

@@ -147,7 +147,7 @@ public final class NacosHttp {
     }
 
     /** The message has no part of the body, because Nacos may repeat the URL there, and so the token. */
-    ServerReader.RefusedException refused(ServerReader.Answer answer) {
+    private ServerReader.RefusedException refused(ServerReader.Answer answer) {
         String why =
                 switch (answer.status()) {
                     case 401, 403 ->

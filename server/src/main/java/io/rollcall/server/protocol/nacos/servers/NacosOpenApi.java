@@ -14,6 +14,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * Reads and writes single instances in one namespace of a Nacos server, by HTTP. A refusal is a {@link
@@ -23,27 +26,53 @@ public record NacosOpenApi(NacosHttp http, String namespace) {
     /** Nacos 3 answers with this status at the routes of version 1 that it has moved to its administrators' API. */
     private static final int MOVED = 410;
 
+    /** Nacos 1 answers 404 for an unknown service, and later releases answer 400. */
+    private static final Set<Integer> NO_SERVICE = Set.of(400, 404);
+
     /** Returns the enabled instances of a service. */
     public List<NacosInstance> list(ServiceName service) {
         return http.withValidToken(() -> NacosJson.readValidHosts(http.get("v1/ns/instance/list", naming(service))));
     }
 
-    /** Returns the instance with the same address and cluster, even a disabled one. Nacos 2 omits "enabled" and "ephemeral". */
-    public Optional<NacosInstance> find(ServiceName service, NacosInstance instance) {
+    /**
+     * Returns the instances at the address of this one, in all clusters, even disabled ones. Nacos 2 omits their fields
+     * "enabled" and "ephemeral".
+     */
+    public List<NacosInstance> findAtAddress(ServiceName service, NacosInstance instance) {
+        return http.withValidToken(() -> Stream.concat(Stream.of(instance.cluster()), clusters(service).stream())
+                .distinct()
+                .flatMap(cluster -> find(service, instance, cluster).stream())
+                .toList());
+    }
 
-        return http.withValidToken(() -> {
-            ServerReader.Answer answer = administer("GET", "instance", naming(service, instance));
-            if (answer.status() == 404) {
-                return Optional.empty();
-            }
-            Fields found = http.fields(answer);
-            return Optional.of(NacosJson.read(found.has("data") ? found.object("data") : found));
-        });
+    private List<String> clusters(ServiceName service) {
+        ServerReader.Answer answer = administer("GET", "service", naming(service));
+        if (NO_SERVICE.contains(answer.status())) {
+            return List.of();
+        }
+        Fields found = content(answer);
+        // Nacos 3 has a map where earlier releases have a list.
+        return found.has("clusterMap")
+                ? StreamSupport.stream(found.object("clusterMap").names().spliterator(), false)
+                        .toList()
+                : found.objects("clusters").stream()
+                        .map(cluster -> cluster.text("name"))
+                        .toList();
+    }
+
+    private Optional<NacosInstance> find(ServiceName service, NacosInstance instance, String cluster) {
+        ServerReader.Answer answer = administer("GET", "instance", naming(service, instance, cluster));
+        return answer.status() == 404 ? Optional.empty() : Optional.of(NacosJson.read(content(answer)));
+    }
+
+    private Fields content(ServerReader.Answer answer) {
+        Fields fields = http.fields(answer);
+        return fields.has("data") ? fields.object("data") : fields;
     }
 
     /** Registers a persistent instance. It replaces any persistent instance at its address. */
     public void register(ServiceName service, NacosInstance instance) {
-        Map<String, String> form = naming(service, instance);
+        Map<String, String> form = naming(service, instance, instance.cluster());
         form.put("ephemeral", "false");
         form.put("weight", Double.toString(instance.weight()));
         form.put("healthy", Boolean.toString(instance.healthy()));
@@ -89,11 +118,11 @@ public record NacosOpenApi(NacosHttp http, String namespace) {
         return Map.of("namespaceId", namespace, "groupName", service.group(), "serviceName", service.name());
     }
 
-    private Map<String, String> naming(ServiceName service, NacosInstance instance) {
+    private Map<String, String> naming(ServiceName service, NacosInstance instance, String cluster) {
         Map<String, String> parameters = new HashMap<>(naming(service));
         parameters.put("ip", instance.ip());
         parameters.put("port", Integer.toString(instance.port()));
-        parameters.put("clusterName", instance.cluster());
+        parameters.put("clusterName", cluster);
         return parameters;
     }
 }
