@@ -67,7 +67,7 @@ public interface ServerReader {
             int persistentCopies) {}
 
     /** An answer with an error status. The message is a clause about the server, and has no secret. */
-    final class RefusedException extends RuntimeException {
+    class RefusedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         private final int status;

@@ -94,7 +94,8 @@ final class ConnectionCopies {
             step.run();
         } catch (ServerReader.RefusedException refusal) {
             service.copies.failed(refusal);
-            service.dueIn(SHORT_PERIOD, Reason.PERIODIC);
+            // Without a login, Nacos has not looked at the copies. The previous connection must keep them meanwhile.
+            service.dueIn(SHORT_PERIOD, refusal instanceof FailedLoginException ? Reason.UNFINISHED : Reason.PERIODIC);
         }
     }
 

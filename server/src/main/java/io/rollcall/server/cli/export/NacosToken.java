@@ -21,7 +21,7 @@ final class NacosToken {
     private long loginNanos;
 
     /** Null unless the last login has failed. */
-    private ServerReader.@Nullable RefusedException failure;
+    private @Nullable FailedLoginException failure;
 
     /** Logs in. */
     NacosToken(NacosHttp http, Console console) {
@@ -46,11 +46,10 @@ final class NacosToken {
                 logIn();
                 failure = null;
             } catch (ServerReader.RefusedException denied) {
-                failure = denied;
+                failure = new FailedLoginException(denied);
             } catch (CommandFailedException | MalformedDocumentException failed) {
                 // The gRPC connection must stay, because a new one could not register the copies without a token.
-                failure = new ServerReader.RefusedException(
-                        403, "needs a new login, which has failed: " + failed.getMessage());
+                failure = new FailedLoginException("needs a new login, which has failed: " + failed.getMessage());
             }
         }
         if (failure != null) {

@@ -24,6 +24,7 @@ final class MemoryNacos {
 
     final Set<String> forbidden = new HashSet<>();
     boolean isSilent;
+    boolean failsLogins;
 
     Connection connect() {
         requireAnswer();
@@ -56,6 +57,9 @@ final class MemoryNacos {
         public Supplier<List<NacosInstance>> list(ServiceName service) {
             return () -> {
                 requireAnswer();
+                if (failsLogins) {
+                    throw new FailedLoginException("needs a new login");
+                }
                 return MemoryNacos.this.list(service.name());
             };
         }

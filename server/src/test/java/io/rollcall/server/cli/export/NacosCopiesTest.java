@@ -158,6 +158,25 @@ class NacosCopiesTest {
     }
 
     @Test
+    void the_previous_connection_keeps_the_copies_while_the_next_one_cannot_log_in() {
+        wantHundredServices();
+        nacos.isSilent = true;
+        want("s0");
+
+        nacos.isSilent = false;
+        nacos.failsLogins = true;
+        pass(NacosCopies.RECONNECT);
+        assertThat(nacos.ports("s99")).containsExactly(1);
+
+        nacos.failsLogins = false;
+        nanos.addAndGet(ConnectionCopies.SHORT_PERIOD.toNanos());
+        while (export.work()) {
+            assertThat(nacos.ports("s99")).containsExactly(1);
+        }
+        assertThat(nacos.connections).hasSize(1);
+    }
+
+    @Test
     void an_idle_export_notices_a_silent_server() {
         nacos.isSilent = true;
 
