@@ -17,6 +17,8 @@ final class SpecialAddresses {
                     blocks(
                             "is the metadata service of a cloud",
                             "169.254.169.254",
+                            "169.254.170.2",
+                            "169.254.170.23",
                             "fd00:ec2::254",
                             "fd00:ec2::23",
                             "fd20:ce::254",
