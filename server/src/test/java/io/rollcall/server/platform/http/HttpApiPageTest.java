@@ -23,7 +23,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -32,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dtest=HttpApiPageTest -Drollcall.write.docs=true}. The description of a
  * Eureka route is written by hand.
  */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HttpApiPageTest {
     private static final Path PAGE = Path.of("..", "docs", "http-api.md");
     private static final Pattern ROW = Pattern.compile("^\\| `([A-Z]+ /\\S+)` \\|.*$", Pattern.MULTILINE);
@@ -90,7 +94,9 @@ class HttpApiPageTest {
         return start + cells.replace("|  |", "| |");
     }
 
+    /** This test runs first, because it can write the rows that the other test reads. */
     @Test
+    @Order(1)
     void the_page_lists_every_route() throws IOException {
         Map<String, Route> routes = routes();
         String page = Files.readString(PAGE);
