@@ -125,6 +125,29 @@ class DeployedQueriesTest {
     }
 
     @Test
+    void the_plot_of_request_times_omits_routes_that_wait_on_purpose() throws IOException {
+        Pattern filter = Pattern.compile("registry_requests_seconds_bucket.*op!~\"([^\"]*)\"");
+        String omitted = queries().stream()
+                .flatMap(query -> filter.matcher(query).results())
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+
+        assertThat(List.of(
+                        "GET /api/v1/watch",
+                        "GET /api/v1/watch/applications",
+                        "GET /v1/catalog/services",
+                        "GET /v1/health/state/any",
+                        "GET /v1/kv/{key}",
+                        "POST /api/v1/instances/{app}/{id}/drain",
+                        "POST /api/v1/hosts/{host}/drain",
+                        "POST /nacos/v1/cs/configs/listener"))
+                .allMatch(route -> route.matches(omitted));
+        assertThat(List.of("PUT /{base}/apps/{app}/{id}", "GET /health/ready", "POST /api/v1/watch/confirm"))
+                .noneMatch(route -> route.matches(omitted));
+    }
+
+    @Test
     void promtool_accepts_the_rules_and_their_tests() {
         assertThat(Promtool.check(RULES, "check", "rules", RULES.toString())).contains("SUCCESS");
         assertThat(Promtool.check(RULES_TEST, "test", "rules", RULES_TEST.toString(), INCIDENTS_TEST.toString()))
