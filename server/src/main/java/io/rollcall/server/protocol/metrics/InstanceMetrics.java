@@ -43,12 +43,10 @@ record InstanceMetrics(PersistentEntries entries, RegistryReader reader) impleme
         addFailovers(page);
         page.gauge("registry_view_version", "Version of the list, which rises with each change")
                 .add(reader.list(Namespace.PUBLIC).revision());
-        page.counter("registry_renderings_total", "Answers that were rendered, because no current one was cached")
+        page.counter("registry_renderings_total", "Eureka answers that were rendered, because none was cached")
                 .add(reader.eureka().renderings());
         Metric renderTimes = page.histogram(
-                "registry_render_seconds",
-                "Time to render an answer that was not cached, with its compression",
-                "format");
+                "registry_render_seconds", "Time to render and compress a Eureka answer that was not cached", "format");
         reader.eureka()
                 .renderTimes()
                 .forEach((format, times) -> renderTimes.add(times, format.name().toLowerCase(Locale.ROOT)));
