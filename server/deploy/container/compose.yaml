@@ -15,6 +15,7 @@ x-node: &node
   # Twice shutdown.grace, and 40 s for the log of persistent entries.
   stop_grace_period: 60s
 
+# The data volumes need the long syntax, because Compose reads a:/var as a path on a Windows drive.
 services:
   a:
     <<: *node
@@ -22,21 +23,21 @@ services:
       - "8761:8761"
     volumes:
       - ./secured/a:/etc/rollcall:ro
-      - a:/var/lib/rollcall
+      - { type: volume, source: a, target: /var/lib/rollcall }
   b:
     <<: *node
     ports:
       - "8762:8761"
     volumes:
       - ./secured/b:/etc/rollcall:ro
-      - b:/var/lib/rollcall
+      - { type: volume, source: b, target: /var/lib/rollcall }
   c:
     <<: *node
     ports:
       - "8763:8761"
     volumes:
       - ./secured/c:/etc/rollcall:ro
-      - c:/var/lib/rollcall
+      - { type: volume, source: c, target: /var/lib/rollcall }
 
 volumes:
   a:

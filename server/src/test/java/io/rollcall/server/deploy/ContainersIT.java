@@ -76,8 +76,10 @@ class ContainersIT {
         common.path("cap_drop").forEach(capability -> command.add("--cap-drop=" + capability.asText()));
         common.path("security_opt").forEach(option -> command.add("--security-opt=" + option.asText()));
         for (JsonNode volume : service.path("volumes")) {
-            String source = volume.asText().startsWith("./") ? folder + "/" : container + ":";
-            command.add("--volume=" + source + volume.asText().replaceFirst("^(\\./|\\w:)", ""));
+            String mount = volume.isTextual()
+                    ? folder + "/" + volume.asText()
+                    : container + ":" + volume.path("target").asText();
+            command.add("--volume=" + mount);
         }
         command.add(common.path("image").asText());
         return command;
@@ -96,6 +98,13 @@ class ContainersIT {
             }
         }
         return setup.clients();
+    }
+
+    /** Compose reads {@code a:/var} as one Windows path, also on Linux. Docker then refuses to create the container. */
+    @Test
+    void no_volume_looks_like_a_windows_drive() throws IOException {
+        assertThat(Files.readString(Path.of("deploy", "container", "compose.yaml")))
+                .doesNotContainPattern("- \"?[A-Za-z]:/");
     }
 
     @Test
