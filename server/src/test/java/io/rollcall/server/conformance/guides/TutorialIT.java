@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Runs the tutorial in one shell, in a clone of the committed files, as printed except for the ports. The name of a block
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Tag("system")
 @LongRun
-@Isolated("The build of the whole project takes too long if other tests share the CPUs")
 class TutorialIT {
     private static final Guide TUTORIAL = new Guide("docs/tutorial.md");
 
