@@ -170,7 +170,7 @@ class ArchitectureTest {
                 .containsExactlyInAnyOrder(
                         // The fixture itself, whose addresses lead into the network in memory.
                         "VirtualNode.java",
-                        // A virtual node whose setting leads to no address.
+                        // A virtual node whose `peers` setting yields no address.
                         "StartWithoutAddressesTest.java",
                         // HTTP: path prefixes, broken answers and status 503.
                         "ContextPathTest.java",

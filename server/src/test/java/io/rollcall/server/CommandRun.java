@@ -46,7 +46,7 @@ public record CommandRun(int code, String out, String err) {
         return run(Map.of("ROLLCALL_AT", node.url()), node.time, () -> 0, pause -> {}, null, arguments);
     }
 
-    /** Same as {@link #at}, for a person who answers questions. */
+    /** Same as {@link #at}, but at a terminal: {@code person} answers the command's prompts. */
     public static CommandRun atTerminal(LocalNode node, Console.Prompt person, String... arguments) {
         return run(Map.of("ROLLCALL_AT", node.url()), node.time, () -> 0, pause -> {}, person, arguments);
     }

@@ -25,7 +25,7 @@ class ChartRolloutTest {
               [{"type": "Ready", "status": "True", "lastTransitionTime": "'$(date -u +%FT%TZ)'"}]}}'
             """;
 
-    /** Declares the two kinds of cert-manager that the chart uses, without their schemas. */
+    /** Declares the two cert-manager resource types that the chart uses, without their schemas. */
     private static final String CERT_MANAGER_KINDS =
             """
             for kind in Certificate Issuer; do

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Plays five incidents with three nodes and a real Prometheus, and checks all alerts that fire during each.
+ * Causes five incidents with three nodes and a real Prometheus, and checks all alerts that fire during each.
  *
  * <p>The test shortens each minute in the alert rules to 5 s, and a lease from 90 s to 8 s. The nodes' other timers are
  * not shortened. The flapping incident therefore comes last, because its verdict lasts for minutes.
@@ -114,7 +114,7 @@ class IncidentAlertsIT {
         }
 
         /**
-         * Loses a host with three applications: MAIL has no other instance, SEARCH has a fallback, and SHOP also runs
+         * Crashes a host with three applications: MAIL has no other instance, SEARCH has a fallback, and SHOP also runs
          * elsewhere.
          */
         void lostHost() {
@@ -159,7 +159,10 @@ class IncidentAlertsIT {
             Eventually.asserted(() -> assertThat(inTrouble()).contains("public CART flapping: 3"));
         }
 
-        /** Waits until earlier alerts have ended, and causes an incident. No further alert may fire or stay pending. */
+        /**
+         * Waits until earlier alerts have ended, and causes an incident. Only the expected alerts may fire or stay
+         * pending.
+         */
         private void assertRaises(Runnable incident, String... expected) {
             Eventually.until(() -> prometheus.query("registry_ready == 1").size() == 3);
             Eventually.asserted(() -> assertThat(alerts("ALERTS")).isEmpty());

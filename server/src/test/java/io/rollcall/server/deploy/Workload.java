@@ -35,7 +35,7 @@ final class Workload implements AutoCloseable {
         return clients.stream().filter(client -> client.host.equals(host)).toList();
     }
 
-    /** Lets a caller keep asking one node for an application of the namespace public. */
+    /** Simulates a caller that looks up an application of the namespace {@code public} at one node every second. */
     void call(String application, HttpTarget node) {
         tasks.pausing(Duration.ofSeconds(1), () -> node.trySend("GET", "/eureka/apps/" + application, "", lease));
     }
@@ -81,7 +81,7 @@ final class Workload implements AutoCloseable {
             isRunning = false;
         }
 
-        /** Reports DOWN and cancels, as a Spring application does at its end. */
+        /** Reports DOWN and cancels, as a Spring application does at shutdown. */
         synchronized void stop() {
             report("DOWN");
             isRunning = false;
@@ -94,7 +94,7 @@ final class Workload implements AutoCloseable {
             }
         }
 
-        /** Returns the status of the first node that works, or 0. */
+        /** Tries each node, and returns the first HTTP status below 500, or 0 if all nodes fail. */
         private int send(String method, String target, String body) {
             for (int i = 0; i < nodes.size(); i++) {
                 HttpTarget node = nodes.get((firstNode + i) % nodes.size());

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Pins the texts of the questions between peers, which nodes of the last release send and expect. */
+/** Checks that questions between peers keep the wire format that nodes of the last release send and expect. */
 class QuestionTextsTest {
     private static final String EMPTY_DIGESTS = String.join(",", Collections.nCopies(256, "0"));
 

@@ -189,7 +189,7 @@ final class TestEnvironment extends PatientEnvironment {
         }
     }
 
-    /** Reports failed tasks, and forgets its environment when it ends. */
+    /** A pool that reports failed tasks to the test. It drops its reference to the environment when it terminates. */
     private static final class Pool extends ThreadPoolExecutor {
         private final String name;
         private final boolean stopsClock;

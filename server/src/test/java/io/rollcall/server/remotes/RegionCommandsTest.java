@@ -62,7 +62,7 @@ class RegionCommandsTest {
             west.pass(Duration.ofSeconds(60));
 
             var drain = west.sendInBackground("POST", "/api/v1/instances/SHOP/in-west/drain", "");
-            // The east confirms over a real socket, but the west notices that only when its virtual clock advances.
+            // East confirms the drain over a real socket. West notices that only when its virtual clock advances.
             Eventually.until(() -> {
                 west.pass(Duration.ofMillis(1));
                 return drain.isDone();

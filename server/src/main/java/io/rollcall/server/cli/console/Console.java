@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
  * Environment variables, output streams and clocks of a command. Results go to {@code out}, progress and errors to
  * {@code err}. Both flush each line.
  *
- * @param timeouts turns the usual time-out for a connection or an answer into the one to apply; tests lengthen it
+ * @param timeouts maps each default connect or read time-out to the one to use, so that tests can lengthen it
  * @param terminal empty if a script reads the output or writes the input
  */
 public record Console(

@@ -64,8 +64,8 @@ public final class Demo {
         }
 
         /**
-         * Whether this node runs the special samples. The last node does, because the demo invites the user to kill the
-         * first.
+         * Whether this node runs the {@link SteadySample}s and the {@link FailingHost}. The last node runs them,
+         * because the demo invites the user to kill the first node.
          */
         boolean hasSpecialSamples() {
             return number == nodes - 1;
@@ -176,7 +176,7 @@ public final class Demo {
         return "dig +short @" + host + " -p " + dnsPort + " orders.service." + config.get(DnsFeature.DOMAIN) + " SRV";
     }
 
-    /** Returns the commands that show the special samples. */
+    /** Returns suggested commands, each of which shows one feature on the samples. */
     static List<String> tour(String address, boolean hasDatabase) {
         String at = " --at " + address;
         List<String> lines = new ArrayList<>(List.of(

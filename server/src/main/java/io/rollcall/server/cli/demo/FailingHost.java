@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A sample host that fails soon after each start. It has all instances of COUPONS, which CHECKOUT calls, and one of
- * SEARCH. Belongs to the demo's loop.
+ * A sample host that fails soon after each start. It runs all instances of COUPONS, which CHECKOUT calls, and one
+ * instance of SEARCH. Confined to the demo's loop.
  */
 final class FailingHost {
     private static final SampleFleet.Host HOST = new SampleFleet.Host(2, SampleFleet.HOSTS_PER_ZONE + 1);

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 
-/** One sample, which leaves and comes back at random. Some also fail and crash. Belongs to the demo's loop. */
+/**
+ * A sample instance that leaves and comes back at random. Some samples also fail and crash. Confined to the demo's
+ * loop.
+ */
 final class SampleInstance {
     private final Registry registry;
     private final RandomGenerator random;

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A sample that shows one feature, and therefore does not fail or leave at random. Belongs to the demo's loop. */
+/** A sample that shows one feature, and therefore does not fail or leave at random. Confined to the demo's loop. */
 final class SteadySample {
     private static final Namespace STAGING = new Namespace("staging");
     private static final double CANARY_WEIGHT = 0.25;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * Reports unhealthy applications as notes, because the exit code describes only the registry's own health.
  *
- * @param reported what all asked nodes have said; the worst verdict of an application counts
+ * @param reported the verdicts from all nodes; if they differ for an application, the worst one is used
  */
 record ApplicationCheck(List<VerdictDocument> reported) implements Check {
     private static final int MOST = 20;

@@ -3,7 +3,10 @@ package io.rollcall.server.cli.doctor;
 import io.rollcall.server.feature.Finding;
 import java.util.List;
 
-/** Finds the one node that all broken links have in common. Its own report would wrongly blame all other nodes. */
+/**
+ * Finds a node that has no working link while the other nodes reach each other. That node's own report would wrongly
+ * blame all other nodes.
+ */
 record IsolationCheck(List<RunningNode> nodes) implements Check {
     @Override
     public List<Finding> run() {

@@ -12,17 +12,26 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
-/** The copies on one connection. Compares each service with Nacos after a change, and periodically. For one thread. */
+/**
+ * Maintains the copies on one connection. It compares each service with Nacos after a change, and periodically. Not
+ * thread-safe.
+ */
 final class ConnectionCopies {
     static final Duration PERIOD = Duration.ofSeconds(30);
 
-    /** The period of a service after a refusal, or while an instance at Nacos replaces a copy. That instance may leave. */
+    /**
+     * Replaces {@link #PERIOD} after Nacos has refused access to a service. It also applies while a Nacos client has
+     * registered the address of a copy, because the copy is needed as soon as that client leaves.
+     */
     static final Duration SHORT_PERIOD = Duration.ofSeconds(5);
 
-    /** The requests of this many services are under way at once, so that a slow link delays them only once. */
+    /** How many services are compared concurrently, so that they share the round trips of a slow link. */
     private static final int IN_FLIGHT = 32;
 
-    /** Why a service is due, in the order of priority. So a drain does not wait while a new connection is filled. */
+    /**
+     * Why a service is due, most urgent first. Changes come first, so that a drain does not wait until a new connection
+     * has registered all copies.
+     */
     private enum Reason {
         CHANGED,
         UNFINISHED,
@@ -71,7 +80,10 @@ final class ConnectionCopies {
         }
     }
 
-    /** Compares the most urgent services, and repairs them. Returns false if none is due. Fails like the connection. */
+    /**
+     * Compares the most urgent services with Nacos, and repairs them. Returns false if none is due. A failure of the
+     * connection propagates to the caller.
+     */
     boolean compareDue() {
         long now = nanos.getAsLong();
         List<Service> due = services.values().stream()
@@ -94,12 +106,12 @@ final class ConnectionCopies {
             step.run();
         } catch (ServerReader.RefusedException refusal) {
             service.copies.failed(refusal);
-            // Without a login, Nacos has not looked at the copies. The previous connection must keep them meanwhile.
+            // After a failed login, the service stays unfinished, so that the previous connection keeps its copies.
             service.dueIn(SHORT_PERIOD, refusal instanceof FailedLoginException ? Reason.UNFINISHED : Reason.PERIODIC);
         }
     }
 
-    /** Sends a batch if the service needs one. The result waits for the answer. */
+    /** Sends a batch if the service needs one. Running the returned task waits for the answer. */
     private Runnable repair(Service service, List<NacosInstance> listed) {
         ServiceCopies.Batch batch = service.copies
                 .compare(listed, service.reason == Reason.PERIODIC)

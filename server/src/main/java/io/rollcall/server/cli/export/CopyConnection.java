@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A connection to Nacos that owns copies. Nacos keeps the instances of each connection apart, so no request here can change
- * the instance of another client. For one thread.
+ * A connection to Nacos that owns copies. Nacos keeps the instances of each connection apart, so no request here can
+ * change the instance of another client. Not thread-safe.
  *
- * <p>A request returns at once, and its result waits for the answer. The result throws {@link ServerReader.RefusedException}
- * if Nacos refuses the request, or {@link CommandFailedException} if this connection must be replaced.
+ * <p>A request method returns without waiting. The returned supplier or task blocks until the answer arrives. It throws
+ * {@link ServerReader.RefusedException} if Nacos refuses the request, or {@link CommandFailedException} if this
+ * connection must be replaced.
  */
 interface CopyConnection extends AutoCloseable {
     /** Returns the enabled instances of a service, from all clients. */
@@ -19,7 +20,7 @@ interface CopyConnection extends AutoCloseable {
     /** Makes these copies the connection's only instances of a service. */
     Runnable replace(ServiceName service, List<NacosInstance> copies);
 
-    /** Asks the server for a sign of life. */
+    /** Sends a health check request. */
     Runnable ping();
 
     /** See {@link NacosChannel#answerServer}. */

@@ -12,9 +12,12 @@ import io.rollcall.server.registry.compose.Origin;
 import io.rollcall.server.registry.view.Endpoint;
 import java.util.Optional;
 
-/** An instance of Rollcall as the command registers it at Nacos. */
+/** A Rollcall instance, with the copy that {@code rollcall export} registers for it at Nacos. */
 record Export(InstanceKey key, ServiceName service, NacosInstance copy) {
-    /** Whether an instance has registered at Rollcall itself. Exporting any other could start a loop. */
+    /**
+     * Whether an instance has registered directly at Rollcall. Exporting an instance that came from another registry
+     * could copy it back and forth.
+     */
     static boolean isOwn(Instance instance) {
         return !Origin.isMarked(instance) && !CopyMark.isIn(instance.metadata());
     }
@@ -22,7 +25,7 @@ record Export(InstanceKey key, ServiceName service, NacosInstance copy) {
     /** Empty if Nacos clients cannot see the instance, because of its name or its address. */
     static Optional<Export> of(RegisteredInstance listed, boolean ephemeral) {
         Instance instance = listed.instance();
-        // A drained instance that reports DOWN has that status, but Nacos clients do not see it.
+        // Check the override, because a drained instance that reports DOWN shows DOWN, yet must stay disabled.
         boolean isDrained = listed.registration().overriddenStatus() == InstanceStatus.OUT_OF_SERVICE;
         Endpoint endpoint =
                 Endpoint.of(instance, isDrained ? InstanceStatus.OUT_OF_SERVICE : instance.status(), ephemeral);
@@ -32,8 +35,9 @@ record Export(InstanceKey key, ServiceName service, NacosInstance copy) {
     }
 
     /**
-     * Whether an instance that has registered at Nacos itself makes a copy needless. An unhealthy ephemeral one does not
-     * replace a healthy copy, because it may be left over from the process that has moved.
+     * Whether a Nacos client has registered the copy's address, so that the copy is not needed. An unhealthy ephemeral
+     * instance does not replace a healthy ephemeral copy: it may be left over from a process that has moved to
+     * Rollcall.
      */
     static boolean isReplacedBy(NacosInstance copy, NacosInstance listed) {
         return listed.address().equals(copy.address())

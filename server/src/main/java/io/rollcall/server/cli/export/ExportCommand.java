@@ -35,10 +35,10 @@ import picocli.CommandLine.Option;
         description =
                 "Copies the persistent entries of a namespace to a Nacos server. With --follow, keeps all instances registered there.")
 public final class ExportCommand implements Subcommand {
-    /** The longest time that a change waits for an idle export. */
+    /** How long an idle export sleeps before it checks for changes again. */
     private static final Duration TICK = Duration.ofMillis(100);
 
-    /** A comma in a password does not end a URL. */
+    /** Matches only a comma before the next URL, because a password may contain commas. */
     private static final String BETWEEN_URLS = ",(?= *https?://)";
 
     @Option(
@@ -95,7 +95,7 @@ public final class ExportCommand implements Subcommand {
         NodeAccess access = accessOptions.open(console);
         NodeClient nodes = nodes(access, console);
         NacosTarget target = target(nodes, console);
-        // This request explains a wrong URL or login, and finds a node that answers.
+        // This first request fails with a clear message if the URL or login is wrong. It also finds a working node.
         if (nodes.ask("GET", "applications").path("applications").isEmpty()) {
             console.err()
                     .println("rollcall: namespace " + nodes.namespace()
@@ -104,7 +104,10 @@ public final class ExportCommand implements Subcommand {
         return follows && !dryRun ? follow(nodes, target, console) : copyOnce(nodes, target, console);
     }
 
-    /** A namespace in a URL wins, so that the namespace can have another id at Nacos. */
+    /**
+     * Returns a client of the source nodes. A namespace in their URL overrides {@code --namespace}, which then names
+     * only the namespace at Nacos.
+     */
     private NodeClient nodes(NodeAccess access, Console console) {
         List<RegistryAddress> named =
                 sources.isEmpty() ? access.ownNodes(console.environment()) : parse("--from", sources, access, console);
@@ -151,7 +154,7 @@ public final class ExportCommand implements Subcommand {
     }
 
     private int follow(NodeClient nodes, NacosTarget target, Console console) {
-        // The client's warnings of each failed request would bury the status, which names the cause once.
+        // Suppress the client's warning for each failed request. The status output reports the cause once.
         NodeProcess.setLogLevel(Logger.ROOT_LOGGER_NAME, Level.ERROR);
 
         StatusPrinter printer = new StatusPrinter(console, json.isWanted());
@@ -177,7 +180,7 @@ public final class ExportCommand implements Subcommand {
         List<RegisteredInstance> instances = listing.instances().stream()
                 .filter(listed -> Export.isOwn(listed.instance()) && (follows || Listing.isPersistent(listed)))
                 .toList();
-        // After a failure, the next server gets all entries again. That is safe, because each is compared first.
+        // After a failure, the export restarts at the next server. That is safe, because it skips existing copies.
         return target.atAnyServer(0, server -> {
             ExportReport report = new ExportReport(console, json.isWanted());
             new SingleExport(target.openApiOf(server), dryRun).run(instances, follows, target::takes, report::add);

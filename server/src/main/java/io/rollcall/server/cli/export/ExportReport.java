@@ -10,7 +10,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Prints the result of a {@link SingleExport}: a line for each instance as it is done, and then the sums. */
+/** Prints the result of a {@link SingleExport}: a line for each instance as it is done, and then the totals. */
 final class ExportReport {
     private final Console console;
     private final boolean json;

@@ -28,7 +28,10 @@ final class GrpcCopyConnection implements CopyConnection {
 
     private static final Duration SETUP_POLL = Duration.ofMillis(50);
 
-    /** A deregistration needs an instance. Nacos ignores it, and removes the connection's whole batch. */
+    /**
+     * A placeholder for the instance that a deregistration must name. Nacos ignores its values, and removes the
+     * connection's whole batch.
+     */
     private static final NacosInstance ANY = new NacosInstance("0.0.0.0", 0, "", 1, true, true, true, Map.of());
 
     private final NacosTarget target;
@@ -45,7 +48,7 @@ final class GrpcCopyConnection implements CopyConnection {
         channel = target.channelTo(server);
     }
 
-    /** Returns the source of connections for {@link NacosCopies}. It returns a connection once Nacos has accepted it. */
+    /** Returns the connection factory for {@link NacosCopies}. The factory blocks until Nacos accepts a connection. */
     static IntFunction<CopyConnection> to(NacosTarget target, Console console) {
         Map<RegistryAddress, NacosToken> tokens = new HashMap<>();
         return attempt -> target.atAnyServer(attempt, server -> {
@@ -65,7 +68,9 @@ final class GrpcCopyConnection implements CopyConnection {
         }
     }
 
-    /** Nacos 2.1 does not acknowledge the set-up, so this method repeats a request that needs it. */
+    /**
+     * Repeats a health check until the server has processed the set-up request, which Nacos 2.1 does not acknowledge.
+     */
     private void awaitSetup() {
         long start = console.nanos().getAsLong();
         while (true) {
@@ -83,7 +88,10 @@ final class GrpcCopyConnection implements CopyConnection {
         }
     }
 
-    /** Without this query, a missing login would show only when the first service moves. */
+    /**
+     * Sends a test query if no credentials are set. Otherwise the need for a login would show only when the first
+     * service is exported.
+     */
     private void requireLoginIfNeeded() {
         if (server.credentials().isEmpty()) {
             var unused = list(new ServiceName("", "rollcall")).get();
@@ -111,7 +119,7 @@ final class GrpcCopyConnection implements CopyConnection {
         };
     }
 
-    /** Nacos does not delete a service while a connection has an empty batch in it. */
+    /** Removes this connection's empty batch, which would keep Nacos from deleting the service. */
     private void release(ServiceName service) {
         ask("InstanceRequest", json -> {
                     writeName(json, service);

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the wanted copies at Nacos across failed connections. For one thread.
+ * Keeps the wanted copies at Nacos across failed connections. Not thread-safe.
  *
  * <p>Nacos may still apply a request whose answer is missing, even after a later request. So a connection gets no more
  * requests after a failure. It stays open until the next connection has all copies, because Nacos may only be slow.
@@ -107,7 +107,7 @@ final class NacosCopies implements AutoCloseable {
         if (current != null && previous == null) {
             previous = current.connection();
         } else if (current != null) {
-            // The previous connection has more copies than one that was never filled.
+            // Keep the previous connection instead, because this one never registered all copies.
             current.connection().close();
         }
         current = null;

@@ -51,7 +51,10 @@ record NacosTarget(
                 new ServerReader.Source(server.typed(), server.credentials(), namespace, groups));
     }
 
-    /** Logs in at once, so that a wrong password fails an export that has nothing to copy. */
+    /**
+     * Returns an HTTP client that has already logged in, so that even an export without entries reports a wrong
+     * password.
+     */
     NacosOpenApi openApiOf(RegistryAddress server) {
         NacosHttp nacos = httpOf(server);
         nacos.renewToken();

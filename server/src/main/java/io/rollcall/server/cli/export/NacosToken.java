@@ -10,10 +10,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The token for one Nacos server. It outlasts a connection, because a restarted Nacos serves gRPC clients some seconds
- * before it accepts a login. For one thread.
+ * before it accepts a login. Not thread-safe.
  */
 final class NacosToken {
-    /** A missing right looks like an expired token, and each login costs Nacos a password hash. */
+    /**
+     * The minimum time between logins. Nacos answers a missing permission as it answers an expired token, so each
+     * refused request would otherwise cause a login, for which Nacos hashes the password.
+     */
     private static final Duration BETWEEN_LOGINS = Duration.ofSeconds(5);
 
     private final NacosHttp http;
@@ -48,7 +51,7 @@ final class NacosToken {
             } catch (ServerReader.RefusedException denied) {
                 failure = new FailedLoginException(denied);
             } catch (CommandFailedException | MalformedDocumentException failed) {
-                // The gRPC connection must stay, because a new one could not register the copies without a token.
+                // Report a refusal, so that the gRPC connection stays. Without a token, a new one would be useless.
                 failure = new FailedLoginException("needs a new login, which has failed: " + failed.getMessage());
             }
         }

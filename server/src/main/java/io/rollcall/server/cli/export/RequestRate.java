@@ -3,7 +3,9 @@ package io.rollcall.server.cli.export;
 import io.rollcall.server.cli.console.Console;
 import java.time.Duration;
 
-/** Limits the requests to Nacos. After a pause, the requests of a quarter of a second may go at once. For one thread. */
+/**
+ * Limits the rate of requests to Nacos. After a pause, it allows a burst of 250 ms worth of requests. Not thread-safe.
+ */
 final class RequestRate {
     private static final long BURST_NANOS = Duration.ofMillis(250).toNanos();
 

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /**
  * The copies of one service on one connection. Decides which batch to send next, and sends nothing itself.
  *
- * <p>Nacos refuses a whole batch if one copy is invalid, for example because of long metadata. That copy must not block the
- * others, so this class finds it by halving the new copies of each batch.
+ * <p>Nacos refuses a whole batch if one copy is invalid, for example because of long metadata. That copy must not block
+ * the others, so this class finds it by bisection: after each refusal, the next batch adds half as many new copies.
  */
 final class ServiceCopies {
     private static final int INVALID = 400;
@@ -23,7 +23,7 @@ final class ServiceCopies {
 
     private List<NacosInstance> wanted = List.of();
 
-    /** The wanted copies whose address has no instance of a Nacos client, as of the last comparison. */
+    /** The wanted copies, without those whose address a Nacos client had registered at the last comparison. */
     private List<NacosInstance> needed = List.of();
 
     private int replaced;
@@ -54,7 +54,8 @@ final class ServiceCopies {
     /**
      * Compares the wanted copies with the list of Nacos. Returns nothing if Nacos needs no change.
      *
-     * @param isPeriodic whether to repeat lost and invalid copies. Right after a batch, the list of Nacos is still the old one
+     * @param isPeriodic whether to send lost and invalid copies again. Only a periodic comparison can detect a loss,
+     *     because Nacos still returns its old list right after a batch
      */
     Optional<Batch> compare(List<NacosInstance> listed, boolean isPeriodic) {
         Map<String, List<NacosInstance>> byAddress =
@@ -98,7 +99,10 @@ final class ServiceCopies {
         return batch.copies.size() == registered.size() && batch.copies.stream().allMatch(this::isRegistered);
     }
 
-    /** A registered copy keeps its old metadata until Nacos accepts the new one, so that it stays listed. */
+    /**
+     * Builds a batch of the registered copies that are still needed, plus {@code added}. A changed copy that is not in
+     * {@code added} keeps the metadata that Nacos has accepted, so that it stays listed.
+     */
     private Batch batchWith(List<NacosInstance> added) {
         Set<NacosInstance> isAdded = Set.copyOf(added);
         List<NacosInstance> copies = new ArrayList<>();

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Copies persistent entries to Nacos once. In a dry run, it lists what an export of any kind would copy. */
+/** Copies persistent entries to Nacos once. A dry run only lists what would be copied, also for {@code --follow}. */
 record SingleExport(NacosOpenApi nacos, boolean isDryRun) {
     enum Result {
         COPIED("copied"),
@@ -96,19 +96,23 @@ record SingleExport(NacosOpenApi nacos, boolean isDryRun) {
                 .filter(other -> other.port() == copy.port() && other.ip().equals(copy.ip()))
                 .toList();
         if (there.isEmpty() && !copy.ephemeral()) {
-            // The list lacks disabled instances, and a persistent copy would overwrite one.
+            // The list omits disabled instances. Look them up, because a persistent copy would overwrite one.
             there = nacos.findAtAddress(service, copy);
         }
         if (there.stream().anyMatch(other -> Export.isReplacedBy(copy, other))) {
             return Result.REGISTERED_AT_NACOS;
         }
-        // Nacos checks the health of persistent instances itself.
+        // Ignore health in the comparison, because Nacos checks the health of persistent instances itself.
         return there.stream().map(NacosInstance::unhealthy).anyMatch(copy.unhealthy()::equals)
                 ? Result.UP_TO_DATE
                 : Result.WOULD_COPY;
     }
 
-    /** After {@code --follow}, an empty service stays ephemeral until Nacos deletes it, which takes up to two minutes. */
+    /**
+     * Registers a copy. If Nacos refuses it and the service is empty, this method deletes the service and retries. A
+     * service that {@code --follow} has left empty stays ephemeral for up to two minutes, and refuses persistent
+     * instances.
+     */
     private void register(ServiceName service, NacosInstance copy) {
         try {
             nacos.register(service, copy);

@@ -15,7 +15,9 @@ final class StatusPrinter {
     private static final Duration LONGEST_GAP = Duration.ofMinutes(1);
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
-    /** A missing right is a problem of each service, so only this many new problems are printed at once. */
+    /**
+     * Limits the new problems that one update prints, because a missing permission causes a problem for each service.
+     */
     private static final int MAX_PROBLEMS = 10;
 
     private final Console console;

@@ -19,7 +19,9 @@ import java.util.TreeMap;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the nodes once a second which held instances Nacos clients see as unhealthy. Never waits. For one thread. */
+/**
+ * Asks the nodes once a second which held instances Nacos clients see as unhealthy. It never blocks. Not thread-safe.
+ */
 final class UnhealthyPoll {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final int MAX_ANSWER_BYTES = 16 << 20;
@@ -63,7 +65,7 @@ final class UnhealthyPoll {
         return unhealthy;
     }
 
-    /** Why each node has failed since the last answer of any node. */
+    /** Returns the last error of each node that has failed since the last successful poll. */
     List<String> failures() {
         return List.copyOf(failures.values());
     }

@@ -27,9 +27,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Watches a namespace of Rollcall, and computes the copies that Nacos should have. For one thread. */
+/** Watches a namespace of Rollcall, and computes the copies that Nacos should have. Not thread-safe. */
 final class WantedCopies implements AutoCloseable {
-    /** How long the copies stay if Rollcall has lost its list. Its clients register again in this time. */
+    /** How long the copies stay after Rollcall has lost its list, so that its clients have time to register again. */
     static final Duration RETENTION = Duration.ofSeconds(90);
 
     private final Console console;
@@ -53,7 +53,8 @@ final class WantedCopies implements AutoCloseable {
         this.isSelected = isSelected;
         poll = new UnhealthyPoll(nodes, console);
         poll.latest();
-        // The client's distrust would count borrowed instances too, and would delay the cancels of a large deployment.
+        // Turn off the client's guard against a sudden loss of instances. The guard would count borrowed instances too,
+        // and would delay the cancels of a large deployment.
         ClientSettings settings =
                 nodes.clientSettings().everyStatus().distrust(Duration.ZERO).build();
         environment = nodes.clientEnvironment(settings);
@@ -72,7 +73,9 @@ final class WantedCopies implements AutoCloseable {
         unhealthy = poll.latest();
     }
 
-    /** Reads on the client's thread, so that the count belongs to the directory. */
+    /**
+     * Reads the directory and the count of full lists on the client's thread, so that both are from the same moment.
+     */
     private Reading read() {
         Supplier<Reading> reading = () -> new Reading(
                 client.directory(),
@@ -120,7 +123,10 @@ final class WantedCopies implements AutoCloseable {
         return !changes.isEmpty();
     }
 
-    /** Returns one copy for each address. As in a node's lists, the first id wins, unless its instance is held. */
+    /**
+     * Returns one copy for each address. As in a node's lists, an instance that is not held is preferred, and then the
+     * smallest id.
+     */
     Map<ServiceName, List<NacosInstance>> byService() {
         Map<ServiceName, Map<String, Export>> services = new HashMap<>();
         BinaryOperator<Export> preferred = BinaryOperator.minBy(Comparator.comparing(this::isHeld)

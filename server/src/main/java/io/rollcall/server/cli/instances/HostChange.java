@@ -15,7 +15,10 @@ import java.util.function.UnaryOperator;
 
 /** Runs the drain or the undrain of a host: the preview, the confirmation, the action and its report. */
 record HostChange(HostClient client, NodeOptions at, JsonOption json, Console console, boolean isDryRun) {
-    /** The exit code that keeps a script from stopping a host whose other instances still get calls. */
+    /**
+     * The exit code if some instances of the host still need the change. It keeps a script from stopping a host that
+     * still gets calls.
+     */
     static final int OTHERS_REMAIN = 3;
 
     private static final String DRAIN = "drain";

@@ -42,7 +42,7 @@ abstract class InstanceOrHostCommand extends NodeCommand {
     @Option(names = "--dry-run", description = "With --host: shows the changes, and makes none.")
     private boolean isDryRun;
 
-    /** Sets the exit codes in the help text. An annotation cannot override those of the mixin. */
+    /** Sets the exit codes in the help text. An annotation cannot override the exit codes that the mixin declares. */
     @Spec
     void describeExitCodes(CommandSpec spec) {
         spec.usageMessage()

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The server on loopback to which the provider sends the browser back. Any web page can send requests to it, so only a
- * request with the right {@code state} ends the wait.
+ * A loopback HTTP server that receives the OpenID provider's redirect of the browser. Any web page can send requests to
+ * it, so only a request with the right {@code state} ends the wait.
  */
 final class RedirectListener implements AutoCloseable {
     private static final int LONGEST_CAUSE = 300;
@@ -62,7 +62,7 @@ final class RedirectListener implements AutoCloseable {
         try {
             reply(exchange, 200, "You can close this tab. The terminal shows the result of rollcall login.");
         } finally {
-            // Hand over the answer after replying, because the command closes this server as soon as it has it.
+            // Reply first, because the command closes this server as soon as it gets the answer.
             answers.offer(answer);
         }
     }

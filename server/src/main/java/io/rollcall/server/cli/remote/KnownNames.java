@@ -53,7 +53,7 @@ public record KnownNames(NodeClient node) {
                         + OtherPlaces.arguments(wanted, found.get(0)));
     }
 
-    /** Same as {@link #whereElse} for the node's history, which also knows applications without instances. */
+    /** Like {@link #whereElse}, but searches the node's history, which also has applications without instances. */
     public Optional<String> whereRemembered(String app) {
         StoredName wanted = StoredName.of(node.namespace(), app);
         List<StoredName> found;

@@ -16,10 +16,10 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * How a command reaches nodes that ask who calls, and whose certificates Java does not know.
+ * The connection settings of a command: trusted certificates, login, namespace and time-outs.
  *
  * @param credentials gives the header {@code Authorization}
- * @param areCredentialsTyped whether the option names the credentials, and not the environment variable
+ * @param areCredentialsTyped whether the credentials come from the command line, and not from an environment variable
  */
 public record NodeAccess(
         Optional<TrustedFile> trusted,

@@ -103,7 +103,7 @@ public record RegistryAddress(URI typed, Optional<Supplier<String>> login) {
         return typed.resolve(typed.getRawPath().replaceFirst("/(eureka/v2|eureka|v2)/$", "/"));
     }
 
-    /** Returns {@code name:password}, and nothing for a token. Never print it. */
+    /** Returns {@code name:password}; empty unless the login is a password. Never print the result. */
     public Optional<String> credentials() {
         return authorization()
                 .filter(header -> header.startsWith("Basic "))

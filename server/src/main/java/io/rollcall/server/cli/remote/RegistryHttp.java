@@ -150,7 +150,7 @@ public final class RegistryHttp {
         }
     }
 
-    /** Sends the requests of a reader or writer of a Nacos server. */
+    /** Returns the HTTP transport for requests to a Nacos server. */
     public ServerReader.Http toNacos(RegistryAddress address) {
         return request -> {
             Future<WholeAnswer> exchange = start(request, MAX_NACOS_BYTES);
@@ -212,7 +212,7 @@ public final class RegistryHttp {
         if (address.credentials().isPresent()) {
             return "does not accept this name and password" + status;
         }
-        // Only the node knows what is wrong with a token or certificate.
+        // Quote the node's explanation, because only the node knows what is wrong with a token or certificate.
         String cause = answer.detail().map(said -> ". It says: " + said).orElse("");
         return address.login().isPresent()
                 ? "does not accept this token" + status + cause

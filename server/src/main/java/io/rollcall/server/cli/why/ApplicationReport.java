@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param scope the command-line option that selects the namespace, for use in suggested commands
  * @param nodes at least one
- * @param others what further nodes remember
- * @param failures why others could not be asked
+ * @param others the histories from further nodes
+ * @param failures a line for each request that has failed
  */
 record ApplicationReport(
         String app,

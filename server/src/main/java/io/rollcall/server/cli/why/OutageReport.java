@@ -34,7 +34,7 @@ record OutageReport(
      * Builds the report from the node that knows of the most losses, because a restarted node remembers none.
      *
      * @param answered the clients of {@code nodes}, by name
-     * @param failures gets a line if the callers are missing
+     * @param failures the list to which this method adds a line if the request for the callers fails
      */
     static OutageReport ask(String app, List<Findings> nodes, Map<String, NodeClient> answered, List<String> failures) {
         Findings best = Collections.max(

@@ -30,7 +30,7 @@ final class ListedHosts {
     private final RegistryReader reader;
     private final List<Namespace> only;
 
-    /** Only the keys of these indexes matter. A look-up reads the host names from the matching instances. */
+    /** The values in these indexes are unused. A look-up reads the host names from the matching instances. */
     private final DerivedCache<Namespace, NameIndex<Boolean>> indexes;
 
     /** @param only the namespaces that DNS shows; empty for all */

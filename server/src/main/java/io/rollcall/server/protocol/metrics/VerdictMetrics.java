@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * The verdicts of the applications. Prometheus sets the label {@code namespace} itself in Kubernetes, so ours has
- * another name.
+ * Exports the verdicts of the applications. The label for the namespace is {@code registry_namespace}, because
+ * Prometheus sets the label {@code namespace} itself in Kubernetes.
  */
 record VerdictMetrics(Verdicts verdicts, RegistryReader reader) implements MetricGroup {
     static final int MOST_APPLICATIONS = 1_000;

@@ -29,10 +29,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.glassfish.grizzly.http.server.Request;
 
-/** Says how the applications are doing. */
+/** Serves the verdicts of applications. */
 @Path(NativeApiFeature.BASE + "/verdicts")
 public record VerdictsResource(Verdicts verdicts, RegistryReader reader) {
-    /** The heap of a verdict and its document. */
+    /** The estimated heap size of one verdict with its document. */
     private static final int VERDICT_BYTES = 400;
 
     @GET

@@ -19,7 +19,7 @@ final class MemoryNacos {
 
     final List<Connection> connections = new ArrayList<>();
 
-    /** The service of each batch so far, accepted or not. */
+    /** The service name of each batch request received so far, including refused ones. */
     final List<String> writes = new ArrayList<>();
 
     final Set<String> forbidden = new HashSet<>();

@@ -35,7 +35,7 @@ final class RecordedNacos implements AutoCloseable {
     private final int port = Ports.freePair(1_000);
     final WireMockServer http = new WireMockServer(TlsMock.options().port(port));
 
-    /** The name of the answer to each type of gRPC request. */
+    /** Maps each type of gRPC request to the name of its recorded answer. */
     final Map<String, String> answers = new ConcurrentHashMap<>(Map.of(
             "HealthCheckRequest", "healthy",
             "ServiceQueryRequest", "empty-service",
@@ -95,7 +95,9 @@ final class RecordedNacos implements AutoCloseable {
         return new Payload(answer.typeOrStatus, "", answer.body.getBytes(StandardCharsets.UTF_8)).encode();
     }
 
-    /** The first request always overtakes the set-up, as it can at a real server. */
+    /**
+     * Answers a request. The first health check gets the error for an unfinished set-up, as it can at a real server.
+     */
     private void answer(byte[] message, StreamObserver<byte[]> client) {
         Payload request = Payload.decode(message);
         String name = answers.getOrDefault(request.type(), "unknown-request");

@@ -16,9 +16,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 
-/** Runs {@code export --follow} on a thread. Its clock is virtual, and an idle export waits until the test polls. */
+/**
+ * Runs {@code export --follow} on a thread. Its clock is virtual, and an idle export sleeps until the test wakes it.
+ */
 final class RunningExport implements AutoCloseable {
-    /** The rate limit causes shorter pauses, which only advance the clock. */
+    /**
+     * A sleep of at least this length means that the export is idle. Shorter sleeps come from the rate limit, and only
+     * advance the clock.
+     */
     private static final Duration IDLE = Duration.ofMillis(50);
 
     final StringWriter out = new StringWriter();
@@ -60,7 +65,7 @@ final class RunningExport implements AutoCloseable {
         return Duration.ofNanos(nanos.get());
     }
 
-    /** Waits for a result that needs no timer of the export. */
+    /** Waits until an assertion holds. It wakes the export, but does not advance the clock. */
     void await(ThrowingRunnable assertion) {
         Eventually.asserted(() -> {
             if (!thread.isAlive()) {

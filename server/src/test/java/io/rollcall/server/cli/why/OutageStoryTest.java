@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Plays outages, and reads {@code why APP} and the outage route. */
+/** Causes outages, and checks the output of {@code why APP} and of the outage route. */
 class OutageStoryTest {
     private static final Duration LEASE_END = Duration.ofSeconds(92);
     private static final String OUTAGE = "/api/v1/applications/pay/outage";

@@ -80,7 +80,7 @@ class HangUpTest {
             }
             resource.hasClientLeft = true;
 
-            // The only worker takes this request after the first one has ended.
+            // The pool has one worker, so this answer proves that the first request has ended.
             node.send("POST", "/endless/next", new byte[0]).expect(204);
 
             assertThat(lines).isEmpty();

@@ -94,7 +94,7 @@ public final class TestIssuer implements AutoCloseable {
         return requests.stream().filter(request -> request.path().equals(path)).toList();
     }
 
-    /** Replaces the keys. The first one signs. */
+    /** Replaces the published keys. The first key signs new tokens. */
     public void publish(JWK... next) {
         keys = List.of(next);
     }

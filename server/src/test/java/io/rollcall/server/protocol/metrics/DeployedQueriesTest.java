@@ -105,7 +105,7 @@ class DeployedQueriesTest {
             cluster.node("a").getJson("/api/v1/watch?since=" + since).expect(200);
             cluster.time.passUntilAsserted(() -> {
                 Map<String, Set<String>> scraped = ScrapedCluster.labels(cluster);
-                // These metrics have samples only beside a Eureka server, with issuers, or in an outage.
+                // Add the metrics that have samples only with a Eureka peer, with issuers, or during an outage.
                 var node = cluster.node("a").node;
                 MetricPage.of(List.of(
                                 new EurekaMetrics(EurekaReport.NONE),

@@ -123,7 +123,7 @@ class ClusterRestartTest {
         assertThat(a.replica.lastList().rememberedCount()).isZero();
     }
 
-    /** Starts b, whose calls time out from the moment that it has copied the registry of a. */
+    /** Starts node b. As soon as b has copied the registry of node a, its calls to a time out. */
     private LocalNode beginAndLoseTheSource() {
         cluster.observeRequests((kind, request) -> {
             if (new String(request, StandardCharsets.ISO_8859_1).contains("knows-registry")) {

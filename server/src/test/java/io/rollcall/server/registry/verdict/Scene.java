@@ -13,7 +13,7 @@ import io.rollcall.testkit.Instances;
 import java.time.Duration;
 import java.util.List;
 
-/** What the tests of verdicts do to a node, mostly with the application ORDERS. */
+/** Actions and queries on a node for the tests of verdicts. Most of them use the application ORDERS. */
 record Scene(LocalNode node) {
     static final String NONE = "no verdict";
 
@@ -42,7 +42,7 @@ record Scene(LocalNode node) {
                 new Change.Disconnect(key, node.stored(key).encoded().lastDirtyTimestamp()), Caller.NODE);
     }
 
-    /** Reads a path, and waits until all nodes have noticed it. */
+    /** Sends a look-up as a caller, and lets enough time pass for all nodes to learn of that caller. */
     void ask(String path, String... headers) {
         node.get(path, headers);
         pass(13);

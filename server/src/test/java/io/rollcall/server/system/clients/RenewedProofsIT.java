@@ -36,7 +36,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Real clients whose tokens and certificates end and are renewed. They run together, so that the test waits only once.
+ * Tests real clients whose tokens and certificates expire and are renewed. All clients run at once, so that the test
+ * waits for the expiry only once.
  */
 @Tag("system")
 class RenewedProofsIT {
@@ -237,7 +238,7 @@ class RenewedProofsIT {
                 url, app, transport, Stream.concat(trust, properties.stream()).toArray(String[]::new)));
     }
 
-    /** Returns the manual's example with this beginning, adapted to the files and the issuer of this test. */
+    /** Returns the manual's code block that starts with this text, adapted to the files and the issuer of this test. */
     private List<String> example(String page, String beginning) throws IOException {
         String text = Files.readString(DOCS.resolve(page));
         int start = text.indexOf("\n" + beginning) + 1;

@@ -16,14 +16,15 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An issuer and a CA whose tokens and certificates for {@code shop} end soon. It renews their files until it is closed.
+ * An issuer and a CA that give {@code shop} short-lived tokens and certificates. This class renews their files until it
+ * is closed.
  */
 final class ShortProofs implements AutoCloseable {
     static final Duration LIFE = Duration.ofSeconds(25);
 
     private static final long RENEWAL_SECONDS = 4;
 
-    /** How long a node accepts a token after its end. */
+    /** How long a node accepts a token after its expiry. */
     private static final Duration LEEWAY = Duration.ofSeconds(60);
 
     final TestIssuer issuer = new TestIssuer(InstantSource.system());

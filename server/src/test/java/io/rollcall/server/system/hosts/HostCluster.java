@@ -22,7 +22,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Three secured nodes as {@code rollcall init} sets them up with DNS names. Each runs on the host of its name. */
+/**
+ * Three secured nodes with DNS names, as {@code rollcall init} sets them up. Each node runs on a host with the same
+ * name.
+ */
 final class HostCluster implements AutoCloseable {
     static final int NACOS_PORT = 8_848;
 
@@ -100,7 +103,7 @@ final class HostCluster implements AutoCloseable {
         Eventually.until(node + " leads", () -> node.status("POST", "/api/v1/raft/leader?name=" + node, "") == 200);
     }
 
-    /** Waits until exactly one node has a gauge above 0. */
+    /** Waits until this gauge is above 0 at exactly one node, and returns that node. */
     RollcallProcess awaitNodeWith(String gauge) {
         Pattern positive = Pattern.compile("(?m)^" + gauge + "(\\{.*})? [1-9]");
         return awaitOnly("one node with " + gauge, node -> positive.matcher(
@@ -136,12 +139,12 @@ final class HostCluster implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
-    /** Repeats {@code rollcall doctor --at} until its output has a match. */
+    /** Repeats {@code rollcall doctor --at} until its output matches the pattern. */
     void awaitDoctorSays(String regex) {
         awaitDoctor((status, output) -> assertThat(output).containsPattern(regex));
     }
 
-    /** Like {@link #awaitDoctorSays}, but the output must not deny that the other nodes accept persistent writes. */
+    /** Like {@link #awaitDoctorSays}, but the output must not claim that the other nodes refuse persistent writes. */
     void awaitDoctorBlamesOnly(RollcallProcess faulty, String regex) {
         awaitDoctor((status, output) -> assertThat(output)
                 .containsPattern(regex)

@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Hosts on one bridge, with a DNS server and faults. The bridge and a {@link Gateway} are on the host {@link #DESK},
- * which no fault affects. No interface leads to the machine's own network, so several tests can run at once.
+ * A network of hosts on one bridge, with a DNS server and injectable faults. The bridge and a {@link Gateway} are on
+ * the test's control host, {@link #DESK}, which no fault affects. No interface leads to the machine's own network, so
+ * several tests can run at once.
  */
 final class HostNetwork implements AutoCloseable {
     static final String DESK = "desk";
@@ -139,7 +140,10 @@ final class HostNetwork implements AutoCloseable {
         gateway.awaitLine(Pattern.compile("^done " + commands + "$"), Eventually.PATIENCE);
     }
 
-    /** Drops the packets from one host to another that match an expression of nftables. An empty one matches all. */
+    /**
+     * Drops the packets from one host to another that match an nftables expression. An empty expression matches all
+     * packets.
+     */
     void drop(String from, String to, String match) {
         host(to).run("nft \"$1\"", "add rule ip faults input ip saddr " + address(from) + " " + match + " drop");
     }
@@ -155,7 +159,7 @@ final class HostNetwork implements AutoCloseable {
                 .run("nft \"$1\"", "add rule ip faults input iif eth0 ip saddr > " + SUBNET + lastAddress + " reject");
     }
 
-    /** Resets the connections to the HTTP and Raft ports of all hosts, except for those from the desk. */
+    /** Resets all connections to HTTP and Raft ports, except those that the control host {@link #DESK} has opened. */
     void resetConnections() {
         String ended = addresses.keySet().stream()
                 .map(name -> host(name).run("ss --kill -Htn \"( dport = :$1 or dport = :$2 )\"", HTTP_PORT, RAFT_PORT))

@@ -36,11 +36,11 @@ public final class JavaShopClient implements ShopClient {
     }
 
     /**
-     * Runs the client. The arguments are the URLs, the trusted file and its own address. It prints each list, and exits
-     * when its input closes.
+     * Runs the client. The arguments are the nodes' URLs, the file of trusted certificates and the client's address. It
+     * prints each list, and exits when its input closes.
      */
     public static void main(String[] arguments) throws IOException {
-        // The JVM's default of 30 s would hide a short outage of DNS.
+        // The JVM's default DNS cache time of 30 s would hide a short outage of DNS.
         Security.setProperty("networkaddress.cache.ttl", "1");
         ClientSettings settings = ClientSettings.builder()
                 .server(arguments[0])

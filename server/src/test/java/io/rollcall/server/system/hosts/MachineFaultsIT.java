@@ -47,7 +47,7 @@ class MachineFaultsIT {
         }
     }
 
-    /** Sends requests until their lines have filled the pipe and the node's queue. */
+    /** Sends requests until their log lines have filled the output pipe and the node's log queue. */
     private static void overflowLog(RollcallProcess node) {
         Pattern dropped = Pattern.compile("(?m)^registry_log_dropped_lines_total [1-9]");
         Eventually.until("dropped log lines", () -> {
@@ -80,7 +80,8 @@ class MachineFaultsIT {
     }
 
     /**
-     * Starts a shop whose two clients connect to the given node. The other nodes refuse them until they have done so.
+     * Starts a shop whose two clients connect to the given node. Until both are connected, the other nodes refuse their
+     * connections.
      */
     private static Shop shopWithClientsAt(RollcallProcess node, HostCluster cluster) throws IOException {
         cluster.without(node).forEach(other -> cluster.network.refuseLaterHosts(other.name()));

@@ -33,7 +33,7 @@ final class NacosShopClient implements ShopClient {
                 "-Dnacos.remote.client.rpc.tls.trustCollectionChainPath=file:" + trusted,
                 "-Dnacos.remote.client.grpc.server.check.timeout=10000",
                 "-Dsun.net.inetaddr.ttl=1",
-                // After a stall of the machine, the client would drop its connection, and need DNS for a new one.
+                // With a short time-out, a stall of the machine would force a new connection, which needs DNS.
                 "-Dnacos.remote.client.grpc.health.timeout=10000"));
         String[] login = cluster.setup.clients().split(":", 2);
         client = new RealNacosClient(

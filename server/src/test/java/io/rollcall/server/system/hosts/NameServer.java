@@ -18,7 +18,10 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** A DNS server that can fail. It always answers its own host, so that commands there still find the nodes. */
+/**
+ * A DNS server that can simulate an outage. Queries from its own host always succeed, so that commands on that host
+ * still find the nodes.
+ */
 final class NameServer {
     enum State {
         ANSWERS,

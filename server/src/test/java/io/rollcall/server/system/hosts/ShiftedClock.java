@@ -17,7 +17,7 @@ final class ShiftedClock {
         setAhead(ahead);
     }
 
-    /** Takes effect within a second. */
+    /** Sets the clock's offset. The process sees the change within a second. */
     void setAhead(Duration ahead) throws IOException {
         Path next = Files.writeString(Path.of(file + ".new"), "+" + ahead.toSeconds() + "\n");
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);

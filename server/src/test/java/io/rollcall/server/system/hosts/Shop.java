@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 
 /**
  * An application in a {@link HostCluster}. It has five living instances: one of each real client, and one that renews
- * at each node. Ids have the form {@code ip:port}, because Nacos clients know no others.
+ * at each node. Ids have the form {@code ip:port}, because Nacos clients identify an instance only by its address.
  */
 final class Shop implements AutoCloseable {
     static final String APP = "SHOP";

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A real client on its own host that knows all nodes. It registers one instance of the {@link Shop}, and watches all.
+ * A real client that runs on its own host, and knows all nodes. It registers one instance of the {@link Shop}, and
+ * watches all its instances.
  */
 interface ShopClient extends AutoCloseable {
     /** Returns the id of its own instance. */

@@ -23,7 +23,7 @@ final class SocketRelay implements AutoCloseable {
         this.listener = listener;
     }
 
-    /** Listens at an address, and asks for the target at each connection. */
+    /** Listens at an address. For each accepted connection, it calls {@code target} to get the destination. */
     static SocketRelay start(SocketAddress address, Supplier<SocketAddress> target) throws IOException {
         ServerSocketChannel listener = ServerSocketChannel.open(
                         address instanceof InetSocketAddress

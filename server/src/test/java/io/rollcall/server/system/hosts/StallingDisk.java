@@ -6,7 +6,7 @@ import io.rollcall.testkit.TestProcess;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** A file system of one host, whose writes the test can stall. It ends with the host. */
+/** A file system of one host, whose writes the test can stall. It is unmounted when the host is closed. */
 final class StallingDisk {
     /**
      * A process that waits for a frozen disk cannot be killed. So a subshell thaws the disk when its input closes,

@@ -19,7 +19,7 @@ public final class NacosPrograms {
     /** The version that Spring Cloud Alibaba brings. */
     public static final String NEWEST = "3.0.3";
 
-    /** A version that gets tokens from an OpenID provider. */
+    /** A version of nacos-client that can get tokens from an OpenID provider. */
     public static final String WITH_OIDC = "3.2.1";
 
     private static final Path BUILT = Path.of("reference", "nacos", "target");

@@ -37,7 +37,7 @@ public final class RealNacosClient implements AutoCloseable {
         this(TestProcess.JAVA, version, group, home, settings);
     }
 
-    /** Starts a client with another command for {@code java}, which may have a launcher and options. */
+    /** Starts a client with a custom {@code java} command, which may include a launcher and JVM options. */
     public RealNacosClient(List<String> java, String version, String group, Path home, List<String> settings)
             throws IOException {
         this.group = group;

@@ -66,13 +66,13 @@ final class GrpcSession implements PushChannel {
 
     final AtomicBoolean hasStream = new AtomicBoolean();
 
-    /** The bytes that this connection's certificates and proofs have taken from the heap budget. */
+    /** The bytes that this connection's certificates and logins have taken from the heap budget. */
     final AtomicInteger proofBytes = new AtomicInteger();
 
     /** Null if the client sent no certificate. */
     volatile ClientCertificates.@Nullable Shown certificate;
 
-    /** Whether a call had the header of a proxy. */
+    /** Whether any call had a proxy's header. The certificate then belongs to the proxy, and is ignored. */
     volatile boolean isFromProxy;
 
     /** Whether the last request relied on a missing or invalid certificate. */

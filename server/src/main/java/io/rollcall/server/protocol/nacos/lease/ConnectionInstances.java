@@ -230,8 +230,8 @@ public final class ConnectionInstances {
     }
 
     /**
-     * Records that the client has left at this node's request. During a partition, this node may not see it register at
-     * another node.
+     * Records that the client has left at this node's request. During a partition, this node may not see the client
+     * register at another node.
      */
     public synchronized void moved() {
         forEach(owned -> leases.naming.registry().clientMoved(owned.versioned().key()));

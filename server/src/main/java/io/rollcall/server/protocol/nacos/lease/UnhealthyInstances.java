@@ -32,7 +32,7 @@ public final class UnhealthyInstances {
     private final Registry registry;
     private final RegistryReader reader;
 
-    /** The ids, by application. */
+    /** The ids of the unhealthy instances, by application. */
     private final Map<StoredName, Set<String>> unhealthy = new ConcurrentHashMap<>();
 
     /** The other nodes that must keep confirming their instances for the results to stay valid. */
@@ -50,7 +50,7 @@ public final class UnhealthyInstances {
         return unhealthy.getOrDefault(application, Set.of());
     }
 
-    /** The ids in a namespace, by the name of their application. */
+    /** Returns the ids of the unhealthy instances in a namespace, by application name. */
     public Map<String, Set<String>> in(Namespace namespace) {
         return unhealthy.entrySet().stream()
                 .filter(each -> each.getKey().namespace().equals(namespace))

@@ -62,7 +62,10 @@ public final class NacosJson {
         writeMetadata(json, instance);
     }
 
-    /** Like {@link #write}, for a request to a Nacos server. Nacos refuses a {@code serviceName} with a group there. */
+    /**
+     * Like {@link #write}, but omits {@code serviceName}, because a Nacos server refuses a name with a group in that
+     * field.
+     */
     public static void writeForServer(JsonGenerator json, ServiceName service, NacosInstance instance)
             throws IOException {
         writeValues(json, service.grouped(), instance);

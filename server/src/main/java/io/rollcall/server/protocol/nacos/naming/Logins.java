@@ -75,7 +75,10 @@ public final class Logins {
                         : access.credentials().loginToken(LoginTokens.Use.NACOS, line));
     }
 
-    /** Checks a token, or the certificate if the token is empty. Completes at once, unless a JWT is new. */
+    /**
+     * Checks a token, or the certificate if the token is empty. Completes at once, unless a JWT is checked for the
+     * first time.
+     */
     public CompletableFuture<Admitted> byToken(Origin origin, String token) {
         if (access == null || (requiresTls && !origin.isTls())) {
             return completedFuture(decide(origin, "", Verdict.Refused.NOTHING_SENT));

@@ -15,7 +15,7 @@ public final class UsedLogins {
     /** Limits the identities of one client. A normal client needs one, and a second after its rights have changed. */
     private static final int MAX_PROOFS = 4;
 
-    /** From best to worst. */
+    /** Whether a login is still valid. The constants are ordered from best to worst. */
     public enum State {
         CURRENT,
         /**

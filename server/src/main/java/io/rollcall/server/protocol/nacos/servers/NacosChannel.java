@@ -32,9 +32,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 
-/** One gRPC connection to a Nacos server. The server removes the instances of a connection when it ends. For one thread. */
+/**
+ * One gRPC connection to a Nacos server. When the connection ends, the server removes its instances. Not thread-safe.
+ */
 public final class NacosChannel implements AutoCloseable {
-    /** Nacos shows this name among its clients. */
+    /** The application name that Nacos shows in its list of clients. */
     private static final String APP = "rollcall-export";
 
     /** Nacos 2 keeps instances only for connections with these labels. */
@@ -148,7 +150,8 @@ public final class NacosChannel implements AutoCloseable {
     }
 
     /**
-     * Answers the server's requests. No network thread does that, so that the server drops a client whose own thread hangs.
+     * Answers the server's queued requests on the calling thread. If that thread hangs, the server gets no answers and
+     * drops the connection, as intended.
      *
      * @return false if the connection has ended, or the server has asked this client to connect again
      */

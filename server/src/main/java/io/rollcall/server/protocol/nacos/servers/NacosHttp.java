@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests to a Nacos server, with the token of a login if the source has credentials. For one thread. */
+/** Sends requests to a Nacos server, with the token of a login if the source has credentials. Not thread-safe. */
 public final class NacosHttp {
     /** Nacos 3 answers an unknown user with 500 at the second route, and earlier releases lack the first. */
     private static final List<String> LOGINS = List.of("v3/auth/user/login", "v1/auth/users/login");
@@ -97,7 +97,7 @@ public final class NacosHttp {
         return http.start(hasBody ? withForm(request, parameters) : request);
     }
 
-    /** Logs in at the first call. Empty if the server needs no token. */
+    /** Returns the token, or an empty string if the server needs none. The first call logs in. */
     public String token() {
         return token == null ? renewToken() : token;
     }

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * Reads and writes single instances in one namespace of a Nacos server, by HTTP. A refusal is a {@link
- * ServerReader.RefusedException}. For one thread.
+ * Reads and writes single instances in one namespace of a Nacos server, by HTTP. A refusal is a
+ * {@link ServerReader.RefusedException}. Not thread-safe.
  */
 public record NacosOpenApi(NacosHttp http, String namespace) {
     /** Nacos 3 answers with this status at the routes of version 1 that it has moved to its administrators' API. */
@@ -35,8 +35,8 @@ public record NacosOpenApi(NacosHttp http, String namespace) {
     }
 
     /**
-     * Returns the instances at the address of this one, in all clusters, even disabled ones. Nacos 2 omits their fields
-     * "enabled" and "ephemeral".
+     * Returns all instances with the given instance's address, in any cluster, including disabled ones. Nacos 2 omits
+     * their fields "enabled" and "ephemeral".
      */
     public List<NacosInstance> findAtAddress(ServiceName service, NacosInstance instance) {
         return http.withValidToken(() -> Stream.concat(Stream.of(instance.cluster()), clusters(service).stream())
@@ -84,7 +84,7 @@ public record NacosOpenApi(NacosHttp http, String namespace) {
                 () -> requireSuccess(http.send("POST", "v1/ns/instance", form).get()));
     }
 
-    /** Deletes a service, and returns true. Nacos refuses that while the service has an instance. */
+    /** Tries to delete a service, and returns whether Nacos did so. Nacos refuses while the service has an instance. */
     public boolean deleteIfEmpty(ServiceName service) {
         return http.withValidToken(() -> administer("DELETE", "service", naming(service)))
                         .status()

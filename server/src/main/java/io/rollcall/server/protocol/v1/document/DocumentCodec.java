@@ -7,7 +7,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Converts a record to the JSON of a question between peers, and back. Its first use loads the mapper. */
+/**
+ * Encodes a record as JSON for questions and answers between peers, and decodes it. The JSON mapper is loaded at the
+ * first use.
+ */
 public record DocumentCodec<T extends Record>(Class<T> type) implements TextCodec<T> {
     private static final Logger log = LoggerFactory.getLogger(DocumentCodec.class);
 

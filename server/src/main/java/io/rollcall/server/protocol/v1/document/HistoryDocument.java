@@ -23,12 +23,13 @@ public record HistoryDocument(
     /**
      * One event.
      *
-     * @param id of the instance; null at nodes of earlier releases
+     * @param id the id of the instance; null in the answers of earlier releases
      * @param says what happened, as the end of a sentence about the instance
      * @param by who caused it; null if the registry did, or if the client may not see it
-     * @param write the same at all nodes that learned of this write
+     * @param write identifies the write that caused the event; all nodes report the same value
      * @param limit the cause of the event {@code REFUSED}
-     * @param address the IP address and port, if the instance went or changed its status; {@code host} comes with it
+     * @param address the IP address and port, if the instance left or changed its status; {@code host} is set in the
+     *     same cases
      */
     public record Event(
             @Nullable String id,

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param plan identifies the changes of a preview, so that the action can require the same ones
  * @param lastOf the applications that lose their last living instance, for display
- * @param steps the number of instances by {@link Step}, also of those beyond the limit of {@code instances}
+ * @param steps the number of instances by {@link Step}, including those that do not fit into {@code instances}
  * @param remaining the number of instances that need the change, and do not get it
  * @param seesAllNamespaces if false, the host may have instances that the caller may not read
  * @param deliveries which watchers know of a drain, by namespace; empty in a preview and after an undrain
@@ -25,7 +25,7 @@ public record HostChangeDocument(
         List<Row> instances,
         Map<String, DrainDocument> deliveries) {
 
-    /** What the request does with an instance. Programs read the names. */
+    /** What the request does with an instance. The names of the constants are part of the HTTP API. */
     public enum Step {
         CHANGE,
         /** The instance already has the wanted state at this node. */

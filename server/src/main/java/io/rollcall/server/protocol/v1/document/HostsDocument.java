@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The hosts of a namespace. Those with the most instances that are not living come first.
  *
- * @param total also counts the hosts beyond the limit of the list
+ * @param total the number of hosts, including those that do not fit into the list
  */
 public record HostsDocument(int total, List<Host> hosts) {
 

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  *     same applies to {@code sharedZone}
  * @param alsoOnHost other applications of the namespace that have lost instances on {@code sharedHost}
  * @param story the summary in sentences, without single instances; empty if nothing is lost
- * @param rememberedIn other namespaces and Nacos groups with events under this name; empty while it has instances here
+ * @param rememberedIn other namespaces and Nacos groups with events under this name; empty while the application has
+ *     instances in this namespace
  */
 public record OutageDocument(
         @JsonProperty(required = true) String app,

@@ -9,7 +9,7 @@ public final class SignInDocuments {
     /** The provider's authorization endpoint, with the parameters that all sign-ins share. */
     public record Provider(@JsonProperty(required = true) String url) {}
 
-    /** The provider's code, with the values that the sign-in began with. */
+    /** The provider's authorization code, with the PKCE verifier and the redirect URI that began the sign-in. */
     public record Code(String code, String verifier, String redirectUri) {}
 
     /** A finished sign-in. The name has the form {@code ISSUER:NAME}. */

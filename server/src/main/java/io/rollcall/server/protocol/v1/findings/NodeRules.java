@@ -121,7 +121,10 @@ public final class NodeRules {
                 .orElse("");
     }
 
-    /** Reports unresolved hosts whose last known addresses are in use. The others are reported as broken links. */
+    /**
+     * Reports unresolved hosts whose last known addresses are in use. An unresolved host without such an address is
+     * reported as a broken link.
+     */
     private static Optional<Finding> lastAddresses(ClusterDocument cluster) {
         List<String> hosts = cluster.unresolvedHosts().entrySet().stream()
                 .filter(host -> !host.getValue().isEmpty())

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Judges the Raft group as one node sees it. Each sentence names that node, because the others may be a working
+ * Judges the Raft group as one node sees it. Each finding names that node, because the others may be a working
  * majority. A group that works, but has no member to spare, gets only a note.
  */
 public final class RaftRules {

@@ -62,7 +62,7 @@ final class HostDrains {
     /**
      * Starts the changes of all instances at once, so that one failure neither delays nor prevents the other changes.
      *
-     * @param approval throws if nothing may change
+     * @param approval checks the plan before any change, and throws to reject it
      * @param wait how long a drain waits for watchers
      */
     CompletableFuture<HostChangeDocument> perform(HostRequest request, Consumer<HostPlan> approval, Duration wait) {

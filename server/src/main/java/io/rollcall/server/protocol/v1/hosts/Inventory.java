@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Searches the instances that namespaces have themselves, without borrowed ones. A search decodes each instance,
- * because an index by host would slow down all registrations for a rare question. Thread-safe.
+ * Searches each namespace's own instances, and skips borrowed ones. A search decodes each instance, because an index by
+ * host would slow down all registrations for a rare query. Thread-safe.
  *
  * @param isHeld whether any node keeps an instance beyond its lease
  */
@@ -31,10 +31,12 @@ record Inventory(RegistryReader reader, Predicate<InstanceKey> isHeld) {
     /** The longest list in an answer. */
     static final int MAX_LISTED = 1_000;
 
-    /** Registered texts are cut to this length. The longest DNS name fits with its port. */
+    /**
+     * The length to which an answer cuts the texts that clients have registered. The longest DNS name with a port fits.
+     */
     static final int MAX_TEXT = 260;
 
-    /** The heap for the counts of one host, without its texts. */
+    /** The estimated heap size of one host's counts, without its texts. */
     private static final int HOST_BYTES = 200;
 
     Stream<LiveInstance> instances(Namespace namespace) {

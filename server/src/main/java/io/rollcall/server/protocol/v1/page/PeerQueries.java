@@ -7,7 +7,7 @@ import io.rollcall.server.protocol.v1.document.DocumentCodec;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
-/** Puts a {@link Question} to all nodes. Thread-safe. */
+/** Sends a {@link Question} to all nodes. Thread-safe. */
 record PeerQueries(NodeContext node, LocalAnswers local) {
     static final PeerQuestion<Question, NodeAnswer> QUESTION = new PeerQuestion<>(
             PeerQuestion.JSON_OBJECT, new DocumentCodec<>(Question.class), new DocumentCodec<>(NodeAnswer.class));

@@ -19,7 +19,10 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 
-/** Turns a provider's code into the proof of a person. Failures are {@link ProblemException}s. Thread-safe. */
+/**
+ * Exchanges an OpenID provider's authorization code for the verified identity of a person. Failures are
+ * {@link ProblemException}s. Thread-safe.
+ */
 final class CodeExchange {
     /** Limits concurrent sign-ins, because each one calls the provider and needs no login. */
     private static final int MOST_RUNNING = 4;

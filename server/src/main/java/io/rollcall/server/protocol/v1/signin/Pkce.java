@@ -5,13 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.random.RandomGenerator;
 
-/** The values of RFC 7636, which tie a provider's code to the client that began the sign-in. */
+/** Creates the PKCE values (RFC 7636), which bind an authorization code to the client that began the sign-in. */
 public final class Pkce {
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
 
     private Pkce() {}
 
-    /** Returns a verifier or a {@code state}. */
+    /** Returns a random text for use as a PKCE verifier or as the OAuth {@code state}. */
     public static String randomText(RandomGenerator random) {
         byte[] bytes = new byte[32];
         random.nextBytes(bytes);

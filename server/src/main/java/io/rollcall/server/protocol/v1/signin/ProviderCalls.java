@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The requests of a sign-in to the provider. Failures are {@link ProblemException}s. Thread-safe. */
+/** Sends the requests of a sign-in to the OpenID provider. Failures are {@link ProblemException}s. Thread-safe. */
 record ProviderCalls(IssuerKeys source) {
     private static final Logger log = LoggerFactory.getLogger(ProviderCalls.class);
 

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An instance that gets no calls, or cannot answer them.
  *
- * @param since null if the node does not remember it
- * @param goneAt null while it is listed
+ * @param since the time of the loss; null if the node does not remember that time
+ * @param goneAt the time of the removal; null while the instance is listed
  * @param isPlanned whether a request has cancelled or drained it
  */
 record LostInstance(
@@ -98,7 +98,7 @@ record LostInstance(
         return goneAt != null && goneAt.isBefore(time);
     }
 
-    /** The time of its last event; null if unknown. */
+    /** Returns the time of the removal, or else the time of the loss; null if unknown. */
     @Nullable
     Instant changedAt() {
         return goneAt != null ? goneAt : since;

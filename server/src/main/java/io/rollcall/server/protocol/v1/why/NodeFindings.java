@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * What one node knows of an instance.
  *
- * @param facts empty if the node does not list it
- * @param unknown says that the node does not list it, with a name that was probably meant; empty if it does
+ * @param facts empty if the node does not list the instance
+ * @param unknown the message for an instance that is not listed, which may suggest a similar name; otherwise empty
  * @param elsewhere the applications in other namespaces and groups that have the instance
- * @param history what it remembers; null if it cannot say
- * @param story what it knows now, in sentences
+ * @param history the instance's past events; null if the node cannot report them
+ * @param story the instance's present state, in sentences
  */
 public record NodeFindings(
         String node,

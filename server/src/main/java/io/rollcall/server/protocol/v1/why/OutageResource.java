@@ -23,7 +23,10 @@ import java.util.List;
 import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
-/** The outage of an application. It names neither authors nor callers, because readers may not see them. */
+/**
+ * Serves the outage of an application. The answer omits callers and the authors of changes, because the role
+ * {@code read} may not see them.
+ */
 @Path("api/v1/applications")
 public record OutageResource(NodeContext node) {
     private static final int MOST_PLACES = 50;

@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds an application's outage in the lists and the history of this node. Serves one request. */
 final class OutageSearch {
-    /** An instance that was lost this much earlier belongs to another outage, and has probably been replaced. */
+    /**
+     * How far back an outage reaches. An instance that was removed earlier belongs to another outage, and has probably
+     * been replaced.
+     */
     private static final Duration WINDOW = Duration.ofMinutes(10);
 
     /** Limits the instances of other applications that one request decodes. */

@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * An event of an instance that a node remembers.
  *
- * @param id of the instance; empty if the node runs an earlier release that does not send it
+ * @param id the id of the instance; empty if the node runs an earlier release that does not send it
  * @param node where it happened
  * @param event its name in the API
  * @param says what happened, as the end of a sentence about the instance
  * @param by who caused it; empty if the registry did, or if the client may not see it
  * @param limit the cause of a refusal; empty if the node does not name one
- * @param address the IP address and port, if the instance went or changed its status
+ * @param address the IP address and port, if the instance left or changed its status
  */
 public record PastEvent(
         String id,

@@ -50,7 +50,10 @@ record Step(Verb verb, int instance, Map<String, String> arguments) {
         /** Only with regions: no node, or not the one {@code at}, can read the other region. A {@code short} cut ends after 3 s. */
         CUT,
         HEAL,
-        /** Cuts the node {@code at} off from its peers. With regions, it rejoins before a lease ends. */
+        /**
+         * Cuts the node {@code at} off from its peers. In a sequence with regions, the node rejoins before a lease
+         * ends.
+         */
         SPLIT,
         REJOIN,
         WAIT

@@ -1,6 +1,6 @@
 package io.rollcall.server.conformance.readers.sequences;
 
-/** The nodes on which a seed runs. */
+/** The number of nodes and the namespaces or regions that a seeded sequence uses. */
 public enum Topology {
     CLUSTER("3 public"),
     BORROWING("3 dev"),
@@ -13,7 +13,7 @@ public enum Topology {
         this.head = head;
     }
 
-    /** Seeds take the topologies in turn, unless {@code -Dtopology} names one. */
+    /** Returns the topology for a seed. Consecutive seeds cycle through all, unless {@code -Dtopology} names one. */
     public static Topology of(long seed) {
         String given = System.getProperty("topology");
         return given == null ? values()[Math.floorMod(seed, values().length)] : valueOf(given);

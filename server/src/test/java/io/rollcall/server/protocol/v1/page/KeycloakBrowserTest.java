@@ -53,7 +53,7 @@ class KeycloakBrowserTest extends HeadlessBrowserTest {
         cdp("Network.clearBrowserCookies", Map.of());
     }
 
-    /** Returns the first code block after a heading that contains a text. */
+    /** Returns the first code block that follows the heading and contains the text. */
     private String block(String heading, String text) {
         return Pattern.compile("(?ms)^ *```[^\\n]*\\n(.*?)^ *```$")
                 .matcher(manual.substring(manual.indexOf("# " + heading + "\n")))

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A node in virtual time whose issuer answers each code with an ID token of {@link #claims}. */
+/** A node in virtual time. Its issuer exchanges any authorization code for an ID token with {@link #claims}. */
 public final class SignInNode implements AutoCloseable {
     public final VirtualTime time = new VirtualTime();
     public final TestIssuer issuer = new TestIssuer(time);

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compares allocated bytes instead of times, because they do not depend on the machine's load. */
+/** Compares allocated bytes instead of times, because allocations do not depend on the machine's load. */
 class ChangeCostTest {
     @ParameterizedTest
     @CsvSource({"'', 0", "public=west, 0", "public=west, 50"})

@@ -26,7 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A registry whose applications have one own instance and one in the remote {@code west}, all with a virtual address.
+ * A registry in which each application has one local instance and one in the remote {@code west}. All instances have a
+ * virtual address.
  */
 final class TwoRegions {
     static final WatchFilter ONE_APPLICATION =

@@ -146,10 +146,11 @@ function hostOutcome({ host, steps, remaining, seesAllNamespaces, deliveries }, 
 }
 
 /**
- * The node refuses the change if it differs from the preview.
+ * Returns the action that drains or undrains a host. The node refuses the change if it differs from the preview.
  * @param {HostRequest} request
  * @param {HostChange | null} preview
- * @param {boolean} takesLast whether the user has agreed to take the last instances that the preview names
+ * @param {boolean} takesLast whether the user has agreed to drain the last instances of the applications in
+ *     `preview.lastOf`
  * @returns {Action}
  */
 export function changeHost(request, preview, takesLast) {

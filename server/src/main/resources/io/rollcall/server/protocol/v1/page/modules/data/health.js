@@ -19,7 +19,7 @@ const ZEROS = Object.fromEntries(GROUPS.map((group) => [group, 0]));
 /** @param {string} status a group or a verdict */
 export const toneOf = (status) => TONES[status] ?? "plain";
 
-/** The worst comes first. */
+/** The names of the verdicts, from worst to best. */
 const VERDICTS = ["UNAVAILABLE", "FAILED_OVER", "FLAPPING", "DEGRADED", "HEALTHY"];
 
 /** @param {Verdict | undefined} judged */
@@ -78,10 +78,10 @@ export function census(instances, marks) {
 /**
  * Returns what the page shows of an application.
  * @param {string} name
- * @param {Verdict | undefined} verdict missing if the application is new, or has gone and nobody misses it
- * @param {Instance[]} instances all that callers get
+ * @param {Verdict | undefined} verdict undefined if the application is new, or has gone without causing an outage
+ * @param {Instance[]} instances the instances that callers get
  * @param {Marks} marks
- * @param {Change[]} lost instances that went in the last hour without a cancellation
+ * @param {Change[]} lost instances that left in the last hour without a cancellation
  */
 export function healthOf(name, verdict, instances, marks, lost) {
   const counted = census(instances, marks);

@@ -27,7 +27,7 @@ export function hostOf(name, instances, unlisted, { marks, verdicts }) {
   const groups = { ...listed.groups };
   const lost = unlisted.filter(({ status }) => status === null);
   const replaced = unlisted.filter(({ status }) => status !== null);
-  // An UP instance that a fallback replaces must be held, so count it as HELD.
+  // A fallback replaces an UP instance only if that instance is held, so count it as HELD.
   for (const { status } of replaced) groups[status === "UP" ? "HELD" : String(status)]++;
   const registered = [...instances, ...replaced];
   // A process may come back with another id, so ignore a loss if its application has an instance on this host.
@@ -40,7 +40,7 @@ export function hostOf(name, instances, unlisted, { marks, verdicts }) {
   const down = groups.DOWN + groups.UNKNOWN;
   const failures = silent + down + flapping;
   const total = registered.length + missing;
-  /** The first that applies is the host's state. @type {[boolean, Tone, string][]} */
+  /** The first true condition gives the host's state. @type {[boolean, Tone, string][]} */
   const states = [
     [silent > 0 && silent === total, "bad", "Lost"],
     [up === 0 && silent + down > 0, "bad", "Down"],
@@ -68,7 +68,8 @@ export function hostOf(name, instances, unlisted, { marks, verdicts }) {
 export const byName = (a, b) => (a.order < b.order ? -1 : Number(a.order > b.order));
 
 /**
- * Returns the namespace's own instances. One that is in both lists has just changed, and the watch is newer.
+ * Returns the namespace's own instances. If both the watch and the polled document have an instance, the watch's
+ * version is used, because it is newer.
  * @param {import("./registry.js").Registry} registry
  * @param {UnlistedInstances | null} document
  */

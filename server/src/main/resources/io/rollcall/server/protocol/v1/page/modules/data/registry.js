@@ -4,7 +4,7 @@ export const STATUSES = ["UP", "DOWN", "STARTING", "OUT_OF_SERVICE", "UNKNOWN"];
 
 const INTERNAL_KEY = /^(@class$|rollcall\.)/;
 
-/** Names that every machine has. */
+/** Matches loopback and wildcard addresses, which do not identify a machine. */
 const ANY_MACHINE = /^(|localhost|127(\.\d+){3}|0\.0\.0\.0|::1?)$/;
 
 /** @typedef {ReturnType<typeof fromEureka>} Instance */
@@ -138,7 +138,8 @@ export const wordsOf = (text) => text.toLowerCase().split(/\s+/).filter(Boolean)
 export const statusesOf = (list) => list.split(",").filter((status) => STATUSES.includes(status));
 
 /**
- * Returns the test of the search, the zone and the mode. Each word must occur in a name, an address or the metadata.
+ * Returns a predicate for the search text, the zone and the mode. Each word of the search must occur in a name, an
+ * address or the metadata.
  * @param {{filter: string, zone: string, mode: string}} address
  * @returns {(instance: Pick<Instance, "zone" | "mode" | "text">) => boolean}
  */

@@ -119,7 +119,7 @@ export const read = async (path) => (await send(path)).json();
  */
 
 /**
- * Keeps a document that has not changed, so that no view computes its rows again.
+ * Returns the previous object if the document has not changed, so that views need not compute their rows again.
  * @template T
  * @param {T} last
  * @param {T} next

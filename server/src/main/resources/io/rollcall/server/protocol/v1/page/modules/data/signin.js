@@ -7,12 +7,12 @@ import { keepToken, read, Refusal, send } from "./requests.js";
 const PATH = "api/v1/login";
 const PENDING = `rollcall-sign-in ${ROOT}`;
 
-/** The node may need several requests to the provider. */
+/** This time-out is long, because the node may send several requests to the provider. */
 const REDEEM_TIMEOUT_MILLIS = 60_000;
 
 /** @typedef {{verifier: string, state: string, href: string}} Pending */
 
-/** A failure that the page has found itself. The message is for the user. */
+/** A sign-in error that the page detects, as opposed to a refusal by the node. The message is for the user. */
 export class SignInFailure extends Error {}
 
 /** @param {Uint8Array} bytes */
@@ -25,7 +25,7 @@ const randomText = () => base64Url(crypto.getRandomValues(new Uint8Array(32)));
 export const offersSignIn = () =>
   read(PATH).then(() => true, (failure) => failure instanceof Refusal && failure.status === 503);
 
-/** Leaves the page for the provider. */
+/** Redirects the browser to the provider's sign-in page. */
 export async function beginSignIn() {
   // Browsers offer SHA-256 only in a secure context.
   if (!isSecureContext) throw new SignInFailure("a sign-in needs HTTPS. Open this page with an https URL");

@@ -79,7 +79,7 @@ const statusBar = (groups) =>
 export const share = ({ up, total, groups }) =>
   h("span", { class: "share" }, h("span", null, number(up), quiet(` of ${number(total)}`)), statusBar(groups));
 
-/** Names a few values, and counts many. @param {string[]} all @param {string} noun */
+/** Lists up to three distinct values, or else shows their number. @param {string[]} all @param {string} noun */
 export function distinct(all, noun) {
   const values = [...new Set(all)].filter(Boolean);
   if (values.length === 0) return NONE;

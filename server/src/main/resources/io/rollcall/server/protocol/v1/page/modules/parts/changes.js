@@ -58,8 +58,8 @@ export function changeTable(changes, now, names) {
 }
 
 /**
- * The instances that have gone, of an application or with the words of the search. Shows nothing if there are none.
- * @param {{world: World, except?: string[]}} props `except` has ids that the view shows elsewhere
+ * Shows the recently removed instances that match the selected application or the search, if there are any.
+ * @param {{world: World, except?: string[]}} props `except` lists the ids to omit, which the view shows elsewhere
  */
 export function Gone({ world, except = [] }) {
   const { app, filter } = world.address;

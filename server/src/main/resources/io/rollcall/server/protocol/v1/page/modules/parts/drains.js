@@ -1,4 +1,4 @@
-// The question before a drain or an undrain of a host, with the node's preview.
+// The confirmation dialog for a drain or an undrain of a host, with the node's preview.
 
 import { Fragment, h } from "../lib/preact.js";
 import { useState } from "../lib/hooks.js";
@@ -14,8 +14,8 @@ import { Question } from "./dialogs.js";
 /** @typedef {import("../views/shell.js").World} World */
 
 /**
- * The pause is a whole day, so that the preview does not change while the user reads it. It is still reloaded after a
- * refused change.
+ * The polling interval of the preview. It is a whole day, so that the preview does not change while the user reads it.
+ * A refused change still reloads the preview.
  */
 const PAUSE_MILLIS = 86_400_000;
 

@@ -1,4 +1,4 @@
-// The trouble of an application: since when, which instances it has lost, and who calls it.
+// Shows an application's outage: when it began, which instances are lost, and who calls the application.
 
 import { h } from "../lib/preact.js";
 import { hostLink, link } from "../data/address.js";

@@ -45,7 +45,7 @@ export function Application({ world }) {
   const failover = world.cluster.value?.failovers.find((each) => each.namespace === namespace() && each.app === app);
   const nothing = instances.length > 0 ? nothingMatches() : empty("This application has no instance.");
   const losses = outage && h(LostInstances, { outage, now: world.now });
-  // While instances flap, the table of losses goes last. It appears and disappears, which would move the buttons.
+  // While instances flap, the table of losses appears and disappears. Put it last, so that the buttons do not move.
   const isFlapping = trouble !== undefined && trouble.flapping.length > 0;
   return h(Fragment, null,
     h("nav", { class: "path", "aria-label": "Path" }, h("a", { href: link({}) }, "Applications")),

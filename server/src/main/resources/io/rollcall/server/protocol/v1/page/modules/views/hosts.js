@@ -51,7 +51,7 @@ function columnsOf(world) {
   return columns;
 }
 
-/** A host matches if one of its instances does, also a lost one. @param {Host[]} hosts @param {World} world */
+/** A host matches if any of its instances matches, even a lost one. @param {Host[]} hosts @param {World} world */
 function matching(hosts, { address: { filter, zone } }) {
   const matches = matcher({ filter, zone, mode: "" });
   /** @param {Unlisted} each */
