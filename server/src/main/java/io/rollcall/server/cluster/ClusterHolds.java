@@ -24,17 +24,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells its followers once a second which instances are held, at any node. Its loop sleeps while nothing is held or
- * changes, and no follower has work. Confined to that loop after {@link #start}, except for {@link #mayBeRead} and
- * {@link #wake}.
+ * Reports the held instances of the whole cluster to listeners, called followers, once a second. The loop sleeps while
+ * no instance is held, nothing changes, and no follower has work. After {@link #start}, this class is confined to that
+ * loop, except for {@link #isHeld}, {@link #mayBeRead} and {@link #wake}.
  */
 public final class ClusterHolds {
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final Duration SYNC_POLL = Duration.ofMillis(50);
 
     /**
-     * The question by which a starting node learns of the held instances. A peer answers with those of all nodes,
-     * because the starting node itself may have held some before its restart.
+     * A starting node sends this question to learn which instances are held. A peer answers with the held instances of
+     * all nodes, because the starting node may itself have held some before its restart.
      */
     private static final PeerQuestion<PeerQuestion.None, HeldReport> QUESTION =
             PeerQuestion.withoutParameters("held-anywhere", HeldReport.CODEC);
@@ -42,10 +42,10 @@ public final class ClusterHolds {
     /**
      * The ids of held instances, by application. Followers must not change them.
      *
-     * @param byHomes those whose home has missed their renewals
-     * @param all also those that are listed only because their home is silent
+     * @param byHomes the instances that their home holds, because it has missed their renewals
+     * @param all those of {@code byHomes}, plus the instances that stay listed only because their home is silent
      * @param isComplete false if a home holds more instances than it can report
-     * @param changed at least the applications whose holds, instances or homes have changed since the last call
+     * @param changed the applications whose holds, instances or homes have changed since the last call, and maybe more
      */
     public record Held(
             Map<StoredName, Set<String>> byHomes,
@@ -63,7 +63,7 @@ public final class ClusterHolds {
     private volatile boolean isKnown;
     private final List<BooleanSupplier> followersHaveWork = new ArrayList<>();
 
-    /** The state of the sleeping loop; null while the loop is awake and ticks. */
+    /** What {@link #wake} needs to resume the loop; null while the loop is running. */
     private volatile @Nullable Sleep sleep;
 
     private record Sleep(HoldTracker tracker, Loop loop) {}
@@ -95,7 +95,7 @@ public final class ClusterHolds {
         followersHaveWork.add(hasWork);
     }
 
-    /** Ends the sleep if there is work. One thread must call this once a second. */
+    /** Resumes the sleeping loop if there is work. One thread must call this once a second. */
     public void wake(ClusterView view) {
         Sleep current = sleep;
         if (current != null && (hasWork(current.tracker) || isAnyPreserved(view))) {

@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Updates the verdicts on the loop of {@link ClusterHolds}, and exchanges {@link OutageNews} with the peers. A node
- * asks once at its start. After that, it only sends its own news, so a stopped application without callers causes no
- * messages.
+ * asks its peers for their outages only once, at its start. After that, each node pushes its own news. A stopped
+ * application without callers therefore causes no messages.
  */
 public final class ClusterVerdicts {
     private static final OutageNewsCodec CODEC = new OutageNewsCodec();

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** The other nodes as a drain sees them. Thread-safe. */
+/** Queries the other nodes for a drain, and tracks which of them are dead. Thread-safe. */
 public final class DrainPeers implements DeliveryTracker.Cluster {
 
     private static final PeerQuestion<Long, Integer> CONFIRMED = new PeerQuestion<>(
@@ -35,7 +35,7 @@ public final class DrainPeers implements DeliveryTracker.Cluster {
         this.nanos = nanos;
     }
 
-    /** Begins to answer the drains of other nodes. */
+    /** Lets the other nodes ask how many of this node's watchers have confirmed a drain. */
     public void answerWith(DeliveryTracker tracker) {
         peers.get().questions().answer(CONFIRMED, number -> Optional.of(tracker.confirmed(number)));
     }

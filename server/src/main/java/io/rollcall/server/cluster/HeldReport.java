@@ -120,7 +120,7 @@ record HeldReport(String stamp, HeldKeys keys, boolean isTooLong, Set<StoredName
                 applications);
     }
 
-    /** Loads the mapper only when a peer reports. */
+    /** A lazy holder, so that the JSON mapper is loaded only when the first report of a peer arrives. */
     private static final class Trees {
         static final ObjectMapper MAPPER = new ObjectMapper();
     }

@@ -30,8 +30,8 @@ final class HeldReports {
     private static final int FIRST_UPDATES = 5;
 
     /**
-     * The parameter lists the stamps of the reports that the asking node already has. A node of an earlier release
-     * gives no answer if it has neither a Nacos port nor a fallback.
+     * Asks a peer for its report. The parameter lists the stamps of the reports that the asking node already has. A
+     * node of an earlier release does not answer if it has neither a Nacos port nor a fallback.
      */
     static final PeerQuestion<String, HeldReport> QUESTION =
             new PeerQuestion<>("nacos-held", TextCodec.of(stamps -> stamps, Optional::of), HeldReport.CODEC);
@@ -61,9 +61,9 @@ final class HeldReports {
     }
 
     /**
-     * Asks for newer reports, and returns all known ones by their home.
+     * Asks the peers for newer reports without waiting, and returns the latest known report of each home.
      *
-     * @param isInUse tests whether this node still lists any instance of a report as belonging to the node that sent it
+     * @param isInUse tests whether a node is still the home of any instance in its report
      */
     Map<NodeId, HeldReport> update(BiPredicate<NodeId, HeldReport> isInUse) {
         ClusterView view = peers.view();

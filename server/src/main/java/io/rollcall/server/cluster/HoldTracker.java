@@ -24,12 +24,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Works out which instances are held, from the reports of their homes and from the silent homes. An update examines
- * only the applications for which something has changed. Confined to the loop of {@link ClusterHolds}, except for
- * {@link #note}.
+ * Computes which instances are held: those that their home reports as held, and those that stay listed only because
+ * their home is silent. An update examines only the applications for which something has changed. Confined to the loop
+ * of {@link ClusterHolds}, except for {@link #note} and {@link #hasWork}.
  */
 final class HoldTracker {
-    /** Limits the heap of {@link #noted} to a few MiB. Beyond it, an update examines all applications. */
+    /** Limits {@link #noted} to a few MiB. If more applications change, the next update examines all applications. */
     private static final int MAX_NOTED = 4_096;
 
     private final RegistryCore core;
@@ -41,10 +41,10 @@ final class HoldTracker {
 
     private final AtomicBoolean lacksNotes = new AtomicBoolean();
 
-    /** See {@link HeldReport#applications}. */
+    /** The applications for which this node holds every UP instance whose home it is. */
     private final Set<StoredName> heldWhole = new HashSet<>();
 
-    /** For each application, when its next lease at a silent home expires, by the loop's clock. */
+    /** For each application, when its next instance becomes held because of a silent home, by the loop's clock. */
     private final Map<StoredName, Long> dueAt = new HashMap<>();
 
     private HeldKeys here = HeldKeys.NONE;
@@ -143,9 +143,7 @@ final class HoldTracker {
                         .allMatch(here::contains);
     }
 
-    /**
-     * Updates the reports of the nodes, and adds the applications in which they differ from before to {@code changed}.
-     */
+    /** Refreshes the reports of all homes, and adds each application whose holds have changed to {@code changed}. */
     private void updateReports(Set<StoredName> changed) {
         Map<NodeId, HeldReport> before = byHome;
         byHome = reports.update(this::isInUse);
@@ -181,8 +179,8 @@ final class HoldTracker {
     }
 
     /**
-     * Returns the reported ids, plus those of the instances that are held because the node with their lease is silent.
-     * Also records when the next instance will reach that state.
+     * Returns the reported ids, plus the ids of the instances that are held because their home is silent. Also records
+     * in {@link #dueAt} when the next instance will be held for that reason.
      */
     private Set<String> withSilentHomes(Set<String> reported, List<LiveInstance> instances, long nanos) {
         Set<String> all = new HashSet<>(reported);

@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The {@link Standing} of this node, from its last few checks. The node reports the best result to its own watchers,
- * and the worst to clients that look for a better node. So no client moves for a short fault, or because two nodes
- * notice the same fault a second apart.
+ * The {@link Standing} of this node, computed from its last few checks. The node's own watchers get the best of these
+ * results, and clients that look for a better node get the worst. Clients therefore do not move because of a short
+ * fault, or because two nodes notice the same fault a second apart.
  *
  * <p>One thread checks, and any thread may read.
  */
@@ -61,7 +61,7 @@ public final class OwnStanding {
         List<Standing> latest = new ArrayList<>(results);
         latest.remove(0);
         latest.add(found);
-        // Report CUT_OFF at once if no peer calls this node, because the replicator has already delayed that result.
+        // If no peer calls this node, report CUT_OFF at once. The replicator has already waited before it said so.
         results = view.replicatorReady() ? latest : Collections.nCopies(KEPT_CHECKS, Standing.CUT_OFF);
         if (announced() != before) {
             whenChanged.accept(announced());

@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
-/** The other nodes by name, each with the best contact that any of its addresses has. */
+/** How well this node reaches each other node, by name. If a node has several addresses, the best one counts. */
 record PeerCensus(Map<String, Contact> nodes) {
 
     enum Contact {
         BOTH_WAYS,
-        /** The node answers, and sends no requests. */
+        /** The node answers this node's requests, but sends no requests itself. */
         ONE_WAY,
-        /** The node may be alive, and take writes. */
+        /** The node does not answer, but it may be alive and accept writes. */
         NONE,
         /** The node refuses connections, and will soon count as dead unless it shows a sign of life. */
         REFUSING,

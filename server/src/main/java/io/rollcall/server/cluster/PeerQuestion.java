@@ -3,8 +3,9 @@ package io.rollcall.server.cluster;
 import java.util.Optional;
 
 /**
- * A question about the state of another node. It changes no instance. Its text is the name, a blank and the parameters.
- * Nodes of the last release use the same texts, so a name and its codecs must stay compatible.
+ * A type of request that asks about the state of another node, and changes no instance. On the wire, a question
+ * consists of its name, a space and its parameters. Nodes of the last release use the same format, so the name and the
+ * codecs must stay compatible.
  */
 public record PeerQuestion<Q, A>(String name, TextCodec<Q> parameters, TextCodec<A> answer) {
     /** A special name for the one question that is sent as a bare JSON object. Its opening brace serves as its name. */

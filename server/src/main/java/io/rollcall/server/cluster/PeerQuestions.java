@@ -16,8 +16,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * Asks the other nodes, and passes their questions to the handlers. Between nodes, an empty text is no answer.
- * Thread-safe.
+ * Sends questions to the other nodes, and passes incoming questions to their handlers. On the wire, an empty text means
+ * that the node has no answer. Thread-safe.
  */
 public final class PeerQuestions {
     /** Sends a question to all peers, and reports their answers by node name within a few seconds. */

@@ -12,13 +12,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Takes the receipts that watchers return. A balancer may send a receipt to any node, so unknown receipts go to all
- * peers, in batches. A lost receipt only delays a drain, because the node that issued the receipt asks the watcher
- * again. Thread-safe.
+ * Accepts the receipts with which watchers confirm their messages. A load balancer may send a receipt to any node, so
+ * this class forwards unknown receipts to all peers, in batches. A lost receipt only delays a drain, because the node
+ * that issued the receipt asks the watcher again. Thread-safe.
  */
 public final class ReceiptRelay {
 
-    /** The batch size and the delay limit what callers can make this node keep and send: 37 KB for each batch. */
+    /** With the delay, this limits the memory and traffic that clients can cause. A full batch has 37 KB. */
     private static final int MAX_BATCH = 1_000;
 
     private static final Duration BATCH_DELAY = Duration.ofMillis(20);

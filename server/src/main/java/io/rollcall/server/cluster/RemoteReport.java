@@ -5,18 +5,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One remote as this node sees it. It is a document of the HTTP API.
+ * The state of one remote at this node, as the HTTP API returns it.
  *
- * @param urls without credentials
- * @param state the name of a {@link State}; newer nodes may know more
- * @param instances the copies that this node lists
- * @param retained those of them that the remote has not listed since it seemed to restart. In JSON, the field
- *     keeps its released name
+ * @param urls the remote's URLs, without credentials
+ * @param state the name of a {@link State}; newer nodes may send other names
+ * @param instances how many of the remote's instances this node lists
+ * @param retained how many instances this node keeps although the remote has not listed them since it seemed to
+ *     restart. The JSON field is named {@code held}, for compatibility
  * @param readMillisAgo null if the remote has never been read
  * @param failure why the remote cannot be read; null if it can
  * @param note a sentence about what the copy leaves out
  * @param usedBytes the heap that the copy takes
- * @param capacityBytes the heap that it may take now; 0 from earlier releases
+ * @param capacityBytes the heap that the copy may take now; 0 if the node runs an earlier release
  */
 public record RemoteReport(
         String name,

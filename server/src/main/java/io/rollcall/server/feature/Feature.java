@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A protocol that a node speaks, or the reader of its remotes. It is one package with one implementation of this
- * interface, and one line in the node's list of features.
+ * A protocol that a node speaks, or the reader of its remotes. Each feature is a package with one implementation of
+ * this interface, and has one line in the node's list of features.
  *
- * <p>An implementation has no state, and every command loads it. So only {@link #open} may touch the protocol's
- * libraries, through a class of its own. The node calls no method but {@link #keys} while {@link #isOn} is false.
+ * <p>An implementation has no state, and every command loads it. To keep other commands from loading the protocol's
+ * libraries, only {@link #open} may use them, and only through a separate class. While {@link #isOn} is false, the node
+ * calls no other method except {@link #keys}.
  */
 public interface Feature {
     /** The configuration keys, first the one that turns the feature on. Files, variables, flags and help follow from them. */

@@ -237,7 +237,7 @@ public final class Node implements NodeContext, AutoCloseable {
         readiness.watch();
     }
 
-    /** Runs once a second. The checks share one wake-up, one status of the store and one view of the cluster. */
+    /** Runs all periodic checks once a second, so that they share one wake-up, store status and cluster view. */
     private void check() {
         core.publisher().expireChanges();
         core.watches().callers().trim();

@@ -48,8 +48,7 @@ final class NodeClock {
             long begin = loop.nanos();
             Duration stoodStill = expiry.tick();
             if (!stoodStill.isZero()) {
-                // After skipped ticks, even a harmless delay counts as a pause, so a short pause is logged only as
-                // INFO.
+                // After skipped ticks, Expiry reports even a harmless delay as a pause. So log short pauses as INFO.
                 log.atLevel(stoodStill.toMillis() < skipped * TICK_MILLIS ? Level.INFO : Level.WARN)
                         .log(
                                 "this process stood still for {} ms, and extended all leases by that time. If this happens often,"

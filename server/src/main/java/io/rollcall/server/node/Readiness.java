@@ -38,7 +38,7 @@ final class Readiness {
     private volatile boolean started;
     private volatile boolean stopping;
     private volatile boolean watched;
-    /** Belongs to the thread that calls {@link #check}. */
+    /** Confined to the thread that calls {@link #check}. */
     private boolean wasReady;
 
     Readiness(

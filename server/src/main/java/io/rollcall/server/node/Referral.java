@@ -41,7 +41,7 @@ final class Referral {
     /** Belongs to the loop. */
     private boolean wasRefusing;
 
-    /** Belongs to the loop. */
+    /** Confined to the loop. */
     private boolean isAsking;
 
     Referral(NodeContext node, Persistence persistence, Loop loop) {
@@ -62,7 +62,7 @@ final class Referral {
         loop.execute(() -> check(persistence.condition()));
     }
 
-    /** Runs one round now, and schedules a second one. The loop must call this once a second. */
+    /** Checks for a better peer now, and again after {@link #INTERVAL}. The loop must call this once a second. */
     void check(Persistence.Condition entries) {
         if (persistence.hasStore() && !node.config().get(Keys.PEERS).isEmpty()) {
             loop.after(INTERVAL, () -> round(persistence.condition()));

@@ -35,7 +35,7 @@ final class Restart {
     private static final PeerQuestion<PeerQuestion.None, Knowledge> QUESTION =
             PeerQuestion.withoutParameters("knows-registry", TextCodec.ofNames(Knowledge.class));
 
-    /** What a node tells a starting peer. */
+    /** A node's answer to a starting peer that asks whether the node's registry is complete. */
     private enum Knowledge {
         KNOWS,
         /** The node has lately had its first start, and no peer knew the registry. */
@@ -142,8 +142,9 @@ final class Restart {
     }
 
     /**
-     * Whether the copied registry may be incomplete, because its source has not answered and no peer knows the
-     * registry. A source that has restarted too does not send its remembered instances.
+     * Whether the copied registry may be incomplete. That is the case if the peer that supplied the copy has not
+     * answered, and no other peer answers KNOWS. The supplier may have restarted too, and a copy does not include
+     * remembered instances.
      */
     private boolean isCopyInDoubt(Map<String, Knowledge> said) {
         return !said.containsValue(Knowledge.KNOWS)

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads and compiles the code of the most common client requests before the node is ready, if {@code start.warm-up}
- * asks for it. It sends the requests to a second node on a free loopback port, which keeps them out of the real
- * registry and its counters. An instance serves one node.
+ * Warms up the JVM before the node is ready, if {@code start.warm-up} is set. It sends the most common client requests
+ * to a second node on a free loopback port, so they affect neither the real registry nor its counters. Each node needs
+ * its own {@code WarmUp} object.
  */
 public final class WarmUp implements Feature {
     /** No warm-up: the node is ready at once. */
@@ -29,7 +29,7 @@ public final class WarmUp implements Feature {
 
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(30);
 
-    /** The number of registrations per renewal and read. Registrations run by far the most code. */
+    /** The registrations in each round. A round has several, because they run far more code than other requests. */
     private static final int REGISTRATIONS = 6;
 
     /** Settings of the second node. Its name is unusual, so that no configured node has it and shares its directory. */

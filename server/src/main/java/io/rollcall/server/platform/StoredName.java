@@ -5,11 +5,11 @@ import io.rollcall.client.wire.Namespace;
 
 /**
  * The name of an application with its {@link Namespace}, such as {@code DEV/ORDERS}. In the namespace {@code public},
- * the stored name equals the name that callers see. Confusing the two would go unnoticed there, so the stored name has
- * its own type.
+ * the stored name equals the name that callers see, so code that confuses the two would seem to work. The separate type
+ * lets the compiler catch that mistake.
  */
 public record StoredName(String text) {
-    /** Takes a name without a namespace, in any letter case. */
+    /** Creates a stored name. {@code application} must have no namespace, and may be in any letter case. */
     public static StoredName of(Namespace namespace, String application) {
         return new StoredName(namespace.stored(application));
     }

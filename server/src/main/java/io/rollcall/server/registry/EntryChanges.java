@@ -125,8 +125,9 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
     }
 
     /**
-     * Applies an edit. Metadata that cannot be stored as operator values goes into the registration. Removing a name
-     * that has no operator value removes it from the registration, because many entries have no client to do so.
+     * Applies an edit. Metadata that cannot be stored as operator values goes into the registered metadata. If the edit
+     * removes a name that has no operator value, the name is removed from the registered metadata instead. Many
+     * persistent entries have no client that could register again without it.
      */
     private InstanceState edited(ValueEdit edit, InstanceState state, String author) {
         Set<String> unregistered = new HashSet<>(edit.removed());

@@ -84,8 +84,10 @@ record EphemeralOperations(Replica replica) {
     }
 
     /**
-     * Imports an instance in three steps: its visible status, its weight, and the status that it reported. In this
-     * order, an instance with weight 0 is never UP. A newer registration or an operator's weight here is kept.
+     * Imports an instance that has an operator's weight. It registers the instance with its visible status, sets the
+     * weight, and then restores the status that the instance reported. This order ensures that an instance with weight
+     * 0 is never UP. The import does not replace a newer registration, or a weight that an operator has already set
+     * here.
      */
     private Supplier<RequestOutcome> withWeight(
             Supplier<RequestOutcome> registration, RegisteredInstance imported, ValueEdit weight) {
@@ -109,8 +111,9 @@ record EphemeralOperations(Replica replica) {
     }
 
     /**
-     * Sets operator values for Nacos and Eureka clients, which do not expect limits on them. Values beyond the limits
-     * go into the registered metadata, as do {@code pairs}.
+     * Adds {@code pairs} to the registered metadata, and applies {@code edit} to the operator values. Values that
+     * exceed the limits on operator values go into the registered metadata too, because Nacos and Eureka clients do not
+     * expect such limits.
      */
     private RequestOutcome edit(InstanceKey key, Map<String, String> pairs, ValueEdit edit, RequestOrigin origin) {
         InstanceState state = replica.entryKeys().stateOf(key);

@@ -22,8 +22,8 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * The limits of the registry, for ephemeral instances and persistent entries together: their number, also by namespace,
- * their share of the heap budget, and the size to which one can grow. Thread-safe.
+ * Enforces the limits on the number of instances (in total and per namespace), on their share of the heap budget, and
+ * on the size of one instance. Ephemeral instances and persistent entries count together. Thread-safe.
  *
  * @param refused receives the key of each refused instance, and the limit that refused it
  */

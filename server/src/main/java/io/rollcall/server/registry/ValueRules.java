@@ -21,8 +21,8 @@ public final class ValueRules {
     private ValueRules() {}
 
     /**
-     * Creates an edit that sets and removes metadata. The values of a Nacos update outlast their instance by a minute,
-     * and may include the settings of a health check.
+     * Creates an edit that sets and removes metadata. If {@code isOfNacos} is true, the values stay for a minute after
+     * their instance is removed, and they may include the settings of a health check.
      */
     public static ValueEdit metadata(Map<String, String> set, Set<String> removed, boolean isOfNacos) {
         Stream.concat(set.keySet().stream(), removed.stream())
@@ -59,7 +59,7 @@ public final class ValueRules {
                 : incoming;
     }
 
-    /** Sets the operator's weight that an instance had at the source of an import. */
+    /** Returns an edit that restores the operator's weight of an imported instance; empty if it had none. */
     static Optional<ValueEdit> importedWeight(RegisteredInstance incoming) {
         return Optional.of(incoming)
                 .filter(ImportMark::isOn)

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** One of several bodies that arrive at the same time, and share a limit in bytes. */
+/** Reads one of several concurrent response bodies, which together must not exceed {@code maxBytes}. */
 record CountedBody(InputStream body, AtomicLong totalBytes, long maxBytes) {
     byte[] read() throws IOException {
         ByteArrayOutputStream all = new ByteArrayOutputStream();

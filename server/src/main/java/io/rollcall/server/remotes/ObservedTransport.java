@@ -123,7 +123,7 @@ final class ObservedTransport implements RegistryTransport {
         }
     }
 
-    /** Ends the open watches without the loop, which may have ended. Any thread may call. */
+    /** Closes the open watches directly, because the loop may have ended. Any thread may call this. */
     void close() {
         watches.forEach(Stream::close);
     }

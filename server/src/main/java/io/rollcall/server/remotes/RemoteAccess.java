@@ -96,9 +96,10 @@ record RemoteAccess(
     /**
      * Creates a transport with threads of its own, so that it delays no other remote.
      *
-     * @param maxBytes limit of one whole list
-     * @param notes gets a sentence, or an empty text, after each reading of a Nacos server; on any thread
-     * @param listener gets the cause of a failed request before its reply; on any thread
+     * @param maxBytes the size limit for one whole list
+     * @param notes after each read of a Nacos server, gets a sentence about what the read left out, or an empty text.
+     *     Called on any thread
+     * @param listener gets the cause of a failed request before the reply is delivered. Called on any thread
      */
     RegistryTransport transport(
             Environment environment, Loop loop, long maxBytes, Consumer<String> notes, Consumer<HttpFailure> listener) {

@@ -29,7 +29,7 @@ public final class Refusals {
         };
     }
 
-    /** The problem of a consistent read, which changes nothing in any case. */
+    /** Converts the refusal of a consistent read. A read changes nothing, so IN_DOUBT becomes NO_QUORUM. */
     public static Problem ofRead(Outcome.Refused refused) {
         return problem(
                 refused.reason() == Outcome.Reason.IN_DOUBT

@@ -43,7 +43,7 @@ public final class AccessFile {
         /** The role as it is written. */
         String role();
 
-        /** The line in its usual spelling. */
+        /** The line in its canonical format. */
         String text();
     }
 

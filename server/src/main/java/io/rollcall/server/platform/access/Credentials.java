@@ -155,7 +155,7 @@ public final class Credentials {
         return certificate == null ? Verdict.Refused.NOTHING_SENT : proofs.check(certificate);
     }
 
-    /** Decides on an earlier login again, by the current time, keys, CAs and access file. */
+    /** Checks an earlier login again, against the current time, keys, CAs and access file. */
     public Verdict recheck(Login login) {
         if (login instanceof Login.ByProof proven) {
             return proofs.check(proven.held());

@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a caller is, and what it may do. A caller may have several grants. An action is allowed only if a single grant
+ * The name and the rights of a caller. A caller may have several grants. An action is allowed only if a single grant
  * permits all of it.
  *
- * @param grants one for a password, and at least one for a proof
- * @param hasProof whether the caller has shown a token, a certificate or a sign-in
+ * @param grants exactly one after a login by password; otherwise one or more
+ * @param hasProof whether the caller has logged in with a token, a certificate or a sign-in
  */
 public record Identity(String name, List<RoleGrant> grants, boolean hasProof) {
     private static final int LONGEST_NAME = 128;
@@ -111,8 +111,8 @@ public record Identity(String name, List<RoleGrant> grants, boolean hasProof) {
     }
 
     /**
-     * The strongest role in a namespace, with all patterns that apply there. If no role applies there, the strongest
-     * one elsewhere. For display only.
+     * Returns the caller's strongest role in a namespace, with all application patterns that apply there. If the caller
+     * has no role there, returns its strongest role in any namespace. For display only.
      */
     public RoleGrant strongestIn(Namespace namespace) {
         Comparator<RoleGrant> strength = Comparator.comparingInt(grant -> WEAKEST_FIRST.indexOf(grant.role()));

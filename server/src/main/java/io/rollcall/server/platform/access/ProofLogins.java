@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * remembers verified tokens within the heap budget, so that a heartbeat needs no check of a signature. Thread-safe.
  */
 public final class ProofLogins {
-    /** Tokens need their own limit, because gRPC messages and forms can be longer than HTTP headers. */
+    /** The longest accepted token. The limit on HTTP headers does not cover tokens in gRPC messages and forms. */
     private static final int LONGEST_TOKEN = 16_384;
 
     private static final Duration FORGET_UNUSED = Duration.ofMinutes(5);

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * certificate or a sign-in. Immutable.
  */
 final class ProofRules {
-    /** Longer names are cut, because each event of the history keeps one. */
+    /** Longer names of callers are truncated, because each event in the history stores the name of its author. */
     static final int LONGEST_NAME = 200;
 
     private final List<AccessFile.Rule> rules;
@@ -39,7 +39,7 @@ final class ProofRules {
                 .toList();
     }
 
-    /** Reduces a proof to the claim values that add a grant to some line of the access file. */
+    /** Returns the proof with only the claim values that the caller needs to keep all its grants. */
     Proof matching(Proof proof) {
         Set<Map.Entry<String, String>> needed = new HashSet<>();
         for (AccessFile.Rule rule : of(proof.source())) {

@@ -11,9 +11,10 @@ import java.util.stream.Stream;
 /**
  * The rights that one line of the access file gives.
  *
- * @param patterns the applications that a {@link Role#REGISTER} may change, see {@link ApplicationPattern}; else empty
- * @param namespaces patterns, in lower case, of the namespaces in which the role applies. Without any, {@code operate}
- *     and {@code admin} apply everywhere, and the other roles in {@code public}
+ * @param patterns the applications that the role {@link Role#REGISTER} may change, as {@link ApplicationPattern}s;
+ *     empty for other roles
+ * @param namespaces lower-case patterns of the namespaces in which the role applies. If the list is empty,
+ *     {@code operate} and {@code admin} apply everywhere, and the other roles apply only in {@code public}
  */
 public record RoleGrant(Role role, List<String> patterns, List<String> namespaces) {
     private static final String ROLES = "read, register=PATTERNS, operate, eureka and admin";
@@ -104,7 +105,7 @@ public record RoleGrant(Role role, List<String> patterns, List<String> namespace
         };
     }
 
-    /** Whether the role applies in a namespace. Every role may read there. */
+    /** Whether this grant applies in a namespace. That is enough for reading, because every role may read. */
     boolean mayRead(Namespace namespace) {
         if (namespaces.isEmpty()) {
             return namespace.isPublic() || has(Role.OPERATE);
@@ -112,7 +113,7 @@ public record RoleGrant(Role role, List<String> patterns, List<String> namespace
         return namespaces.stream().anyMatch(pattern -> ApplicationPattern.matches(pattern, namespace.name()));
     }
 
-    /** Whether the holder may read every namespace, whichever exist. */
+    /** Whether the holder may read all namespaces, including future ones. */
     boolean mayReadAll() {
         return namespaces.isEmpty() ? has(Role.OPERATE) : namespaces.contains("*");
     }

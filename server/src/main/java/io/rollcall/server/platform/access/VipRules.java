@@ -14,17 +14,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which virtual addresses (VIPs) a caller may register. Spring finds instances by VIP, so a foreign VIP takes
- * the traffic of another application. Thread-safe.
+ * Decides which virtual addresses (VIPs) a caller may register. Spring finds instances by VIP, so an instance that
+ * registers another application's VIP would receive that application's traffic. Thread-safe.
  *
- * @param isRegistered tests whether an application has instances, also in a fallback
+ * @param isRegistered tests whether an application has instances, in its own namespace or in a fallback
  */
 public record VipRules(boolean isStrict, Credentials credentials, Predicate<StoredName> isRegistered) {
     /**
-     * The VIPs outside a caller's patterns, as the caller wrote them.
+     * The VIPs that match none of a caller's application patterns, spelled as the caller sent them.
      *
-     * @param tolerated VIPs that no other identity or application has; empty with {@code access.strict-vips}, and for a
-     *     caller with a token, a certificate or a sign-in
+     * @param tolerated the VIPs that are accepted anyway, because no other identity or application has them. Always
+     *     empty with {@code access.strict-vips}, and for a caller with a token, a certificate or a sign-in
      */
     public record Foreign(List<String> refused, List<String> tolerated) {
         static final Foreign NONE = new Foreign(List.of(), List.of());
@@ -55,14 +55,17 @@ public record VipRules(boolean isStrict, Credentials credentials, Predicate<Stor
         }
     }
 
-    /** Checks an application that the caller may change. One grant must cover the application and all its VIPs. */
+    /**
+     * Checks the VIPs of an application that the caller may change. A single grant must cover both the application and
+     * all its VIPs.
+     */
     public Foreign check(Identity caller, StoredName application, Vips vips) {
         Namespace namespace = application.namespace();
         Set<String> outside = Set.of();
         for (RoleGrant grant : caller.grants()) {
             if (grant.mayChange(application)) {
                 outside = new LinkedHashSet<>();
-                // Only this role has patterns. All others that may register may use every VIP.
+                // Only REGISTER is limited by patterns. OPERATE and ADMIN may use any VIP.
                 if (grant.role() == Role.REGISTER) {
                     addOutside(grant, namespace, vips.plain(), outside);
                     addOutside(grant, namespace, vips.secure(), outside);

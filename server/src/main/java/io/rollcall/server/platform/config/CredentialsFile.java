@@ -11,7 +11,8 @@ import java.util.Base64;
 import java.util.function.Supplier;
 
 /**
- * A file with one line {@code user:password} or a token, which keeps a secret out of URLs and the list of processes.
+ * Reads a file that contains {@code user:password} or a token. Such a file keeps the secret out of URLs and process
+ * listings.
  */
 public final class CredentialsFile {
     private static final int MAX_BYTES = 32 << 10;
@@ -29,8 +30,8 @@ public final class CredentialsFile {
     }
 
     /**
-     * Returns the source of the header {@code Authorization} for a file with a password or a token. Each call reads a
-     * token again, unless it came from a pipe. Otherwise like {@link #read}.
+     * Returns a supplier of the {@code Authorization} header, for a file with a password or a token. The supplier picks
+     * up a new token from the file, unless the file is a pipe. The parameters are those of {@link #read}.
      */
     public static Supplier<String> authorization(String setting, Path file) {
         String text = text(setting, file);

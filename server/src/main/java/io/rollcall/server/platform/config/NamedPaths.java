@@ -9,7 +9,10 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The paths in the value of a key: the whole value, the {@code file:} entries of peers, or the files in options. */
+/**
+ * Finds the file paths in the value of a setting. A path is the whole value, a {@code file:} entry in the list of
+ * peers, or the value of an option such as {@code token-file=}.
+ */
 final class NamedPaths {
     private static final Pattern PEER_FILE = Pattern.compile("(?i)((?:^|,)\\s*file:(?://)?)([^,]*[^,\\s])");
 

@@ -10,7 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 public final class DataFolder {
     private DataFolder() {}
 
-    /** Creates the directory of a file with the same mode as the Raft store would. */
+    /** Creates the file's parent directory if it is missing, with the permissions that the Raft store uses. */
     public static void createFor(Path file) throws IOException {
         Path directory = file.resolveSibling("");
         if (Files.isDirectory(directory)) {

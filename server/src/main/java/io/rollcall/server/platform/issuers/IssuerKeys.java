@@ -29,7 +29,7 @@ public final class IssuerKeys {
     /** Requests wait for a fetch only this long, so that clients get an answer before their own timeout. */
     static final Duration MAX_WAIT = Duration.ofSeconds(3);
 
-    /** Expired tokens stay in their grace period for this long after an outage, so that clients can get new ones. */
+    /** After an outage of the provider, the grace period applies this much longer, so clients can get new tokens. */
     private static final Duration RECOVERY = Duration.ofMinutes(5);
 
     private final Issuer issuer;

@@ -68,7 +68,7 @@ public final class Issuers implements TokenVerifier {
         return all.stream().filter(each -> each.issuer().signIn().isPresent()).findFirst();
     }
 
-    /** Checks a JWT of any issuer. Dependent actions must not block, because all checks share one thread. */
+    /** Checks a JWT of any issuer. Callbacks on the future must not block, because all checks share one thread. */
     public CompletableFuture<TokenResult> check(String token, InetAddress sender) {
         return checks.check(token, sender).thenApply(this::counted);
     }

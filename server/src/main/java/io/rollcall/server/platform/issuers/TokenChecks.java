@@ -5,8 +5,8 @@ import java.net.InetAddress;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Checks JWTs on one thread, so that a flood takes at most one core. Tokens that wait for a provider have their own
- * limit, so a provider that hangs delays no token of a known key. Thread-safe.
+ * Checks JWTs on one thread, so that a flood of tokens uses at most one core. Tokens that wait for a provider's keys
+ * have a separate memory limit. A provider that hangs therefore delays no token whose key is known. Thread-safe.
  */
 final class TokenChecks {
     /** The longest accepted token. For comparison, an ID token with 200 groups has about 12,000 characters. */

@@ -4,10 +4,10 @@ import io.rollcall.server.platform.access.proof.ProofStanding;
 import java.time.Instant;
 
 /**
- * Decides at each use whether a verified token still counts.
+ * Decides at each use whether a verified token is still valid.
  *
  * @param thumbprint identifies the key that has signed the token
- * @param end includes the leeway
+ * @param end the token's expiry plus {@link TokenRules#LEEWAY}
  */
 record TokenLife(IssuerKeys source, String thumbprint, Instant end) implements ProofStanding.Check {
     @Override

@@ -9,7 +9,7 @@ public sealed interface TokenResult {
      * The issuer has signed the token for this audience. The token may have expired and be within its grace period.
      *
      * @param thumbprint identifies the key that has signed it
-     * @param end includes the leeway, but not the grace
+     * @param end the token's expiry plus the allowed clock skew, without the grace period
      */
     record Valid(IssuerKeys source, String thumbprint, Map<String, Object> claims, Instant end)
             implements TokenResult {}

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Limits the bytes of tokens that wait for verification. One sender address may use at most as much as remains free, so
- * a flood from a few addresses leaves room for the others. Thread-safe.
+ * Limits the memory of the tokens that wait for verification. A token is refused if its sender's address would then use
+ * more memory than is free. A flood from a few addresses therefore leaves room for other senders. Thread-safe.
  */
 final class WaitingTokens {
     static final int MAX_BYTES = 4 << 20;

@@ -18,7 +18,10 @@ public final class StandardStreams {
 
     private StandardStreams() {}
 
-    /** Replaces both streams, which covers the log, uncaught exceptions and libraries. Later calls do nothing. */
+    /**
+     * Puts a queue in front of {@code System.out} and {@code System.err}. This affects the log, uncaught exceptions and
+     * the output of libraries. Later calls do nothing.
+     */
     public static synchronized void queue() {
         if (!queues.isEmpty()) {
             return;
@@ -45,7 +48,7 @@ public final class StandardStreams {
                                 name));
     }
 
-    /** Waits until the queued lines are written, but only for seconds. */
+    /** Waits until the queued lines are written, for at most {@link #LONGEST_WAIT}. */
     public static void awaitWritten() {
         long deadline = System.nanoTime() + LONGEST_WAIT.toNanos();
         try {

@@ -38,7 +38,7 @@ public record Placement(String hostName, String ipAddr, String zone) {
         return identifiers().findFirst().orElse(hostName.isEmpty() ? ipAddr : hostName);
     }
 
-    /** The host name and the IP address, without those that every machine has, such as {@code localhost}. */
+    /** Returns the host name and the IP address, but omits values that fit any machine, such as {@code localhost}. */
     public Stream<String> identifiers() {
         return Stream.of(hostName, ipAddr).filter(Placement::identifiesMachine);
     }

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Finds the applications that have a virtual address. Not thread-safe. */
+/** An index from virtual addresses to the applications that use them. Not thread-safe. */
 final class AliasTable {
     private static final int PAIR_BYTES = 110;
 

@@ -49,7 +49,7 @@ record AllSources(RegistryView own, List<RegistryView> lent, Doubts doubts, List
                 .toList();
     }
 
-    /** The virtual addresses that the living own instances of an application serve. */
+    /** Returns the virtual addresses of an application's living instances in the namespace itself. */
     Set<String> servedAliases(String name) {
         return own(name).stream().flatMap(Source::aliasesOfLiving).collect(Collectors.toSet());
     }
@@ -80,7 +80,7 @@ record AllSources(RegistryView own, List<RegistryView> lent, Doubts doubts, List
                 exceptions.stream().anyMatch(pattern -> ApplicationPattern.matches(pattern, name)));
     }
 
-    /** The chosen instances with the deltas of their source. */
+    /** Returns the chosen instances of an application, together with the deltas of the source that they come from. */
     Part part(String name, Choice choice) {
         Part source = lent.stream()
                 .map(view -> view.part(name))

@@ -16,13 +16,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The list of a namespace with fallbacks. Each {@link #step} chooses again only for the applications that a change
- * concerns.
+ * Computes the list of a namespace with fallbacks. Each {@link #step} chooses the source again only for the
+ * applications that a change affects.
  *
- * <p>All namespaces of a fallback rule that have no instances of their own share one layer, called the <i>offer</i>. A
- * namespace with instances has its own layer. That layer has entries only for the applications that those instances
- * affect, and takes the rest from the offer. A borrowed instance therefore keeps the stored key of its origin, which no
- * answer shows.
+ * <p>Of the namespaces under one fallback rule, all that have no instances of their own share one layer, called the
+ * <i>offer</i>. A namespace with instances has its own layer. That layer has entries only for the applications that
+ * those instances affect, and takes the rest from the offer. Because namespaces share it, a borrowed instance keeps the
+ * stored key of the namespace that it comes from. No answer shows that key.
  *
  * <p>Any thread may read the {@link #state}. The monitor of {@link BorrowedViews} guards the rest.
  */
@@ -39,7 +39,7 @@ final class Layer {
      */
     record State(AllSources sources, RegistryView below, RegistryView view) {}
 
-    /** Receives each choice whose sources or doubts have changed. */
+    /** Receives the chosen source of an application whenever its sources or their {@link Doubts} have changed. */
     interface Listener {
         /**
          * {@code isUnreported} is true if the application switched its source although none of its instances changed.
@@ -91,10 +91,10 @@ final class Layer {
     }
 
     /**
-     * Brings the list and its deltas up to date. This method must first have been called on the shared layer,
-     * {@link #offer}, with the same fallbacks and doubts.
+     * Brings the list and its deltas up to date. Before calling this on a namespace's own layer, call it on the
+     * {@link #offer} with the same fallbacks and doubts.
      *
-     * @param oldestNanos deltas no longer include earlier switches
+     * @param oldestNanos switches of the source before this time are dropped from the deltas
      */
     void step(AllSources sources, long nanos, long oldestNanos, Listener listener) {
         State before = state;

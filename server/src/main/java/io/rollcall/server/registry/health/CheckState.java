@@ -35,10 +35,10 @@ public record CheckState(
     }
 
     /**
-     * The results of this node.
+     * The results of the health check at this node.
      *
-     * @param verdictFor how long this node has had the verdict, counted from the time when it became responsible
-     * @param delay current time between two dials, without jitter
+     * @param verdictFor the time since the verdict changed, or since this node took over the check if that was later
+     * @param delay the current interval between two attempts, without jitter
      */
     public record Findings(
             @Nullable InstanceStatus verdict,

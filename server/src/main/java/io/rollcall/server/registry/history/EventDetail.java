@@ -4,7 +4,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.replica.state.RegistryFullException.Limit;
 import org.jspecify.annotations.Nullable;
 
-/** The facts of an event that code needs in addition to its type. */
+/** The machine-readable details of an event, in addition to its type. */
 public sealed interface EventDetail {
     /** The instance's address at that time; null if this node did not know it. */
     default @Nullable InstanceAddress address() {

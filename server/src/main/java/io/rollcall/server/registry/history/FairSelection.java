@@ -7,12 +7,13 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Shortens the events of an application, so that a flapping instance does not displace the events of the others. */
+/** Limits an application's list of events so that a flapping instance does not displace the events of the others. */
 public final class FairSelection {
     private FairSelection() {}
 
     /**
-     * Selects the newest event of each instance, then the second newest, and so on. The order stays.
+     * Selects the newest event of each instance, then the second newest, and so on, up to {@code most} events. The
+     * result keeps the order of the input.
      *
      * @param events oldest first
      */

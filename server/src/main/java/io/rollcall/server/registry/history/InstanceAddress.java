@@ -31,8 +31,8 @@ public record InstanceAddress(String hostName, String ipAddr, int port, String z
     }
 
     /**
-     * Returns null if decoding fails. The Raft log's entries are not validated again, and recording must not fail a
-     * write.
+     * Returns null if decoding fails. That can happen because entries from the Raft log are not validated again. An
+     * exception here would make the write fail, only for the sake of its history.
      */
     static @Nullable InstanceAddress decode(EncodedInstance encoded) {
         try {

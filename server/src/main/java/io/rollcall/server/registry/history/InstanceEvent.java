@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
  * One event of an instance.
  *
  * @param atMillis milliseconds since the epoch by this node's clock; for repeated events, the last time
- * @param says what happened, as the end of a sentence about the instance
- * @param by who caused it; empty if the registry did, or if only another node knows
- * @param write the write by which other nodes learn of the event; null if they do not
- * @param times how often it happened
- * @param detail null for most registrations, which would otherwise have to be decoded
+ * @param says what happened, as a phrase that follows the instance's name, such as "expired"
+ * @param by who caused the event; empty if the registry did, or if only another node knows
+ * @param write the write that replicates the event; null if the event is not replicated
+ * @param times how often the event happened
+ * @param detail null for most registrations, because reading their address would require decoding them
  */
 public record InstanceEvent(
         long atMillis,

@@ -106,8 +106,8 @@ public final class InstanceHistory {
     /**
      * Returns all events of a namespace's most recently changed instances, oldest first.
      *
-     * @param app if not null, limits the result to this application, and includes its instances with
-     *     {@link #recentChanges}
+     * @param app if not null, the result covers only this application. It then also covers the application's own most
+     *     recently changed instances, which {@link #recentChanges} uses
      */
     public List<EventOf> latest(Namespace namespace, @Nullable String app) {
         Set<InstanceKey> keys;

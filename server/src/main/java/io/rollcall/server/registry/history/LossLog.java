@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs lost instances, because the history ends with a restart. The first losses of an interval get a line each, and
+ * Logs lost instances, because a restart erases the history. In each interval, the first losses get a line each, and
  * the others get one summary. The level is INFO, because the filter for repeated warnings would drop lines.
  * Thread-safe.
  */
@@ -29,7 +29,7 @@ public final class LossLog {
     /** The number of losses in the current interval, which begins with the first loss. */
     private long losses;
 
-    /** Counts a limited number of names. */
+    /** Counts how often each name occurs, for a limited number of distinct names. */
     private static final class Tally {
         private static final int MOST_COUNTED = 200;
         private static final int MOST_SHOWN = 10;

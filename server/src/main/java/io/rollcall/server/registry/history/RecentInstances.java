@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The most recently changed instances of each application. With this index, a question about an application does not
- * search the whole history while writes wait. The lock of {@link InstanceHistory} guards it.
+ * An index of the most recently changed instances of each application. Without it, a query for one application would
+ * search the whole history and block writes meanwhile. The lock of {@link InstanceHistory} guards it.
  */
 final class RecentInstances {
     private final long mostApplications;

@@ -5,14 +5,14 @@ import io.rollcall.server.platform.network.LocalAddress;
 import java.net.InetAddress;
 
 /**
- * A sender of registrations of one instance, and the address that it has stated. Times are milliseconds since the
- * epoch.
+ * A client that has registered an instance, and the address that it gave for the instance. Times are milliseconds since
+ * the epoch.
  *
- * @param from the remote address of its connection, which may be that of a proxy
- * @param dirty the lastDirtyTimestamp of its last registration
- * @param lastMillis its last registration, or its last renewal after another registration had replaced that one
+ * @param from the remote address of the client's connection, which may be that of a proxy
+ * @param dirty the lastDirtyTimestamp of the client's last registration
+ * @param lastMillis when the client last registered. If another client has taken the id since, renewals count too
  * @param hasRival whether this node has seen another address under the same id
- * @param isLocalElsewhere whether the stated address is a {@link LocalAddress} of another machine
+ * @param isLocalElsewhere whether the given address is a {@link LocalAddress} of another machine
  */
 public record RegistrationSource(
         InetAddress from,

@@ -219,7 +219,7 @@ public final class ReplicaHistory implements InstanceEventListener {
                     "was cancelled, or expired at a Eureka server",
                     new Cancellation(address));
         } else if (!isOwn(tombstone) && "nacos".equals(instance.metadata().get(Destination.PROTOCOL))) {
-            // A peer's tombstone does not tell an expiry from a closed connection.
+            // A peer's tombstone looks the same for an expiry and for a closed connection.
             add(tombstone, EventType.EXPIRED, "expired, or its Nacos connection ended", new Loss(address));
         } else {
             add(tombstone, EventType.EXPIRED, "expired" + lastRenewal(tombstone), new Loss(address));

@@ -180,7 +180,7 @@ public final class CallerList {
         }
     }
 
-    /** The blocks of the accepted applications. */
+    /** Returns the instances of the applications that match {@code wanted}, in their {@link Block}s. */
     public List<Block> blocks(Predicate<StoredName> wanted) {
         return view.blocks(name -> wanted.test(new StoredName(name)));
     }

@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Records which keys changed between recent versions of derived lists, so that watchers can catch up. A step identifies
- * both versions by {@link WatchedList#hash}, so it also works with another node's token. Not thread-safe.
+ * Records which keys changed between recent versions of {@linkplain CallerList#isDerived derived} lists, so that
+ * watchers can catch up. Each step stores the {@link WatchedList#hash} of the list before and after the change. Equal
+ * lists have equal hashes on all nodes, so the log also serves tokens that another node issued. Not thread-safe.
  */
 public final class ChangeLog {
     /** Limits the heap of the log, and thereby the time to search it. */

@@ -36,8 +36,8 @@ public final class FollowedList {
     }
 
     /**
-     * Returns the successor for a later list. The successor takes over the cached aliases, so it need not visit all
-     * applications to find them.
+     * Returns the {@code FollowedList} of a later list. The cached aliases move to the new object, so it need not visit
+     * all applications to find them.
      */
     FollowedList next(CallerList later, List<ApplicationChange> changes, Predicate<String> isFollowedLater) {
         FollowedList next = new FollowedList(later, isFollowedLater);
@@ -54,7 +54,7 @@ public final class FollowedList {
         return next;
     }
 
-    /** Drops the cached aliases. Call this if a name is followed that was not followed in the previous list. */
+    /** Drops the cached aliases. Call this when a watcher follows a new name, which the cache does not cover. */
     public void forgetAliases() {
         aliases = null;
     }

@@ -21,16 +21,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the applications of a {@link CallerList} by the hashes of other names, such as their virtual addresses. An
- * update reads only the changed applications, and shares the rest with the earlier index. Immutable. It keeps no
- * instance in memory.
+ * Finds the applications of a {@link CallerList} by the hashes of their alternative names, such as virtual addresses.
+ * An update reads only the changed applications, and shares the rest with the earlier index. The index does not keep
+ * instances from being garbage-collected. Immutable.
  *
- * @param <V> what the index keeps of each application, besides the hashes
+ * @param <V> the data that the index keeps for each application, besides the hashes
  */
 public final class NameIndex<V> {
     private static final int BUCKETS = 256;
 
-    /** The heap sizes of the two tables, and of an empty row or bucket. */
+    /** The heap size of {@link #rows} and {@link #buckets} without their elements. */
     private static final int TABLE_BYTES = 4_200;
 
     private static final int PART_BYTES = 160;
@@ -64,7 +64,7 @@ public final class NameIndex<V> {
         }
     }
 
-    /** Each hash belongs to the application at the same position. */
+    /** Parallel lists: {@code hashes[i]} belongs to {@code applications.get(i)}. */
     @SuppressWarnings("ArrayRecordComponent") // never compared or changed
     private record Bucket(int[] hashes, List<String> applications) {
         static final Bucket EMPTY = new Bucket(new int[0], List.of());
@@ -130,8 +130,9 @@ public final class NameIndex<V> {
     /**
      * Returns the index of another list, which may be older or newer.
      *
-     * @param read finds the names of an application in that list, and takes their value from the grant. An application
-     *     for which it returns null needs no memory, but is read again at each change in its row
+     * @param read returns the names of an application in that list, and reserves the heap for their value from the
+     *     grant. If it returns null, the index stores nothing, and calls it again whenever the application's row
+     *     changes
      */
     public NameIndex<V> updated(CallerList list, Grant grant, Function<String, @Nullable Names<V>> read) {
         NameIndex<V> next = new NameIndex<>(new ArrayList<>(rows), new ArrayList<>(buckets), bytes);

@@ -11,8 +11,8 @@ import java.util.function.Predicate;
  * A list together with the keys in which it differs from the previous one. The keys are found by comparing the two
  * lists, so no change can be missed, whatever its cause.
  *
- * @param changed stored keys in the namespace of the list
- * @param digest that of {@link CallerList#digest} if the list is derived, and otherwise 0
+ * @param changed the keys of the changed instances. They carry the list's namespace, even for borrowed instances
+ * @param digest the list's {@link CallerList#digest} if the list is {@linkplain CallerList#isDerived derived}; else 0
  */
 public record WatchedList(CallerList list, Set<InstanceKey> changed, long digest, FollowedList followed) {
     public static WatchedList first(CallerList list, Predicate<String> isFollowed) {
@@ -20,7 +20,7 @@ public record WatchedList(CallerList list, Set<InstanceKey> changed, long digest
                 list, Set.of(), list.isDerived() ? list.digest() : 0, new FollowedList(list, isFollowed));
     }
 
-    /** Returns the successor for a later list. The cost is proportional to the changed applications. */
+    /** Returns the {@code WatchedList} of a later list. The cost is proportional to the changed applications. */
     public WatchedList next(CallerList later, Predicate<String> isFollowed) {
         List<ApplicationChange> changes = later.changesSince(list);
         Set<InstanceKey> keys = new LinkedHashSet<>();
@@ -43,7 +43,7 @@ public record WatchedList(CallerList list, Set<InstanceKey> changed, long digest
                                 .sum();
     }
 
-    /** The 63 bits of the digest by which tokens and the {@link ChangeLog} name this list. */
+    /** The upper 63 bits of the digest. Watch tokens and the {@link ChangeLog} identify this list by them. */
     public long hash() {
         return digest >>> 1;
     }

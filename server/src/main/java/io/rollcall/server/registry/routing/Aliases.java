@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** The aliases of one application, in upper case. Immutable. */
+/** The other names of one application, such as its virtual addresses, in upper case. Immutable. */
 final class Aliases {
     static final Aliases NONE = new Aliases(Map.of());
 
@@ -35,7 +35,10 @@ final class Aliases {
         this.ids = ids;
     }
 
-    /** Finds the aliases, with their hashes and the hashes of all suffixes that start with a dot. */
+    /**
+     * Collects an application's aliases. The result also has the hash of each alias, and of each suffix of an alias or
+     * of the application's name that starts with a dot.
+     */
     static NameIndex.Names<Aliases> read(String application, List<LiveInstance> instances, Grant grant) {
         Map<String, Set<String>> ids = new HashMap<>();
         long bytes = 0;
@@ -85,7 +88,7 @@ final class Aliases {
         return ids.keySet().stream().anyMatch(alias -> alias.endsWith(ending));
     }
 
-    /** Selects the application's instances that have an alias. */
+    /** Returns a filter that accepts the instances with this alias. */
     Predicate<Endpoint> selector(String alias) {
         Set<String> some = ids.get(alias);
         return endpoint -> some != null && (some.isEmpty() || some.contains(endpoint.id()));

@@ -58,7 +58,10 @@ public final class Services {
                 || aliases.ready(list.namespace(), list.version()) != null;
     }
 
-    /** Whether the labels are a suffix of a longer name or alias, as {@code acme.cart} is of {@code com.acme.cart}. */
+    /**
+     * Whether a longer name or alias ends with these labels. For example, {@code com.acme.cart} is below
+     * {@code acme.cart}.
+     */
     public boolean hasNamesBelow(CallerList list, String labels) {
         String ending = "." + upper(labels);
         NameIndex<Aliases> index = index(list);

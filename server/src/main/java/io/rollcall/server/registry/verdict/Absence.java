@@ -6,13 +6,14 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * An application without a living instance, as one node sends it to another.
+ * A node's report to its peers that an application has no living instance. The last three durations are remaining
+ * times, counted from the moment of the report.
  *
- * @param aliases in upper case
- * @param length the time since it lost its last living instance
- * @param crashedFor how much longer it counts as crashed
- * @param askedFor how much longer it counts as asked for
- * @param keptFor how much longer a caller can make it unavailable
+ * @param aliases the application's other names, in upper case
+ * @param length the time since the application lost its last living instance
+ * @param crashedFor how much longer the application counts as crashed
+ * @param askedFor how much longer the node assumes that a caller still looks up the application
+ * @param keptFor how much longer the node remembers the application, so that a look-up of it counts as an outage
  */
 public record Absence(
         StoredName application,

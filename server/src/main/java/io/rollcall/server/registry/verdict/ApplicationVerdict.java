@@ -8,15 +8,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verdict of one application at one moment.
+ * The verdict of one application at one moment. After a failover, the numbers count only the namespace's own instances.
  *
  * @param since when the trouble began; null if the application is healthy, or the node does not know
- * @param up the instances that are UP and not held
- * @param held the instances that are UP, but whose lease has expired
- * @param instances the listed instances in any status. After a failover, all numbers count only the namespace's own
- *     instances
- * @param reason a clause for people, without a full stop
- * @param flapping the sorted ids of the flapping instances, also under a worse verdict
+ * @param up the number of instances that are UP and not held
+ * @param held the number of instances that are UP, but whose lease has expired
+ * @param instances the number of listed instances in any status
+ * @param reason a human-readable clause, without a full stop
+ * @param flapping the sorted ids of the flapping instances, even if the verdict is worse than FLAPPING
  * @param fallback the namespace or remote that serves the application after a failover
  */
 public record ApplicationVerdict(

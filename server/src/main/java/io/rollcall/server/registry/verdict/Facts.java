@@ -9,22 +9,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * The facts that an application's verdict depends on. {@link #verdict} derives the verdict from them.
  *
- * @param fallback what callers get in place of the own instances; null without a failover
- * @param isCutOff whether this node misses the changes of most nodes
+ * @param fallback the namespace or remote from which the application is borrowed; null without a failover
+ * @param isCutOff whether this node is cut off from most other nodes
  */
 record Facts(Census census, Past past, @Nullable Namespace fallback, boolean isCutOff) {
     /**
      * The recent history of the application, which the current list does not show.
      *
-     * @param expired the instances that have expired lately and are not back
-     * @param hasCrashed whether the last instance to leave has expired, and not long ago
-     * @param isAskedFor whether a caller has asked for the application since it lost its last living instance
+     * @param expired how many instances have expired recently and have not returned
+     * @param hasCrashed whether the last instance to leave did so recently, and by expiry instead of a clean stop
+     * @param isAskedFor whether a caller has recently looked up the application while it had no living instance
      */
     record Past(int expired, List<String> flapping, boolean hasCrashed, boolean isAskedFor) {
         static final Past NONE = new Past(0, List.of(), false, false);
     }
 
-    /** Returns the verdict, or empty if the application is gone and no caller asks for it. */
+    /** Returns the verdict; empty if the application has no instance, no recent crash, no caller and no fallback. */
     Optional<VerdictKind> verdict() {
         boolean hasFailures = census.held() + census.down() > 0;
         if (census.living() == 0) {

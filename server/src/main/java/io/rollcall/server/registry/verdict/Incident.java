@@ -16,10 +16,16 @@ import org.jspecify.annotations.Nullable;
  * {@link Incidents}.
  */
 final class Incident {
-    /** How long a crashed application counts as unavailable if no caller asks for it. It may have been retired. */
+    /**
+     * How long a crashed application counts as unavailable if no caller looks it up. The time is limited, because the
+     * application may have been retired.
+     */
     static final Duration CRASH_KEPT = Duration.ofHours(1);
 
-    /** A caller is remembered for several reviews, so that one lost message between nodes does not end an outage. */
+    /**
+     * How long a look-up keeps an outage open. It spans several reviews, so that one lost message between nodes does
+     * not end the outage.
+     */
     static final Duration CALLER_KEPT = Verdicts.REVIEW_INTERVAL.multipliedBy(3);
 
     /** How long a node keeps announcing an absence to its peers, which can miss messages. */
@@ -49,7 +55,7 @@ final class Incident {
     private long crashedUntil;
     private String crashedId = "";
 
-    /** The result of the last {@link #judged}. */
+    /** The verdict that was last passed to {@link #judged}. */
     private @Nullable VerdictKind verdict;
 
     private @Nullable Instant verdictSince;
@@ -75,7 +81,7 @@ final class Incident {
         crashedUntil = now + CRASH_KEPT.toNanos();
     }
 
-    /** Clears the crash, because an instance was alive after it. A later absence has another cause. */
+    /** Stops counting the application as crashed, because an instance has outlived the crash. */
     void survived(long now) {
         crashedUntil = now;
     }
@@ -182,7 +188,10 @@ final class Incident {
         return new Facts.Past(failures.expired(), failures.flapping(), crashedUntil - now > 0, askedUntil - now > 0);
     }
 
-    /** When the absence or the given verdict began; null if no update has recorded that verdict yet. */
+    /**
+     * Returns when the absence began, or else when the given verdict began; null if no update has recorded that verdict
+     * yet.
+     */
     @Nullable
     Instant since(VerdictKind current) {
         if (absentSince != null) {

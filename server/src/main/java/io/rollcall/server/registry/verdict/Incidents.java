@@ -12,10 +12,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The {@link Incident} of each application that has one, in bounded memory. When it is full, it evicts the oldest
- * incident that is not an outage, so that many finished jobs cannot clear an alert.
+ * Stores the {@link Incident} of each application that has one, in bounded memory. When the memory is full, it evicts
+ * the oldest incident that is not an outage. The incidents of many finished batch jobs therefore cannot displace an
+ * outage and clear its alert.
  *
- * <p>Thread-safe. Writers of the registry call it under their locks, so no action may read the registry.
+ * <p>Thread-safe. Writers of the registry call this class under their locks, so an {@code action} passed to it must not
+ * read the registry.
  */
 final class Incidents {
     private final long maxBytes;
@@ -35,13 +37,13 @@ final class Incidents {
         this.maxBytes = maxBytes;
     }
 
-    /** Changes the incident of an application, which begins now if there is none. */
+    /** Applies the action to an application's incident, and first creates the incident if there is none. */
     synchronized void open(StoredName application, long now, Consumer<Incident> action) {
         changed.add(application);
         apply(findOrAdd(application, now), action);
     }
 
-    /** Changes the incident of an application, if it has one. Otherwise this method takes no lock. */
+    /** Applies the action to an application's incident. If there is none, returns without taking a lock. */
     void ifOpen(StoredName application, Consumer<Incident> action) {
         if (all.containsKey(application)) {
             synchronized (this) {
@@ -107,8 +109,8 @@ final class Incidents {
     }
 
     /**
-     * Failures of individual instances may use half of the memory, so that a mass expiry leaves room for the incidents
-     * themselves. They never evict an outage.
+     * Whether another instance failure may be recorded. Failures may use half of the memory, so that a mass expiry
+     * leaves room for the incidents themselves. They never evict an outage.
      */
     synchronized boolean hasRoomForFailures() {
         return failureBytes < maxBytes / 2 && (bytes < maxBytes / 2 || !dispensable.isEmpty());

@@ -16,7 +16,7 @@ final class InstanceFailures {
      */
     static final Duration KEPT = Duration.ofMinutes(10);
 
-    /** An instance is flapping after this many returns. A deployment and its rollback cause only two. */
+    /** An instance is flapping once it has come back this often. A deployment and its rollback count only twice. */
     private static final int FLAPPING_RETURNS = 3;
 
     /** Two instances at one address that expire within this time ran concurrently, so they are not a crash loop. */

@@ -32,9 +32,9 @@ public final class VerdictUpdates {
     private static final Duration FRESH = Duration.ofSeconds(2);
 
     /**
-     * An application counts as crashed for a limited time, which the node extends while clients read the whole list.
-     * The node does so as soon as less than this time remains. Extending early leaves several more attempts if a peer
-     * misses the message.
+     * While clients read the whole list, the node extends the time for which an application counts as crashed. It does
+     * so once less than this time remains. That is early, so there are several more attempts if a peer misses the
+     * message.
      */
     private static final Duration PROLONGED_BELOW = Incident.CRASH_KEPT.minusMinutes(10);
 

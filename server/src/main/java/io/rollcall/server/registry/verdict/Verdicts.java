@@ -24,16 +24,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verdicts of all applications. A read applies the rule of {@link Facts} to the current list, so a healthy
- * application takes no memory. {@link VerdictUpdates} keeps the rest up to date. Thread-safe.
+ * The verdicts of all applications. Each read computes the verdict from the current list by the rule in {@link Facts},
+ * so a healthy application takes no memory. {@link VerdictUpdates} maintains the incidents, which record the recent
+ * past of the other applications. Thread-safe.
  */
 public final class Verdicts {
     /** How often a node examines its incidents, and searches for the callers of absent applications. */
     static final Duration REVIEW_INTERVAL = Duration.ofSeconds(10);
 
     /**
-     * The heap size divided by this number limits the memory for incidents. That memory is outside the heap budget, so
-     * a full registry cannot displace incidents.
+     * Incidents may use at most {@code 1/HEAP_PART} of the heap. That memory is outside the heap budget, so a full
+     * registry cannot displace incidents.
      */
     private static final int HEAP_PART = 100;
 
@@ -153,7 +154,10 @@ public final class Verdicts {
                 .toList();
     }
 
-    /** The applications that have lost an instance or are in trouble, also those that have stopped within a day. */
+    /**
+     * Returns the applications with an incident: those in trouble, and those that lost an instance recently or stopped
+     * within the last day.
+     */
     public List<StoredName> remembered() {
         return incidents.applications();
     }

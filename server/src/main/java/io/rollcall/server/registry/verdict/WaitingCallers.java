@@ -22,7 +22,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Finds the absent applications that a client of this node asks for. One search serves all of them. */
+/** Finds the absent applications that clients of this node still look up. It checks all of them in one pass. */
 record WaitingCallers(CallerTable callers, RegistryReader reader, Services services) {
     /** Allows for two delays of up to a second each: in noticing an absence, and in recording a repeated read. */
     private static final Duration TOLERANCE = Duration.ofSeconds(2);

@@ -6,10 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two versions of one application, which may have different origins. A version is null if its list does not have the
- * application.
+ * One application in two versions of a list. The two may come from different sources, for example after a failover. A
+ * version is null if its list does not have the application.
  *
- * @param name without the namespace
+ * @param name the application's name without the namespace
  */
 public record ApplicationChange(String name, @Nullable ApplicationView before, @Nullable ApplicationView now) {
     /**

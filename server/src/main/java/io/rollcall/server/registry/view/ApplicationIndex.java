@@ -131,8 +131,8 @@ public final class ApplicationIndex implements ListVersion {
     }
 
     /**
-     * Returns an index with other versions of some applications. Returns this index if none differs, so cached lists
-     * stay valid.
+     * Returns an index in which the named applications are replaced by their {@code versions}. Returns this index if
+     * none of them differs, so that cached lists stay valid.
      *
      * @param similar an index whose rows are reused where they are equal, to save memory
      */

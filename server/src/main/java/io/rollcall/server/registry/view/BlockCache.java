@@ -24,10 +24,7 @@ public final class BlockCache {
     private volatile long maxBytes;
     private int trims;
 
-    /**
-     * The result of the last count, and the sum of the versions of the counted views. While that sum stays the same,
-     * the node need not count again.
-     */
+    /** The size that the last count found. The count is repeated only if the sum of the views' versions has changed. */
     private long countedBytes;
 
     private long countedVersions;

@@ -24,7 +24,8 @@ public record RegistryView(long version, ApplicationIndex applications, RecentCh
     public static final RegistryView EMPTY = new RegistryView(1, ApplicationIndex.EMPTY, RecentChanges.NONE);
 
     /**
-     * One application in the list, and its removed and changed instances in the deltas. Each is null if there are none.
+     * Everything that a view has of one application: its listed instances, and its removed and changed instances for
+     * the deltas. A component is null if it would have no instances.
      */
     public record Part(
             @Nullable ApplicationView listed, @Nullable ApplicationView gone, @Nullable ApplicationView changed) {}
@@ -49,8 +50,9 @@ public record RegistryView(long version, ApplicationIndex applications, RecentCh
     }
 
     /**
-     * Returns a copy with other parts, which are given by their names without the namespace.
+     * Returns a copy in which the parts of some applications are replaced.
      *
+     * @param parts the new parts, by application name without the namespace
      * @param similar a view with which the copy can share memory
      */
     public RegistryView withParts(Map<String, Part> parts, long nextVersion, RegistryView similar) {

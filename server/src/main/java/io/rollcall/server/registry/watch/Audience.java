@@ -7,11 +7,11 @@ import java.util.concurrent.CompletableFuture;
 /** The watchers, or the subscribers of a protocol that pushes changes by itself. A drain waits for them. Thread-safe. */
 public interface Audience {
     /**
-     * The subscribers of a change.
+     * Counts how far one change has been delivered to the subscribers.
      *
-     * @param watchers those that have confirmed it, and those that cannot confirm and were sent it
-     * @param confirmed those that have confirmed it
-     * @param behind those that a drain still waits for
+     * @param watchers how many have the change. A subscriber that cannot confirm counts once the change was sent to it
+     * @param confirmed how many of {@code watchers} have confirmed the change
+     * @param behind how many subscribers a drain still waits for
      */
     record Delivery(int watchers, int confirmed, int behind) {
         static final Delivery NONE = new Delivery(0, 0, 0);
@@ -45,8 +45,8 @@ public interface Audience {
     int watchers();
 
     /**
-     * Counts the subscribers of a namespace until all have every change that reads include now, or until {@code atMost}
-     * is over.
+     * Tracks the delivery of all currently visible changes to the subscribers of a namespace. Tracking ends when all
+     * subscribers have the changes, or after {@code atMost}.
      */
     Progress deliver(Namespace namespace, Duration atMost);
 }

@@ -55,7 +55,7 @@ public final class CallerTable {
     /** The capacity at the last {@link #trim}. */
     private volatile long maxBytes;
 
-    /** Written under the lock of this object, like the keys of the reads. */
+    /** The heap size of the table. Changing it, or adding or removing a read, requires the lock of this object. */
     private volatile long bytes;
 
     private volatile long sweptAt;
@@ -161,10 +161,11 @@ public final class CallerTable {
     @FunctionalInterface
     public interface Subscribers {
         /**
-         * Passes at least the subscriptions that can see an application, and those whose clients claim to be it.
+         * Calls {@code each} for every subscription that can see an application, or whose client claims to be that
+         * application. It may also pass other subscriptions, and may pass a subscription twice.
          *
-         * @param application its stored name, or {@link #ALL} for all subscriptions
-         * @param each also gets an object whose identity stands for the client; a subscription may be passed twice
+         * @param application the stored name, or {@link #ALL} for all subscriptions
+         * @param each gets the subscription, and an object whose identity represents the client
          */
         void of(String application, BiConsumer<Interest, Object> each);
     }

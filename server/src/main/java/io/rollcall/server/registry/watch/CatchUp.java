@@ -63,7 +63,8 @@ final class CatchUp {
 
     /**
      * Whether the watcher is new and follows only some names. The node does not search for the changes that such a
-     * watcher has missed. Each has its own position, so the failure of another node would cause thousands of searches.
+     * watcher has missed. Each of these watchers has a different position, so a node that fails would otherwise cause
+     * thousands of searches at its peers.
      */
     private static boolean isNewFollower(Watcher watcher) {
         return watcher.group.filter.interest() != null && watcher.isNew();

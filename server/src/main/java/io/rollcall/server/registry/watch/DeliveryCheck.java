@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Checks repeatedly whether watchers have everything up to the last round. If a watcher supports confirmations, the
- * check waits for one. For other watchers, it knows only that the data has left this process. Answered long polls do
- * not count. Confined to the hub's loop.
+ * Checks repeatedly whether watchers have received all changes up to the last {@link Round}. If a watcher supports
+ * confirmations, the check waits for one. For other watchers, it knows only that the data has left this process. Long
+ * polls that have been answered are not counted. Confined to the hub's loop.
  */
 final class DeliveryCheck {
 

@@ -65,7 +65,7 @@ public final class DeliveryTracker {
      *
      * @param confirmed the number of watchers that have confirmed the change, by node
      * @param dead see {@link Cluster#dead}
-     * @param assumedPoll the wait for the clients of a node that gave no answer
+     * @param assumedPoll how long a drain should wait for the polling clients of a node that gave no answer
      */
     public record Report(
             boolean complete,
@@ -167,7 +167,7 @@ public final class DeliveryTracker {
         }
     }
 
-    /** The number of this node's watchers that have confirmed the change of a query. */
+    /** Returns how many of this node's watchers have confirmed the change, for the drain query with this number. */
     public int confirmed(long number) {
         Check check = checks.getIfPresent(number);
         return check == null ? 0 : check.latest().confirmed();

@@ -12,12 +12,12 @@ import java.util.Objects;
 /**
  * The visible instances at one moment, and the keys of those that changed since the previous round.
  *
- * @param lists of the namespaces that have watchers, and derived ones that had watchers recently
- * @param pins for messages with instances of these lists
+ * @param lists the list of each namespace that has watchers, plus the derived lists that had watchers recently
+ * @param pins creates the pinned lists for messages that contain instances of these lists
  * @param position the position of the view in the streams of ephemeral entries
- * @param raft log position of the last change to persistent entries in the view
+ * @param raft the log position of the last change to persistent entries in the view
  * @param minute minutes since the epoch
- * @param changedAt when the first of these instances changed, by the hub's clock; without meaning if none did
+ * @param changedAt the time of the round's first change, by the hub's clock; meaningless if nothing changed
  */
 record Round(
         long number,

@@ -12,14 +12,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The request of a watcher.
  *
- * @param since the position of its token; null for a full snapshot
- * @param patience longest wait of a long poll; null for a stream
- * @param address counted against {@code limits.watchers-per-address}
- * @param identity of its sender; null for an anonymous one
- * @param claim null if its sender names no application
- * @param isAllowed whether its sender may still watch; a watch ends soon after it becomes false
- * @param relayDelay how long after a change the watcher's own callers may use the old list; zero if it has none
- * @param confirms whether it returns the receipts of drains; false for a long poll
+ * @param since the token from which the watcher resumes; null for a full snapshot
+ * @param patience the longest wait of a long poll; null for a stream
+ * @param address the client's address, which counts against {@code limits.watchers-per-address}
+ * @param identity the client's identity; null for an anonymous client
+ * @param claim the application that the client says it belongs to; null if it names none
+ * @param isAllowed whether the client may still watch; the watch ends soon after this becomes false
+ * @param relayDelay if the watcher passes the list on to its own clients, how long they may use the old list after a
+ *     change; otherwise zero
+ * @param confirms whether the watcher confirms its messages when a drain asks for that; false for a long poll
  */
 public record WatchRequest(
         WatchFilter filter,

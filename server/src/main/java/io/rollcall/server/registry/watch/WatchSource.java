@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lists that watchers follow, with their position in every write stream. Thread-safe, except for {@link #capture}
- * and {@link #log}, which are confined to the hub's loop.
+ * The lists that watchers follow, with their position in every write stream. Thread-safe, except for {@link #capture},
+ * {@link #log} and {@link #isLogging}, which are confined to the hub's loop.
  */
 public final class WatchSource {
     /**
@@ -151,7 +151,7 @@ public final class WatchSource {
         return now;
     }
 
-    /** Whether rounds must go on without watchers. Confined to the hub's loop. */
+    /** Whether the {@link ChangeLog} still needs rounds, even without watchers. Confined to the hub's loop. */
     boolean isLogging() {
         return !lastWatched.isEmpty();
     }

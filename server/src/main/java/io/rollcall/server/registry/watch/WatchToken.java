@@ -48,9 +48,9 @@ public record WatchToken(int filter, long minute, ReaderPosition position, long 
     }
 
     /**
-     * The token of a namespace that borrows or belongs to a remote. No write stream describes such a view, so the token
-     * has a hash of its content in place of the log positions. The filter's hash is inverted, so that a node
-     * without these settings sends a snapshot too.
+     * Creates the token of a derived list, which is the list of a remote or of a namespace with fallbacks. No write
+     * stream describes such a list, so the token stores a hash of the content in place of the Raft positions. The
+     * inverted filter hash marks this kind of token, so a node at which the list is not derived sends a snapshot.
      */
     static WatchToken ofContent(int filter, long minute, long digest) {
         ReaderPosition none = new ReaderPosition(0, 0, new TreeMap<>(), new TreeSet<>(), 0);
@@ -58,8 +58,9 @@ public record WatchToken(int filter, long minute, ReaderPosition position, long 
     }
 
     /**
-     * Stores the hash of a whole derived list in a field that such tokens do not use, so that earlier releases can
-     * still parse the token. Without a filter, the field stays 0, as in their tokens.
+     * Adds the hash of the whole derived list, which the {@link ChangeLog} needs for a catch-up. The hash goes into the
+     * position's field {@code retired}, which derived lists do not use, so earlier releases can still parse the token.
+     * The XOR makes that field 0 for a watcher without a filter, whose token thus equals that of earlier releases.
      */
     WatchToken withListHash(long hash) {
         var marked = new ReaderPosition(

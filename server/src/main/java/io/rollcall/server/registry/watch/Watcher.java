@@ -46,7 +46,7 @@ public final class Watcher {
     /** When the first change was made that this watcher has not received, by the hub's clock; empty if there is none. */
     private OptionalLong changedAt = OptionalLong.empty();
 
-    /** What the watcher was last told about how up to date this node is. */
+    /** The standing that the node last sent to this watcher. */
     Standing knownStanding = Standing.CURRENT;
 
     private long messages;

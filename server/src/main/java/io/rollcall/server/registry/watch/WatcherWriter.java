@@ -75,7 +75,7 @@ final class WatcherWriter {
         }
     }
 
-    /** Tells a stream how up to date this node is, unless the stream already knows that or is busy. */
+    /** Sends this node's standing to a streaming watcher, unless the watcher already has it or is busy. */
     void announce(Watcher watcher, Standing standing) {
         if (watcher.knownStanding != standing && acceptsEvent(watcher)) {
             watcher.knownStanding = standing;

@@ -43,7 +43,7 @@ public final class Condition {
                 isCertificate && claim.equals("dns") ? Pattern.CASE_INSENSITIVE : 0);
     }
 
-    /** Whether a text is meant as a condition. No hash of a password has this form. */
+    /** Whether a text has the form of a condition. A password hash never has this form. */
     public static boolean hasForm(String text) {
         return FORM.matcher(text).matches();
     }
@@ -92,7 +92,10 @@ public final class Condition {
         return claim;
     }
 
-    /** Fills the placeholders of a template from a value of the claim; empty if the value does not match. */
+    /**
+     * Matches a claim value against this condition, and fills the template's placeholders with the matched parts.
+     * Returns empty if the value does not match.
+     */
     public Optional<String> fill(String template, String value) {
         Matcher match = values.matcher(value);
         return match.matches()

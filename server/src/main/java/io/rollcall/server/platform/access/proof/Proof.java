@@ -10,18 +10,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a token, a certificate or a sign-in says about its owner.
+ * The claims that a token, a certificate or a sign-in makes about its owner.
  *
  * @param source the name of an issuer, or {@link #CERTIFICATE}
- * @param name the owner. If empty, the first value that matches a line of the access file names the owner
- * @param claims the values of each claim. A nested claim has its dotted path as name
+ * @param name the owner's name. If it is empty, the first claim value that matches a line of the access file is used
+ * @param claims the values of each claim. The key of a nested claim is its dotted path
  */
 public record Proof(String source, String name, Map<String, List<String>> claims, Instant end) {
     public static final String CERTIFICATE = "certificate";
 
     public static final List<String> CERTIFICATE_CLAIMS = List.of("uri", "dns", "cn");
 
-    /** Entra sends this claim in place of the groups of a person who has too many. */
+    /** Microsoft Entra sends this claim instead of the groups if a person has too many groups. */
     public static final String GROUPS_LEFT_OUT = "_claim_names.groups";
 
     static final int LONGEST_CLAIM = 255;
@@ -37,7 +37,7 @@ public record Proof(String source, String name, Map<String, List<String>> claims
     /**
      * Creates a proof from the verified claims of an issuer. An unverified {@code email} is left out.
      *
-     * @param nameClaim the claim that names the owner; {@code sub} does if it is missing
+     * @param nameClaim the claim that names the owner; if the JSON lacks it, {@code sub} is used
      * @param json parsed JSON: maps, lists, strings, numbers and booleans
      */
     public static Proof ofJson(String source, String nameClaim, Map<String, ?> json, Instant end) {
@@ -81,7 +81,7 @@ public record Proof(String source, String name, Map<String, List<String>> claims
         return claims.getOrDefault(claim, List.of());
     }
 
-    /** Returns this proof with only the values that pass a test of claim and value. */
+    /** Returns a copy with only the claim values that {@code isKept} accepts. It gets the claim's name and a value. */
     public Proof only(BiPredicate<String, String> isKept) {
         Map<String, List<String>> kept = new HashMap<>();
         claims.forEach((claim, values) -> kept.put(

@@ -58,8 +58,8 @@ public record CheckSpec(
     }
 
     /**
-     * Throws if the metadata contains a setting of a health check. This is for requests that do not record the caller's
-     * address, without which {@code health.allow} cannot be applied to that caller.
+     * Throws if the metadata contains a setting of a health check. Call this for requests that do not record the
+     * caller's address, because the node needs that address to apply {@code health.allow} to the check.
      */
     public static void requireNone(Map<String, String> pairs) {
         for (String name : pairs.keySet()) {

@@ -12,13 +12,13 @@ import java.util.Optional;
 /**
  * One entry of the setting {@code issuers}.
  *
- * @param name the source in conditions and in the history
+ * @param name the name by which conditions in the access file, and the history, refer to this issuer
  * @param url the exact value of the claim {@code iss}
- * @param audience also the client id of a sign-in
+ * @param audience the value that the claim {@code aud} must contain. A sign-in also uses it as the client id
  * @param nameClaim the claim that names the caller
- * @param keysUrl replaces discovery, as {@code keysFile} does; at most one of them is present
- * @param tokenFile has the Bearer token for discovery and keys
- * @param grace zero for none
+ * @param keysUrl the URL of the keys, which replaces discovery. At most one of it and {@code keysFile} is present
+ * @param tokenFile contains the Bearer token for fetching the discovery document and the keys
+ * @param grace how long an expired token may still be accepted while the issuer is down; zero for no grace period
  */
 public record Issuer(
         String name,
@@ -33,10 +33,10 @@ public record Issuer(
         Optional<SignIn> signIn) {
 
     /**
-     * How people sign in at an issuer.
+     * The settings with which people sign in at an issuer.
      *
      * @param life how long a login lasts
-     * @param scopes always with {@code openid}
+     * @param scopes the OAuth scopes, which always include {@code openid}
      */
     public record SignIn(Duration life, Optional<Path> secretFile, List<String> scopes) {}
 

@@ -54,14 +54,14 @@ public final class ClientCertificates {
 
     private final TrustedFile authorities;
 
-    /** The certificate of a connection, which may be invalid, and the heap of its chain. */
+    /** The certificate that a client has presented, which may be invalid, and the heap size of its chain. */
     public record Shown(ProofLogins.Held proof, int chainBytes) {}
 
     ClientCertificates(TrustedFile authorities) {
         this.authorities = authorities;
     }
 
-    /** The certificate that counts for a request; null if there is none. */
+    /** Returns the client certificate of a request; null if there is none, or if the request came through a proxy. */
     public static ProofLogins.@Nullable Held of(HttpRequestPacket request) {
         ProofLogins.Held proof = PROOF.get(request.getConnection());
         for (int i = 0; proof != null && i < PROXY_HEADERS.size(); i++) {

@@ -121,7 +121,7 @@ public final class AccessFilter extends BaseFilter {
         if (check.isDone()) {
             return decide(context, request, check.join(), began);
         }
-        // The connection waits for the check of a password or a token, but no thread does.
+        // Suspend the connection until the password or token is checked, so that no thread has to wait.
         context.suspend();
         NextAction suspended = context.getSuspendAction();
         CompletableFuture<Void> unused = check.thenAccept(verdict -> resume(context, request, verdict, began));

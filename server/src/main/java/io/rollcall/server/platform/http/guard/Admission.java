@@ -16,7 +16,8 @@ import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link AccessFilter}'s decision to let a request pass. Without an access file, requests have none.
+ * The {@link AccessFilter}'s decision to let a request pass. On a node without an access file, requests have no
+ * admission.
  *
  * @param login null for an anonymous sender
  * @param change the audit line of the request; null unless an operator makes a change
@@ -53,7 +54,7 @@ public record Admission(AccessControl access, @Nullable Login login, @Nullable A
         }
     }
 
-    /** Checks during a long request whether its sender still has access. Its login may end meanwhile. */
+    /** Returns a test of whether the sender may still read the namespace. A login can end during a long request. */
     public static BooleanSupplier whileCurrent(HttpRequestPacket request, Namespace namespace) {
         Admission admission = of(request);
         return () -> admission == null

@@ -39,8 +39,8 @@ public final class DateHeader {
     }
 
     /**
-     * Runs the formatter only when the minute has changed. On a nearly idle node, most answers fall into a new second,
-     * and each would otherwise run it.
+     * Runs the formatter only when the minute has changed, and otherwise replaces the two digits of the seconds. A
+     * nearly idle node would otherwise run the formatter for almost every answer.
      */
     private static byte[] text(long second, Formatted before) {
         if (Math.floorDiv(second, 60) != Math.floorDiv(before.second, 60)) {

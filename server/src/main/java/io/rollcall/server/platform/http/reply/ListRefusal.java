@@ -6,9 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The {@link Problem} with which a node refuses a Eureka list. Higress decodes the body whatever the status is, and
- * panics if the list is missing. A string in place of the list makes its decoder report an error instead. Pure
- * functions.
+ * Extends the {@link Problem} with which a node refuses a request for a Eureka list. The gateway Higress decodes the
+ * body regardless of the status, and panics if the body has no list. This class therefore adds the list's fields with a
+ * string as their value, which makes Higress report a decoding error instead. Pure functions.
  */
 public final class ListRefusal {
 
@@ -16,7 +16,7 @@ public final class ListRefusal {
 
     private ListRefusal() {}
 
-    /** Whether a well-formed request can get this status. */
+    /** Whether this error status can be the answer to a well-formed request. */
     public static boolean isRefusal(int status) {
         return status >= 500 || status == 401 || status == 403 || status == 429;
     }

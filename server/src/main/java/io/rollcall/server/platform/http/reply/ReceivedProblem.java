@@ -8,7 +8,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Finds the code in another node's error answer. No other class may decide by the words of such an answer. */
+/**
+ * Finds the {@link ProblemCode} in another node's error answer. No other class may match the text of such an answer.
+ */
 public final class ReceivedProblem {
     /**
      * Longer answers are not parsed. They can only be error pages of other programs, because a node's refusals are

@@ -6,8 +6,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts how many of its messages one watcher has confirmed. The node sends a receipt after the messages, in the same
- * stream. When the watcher sends it back, it must have received all of them. Confined to the hub's loop.
+ * Counts how many messages one watcher has confirmed. The node sends a receipt after the messages, in the same stream.
+ * A returned receipt therefore proves that the watcher has received all earlier messages. Confined to the hub's loop.
  */
 public final class Confirmation {
 
