@@ -15,8 +15,9 @@ import java.util.random.RandomGenerator;
  * @param random used on the loop, for the order of servers and the jitter of delays
  * @param randomOfCaller returns a generator that the calling thread may use; called for each choice
  * @param transport sends requests to the servers
- * @param background writes the snapshot, and runs dependent actions of look-ups; must allow two tasks at once
- * @param callbacks runs listeners, subscribers and dependent actions of other stages, one at a time
+ * @param background writes the snapshot, and runs actions attached to the stages of look-ups; must allow two tasks at
+ *     once
+ * @param callbacks runs listeners, subscribers and actions attached to all other stages, one at a time
  * @param closing runs once, at the end of {@link RegistryClient#close}
  */
 public record ClientEnvironment(

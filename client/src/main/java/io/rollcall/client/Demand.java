@@ -76,7 +76,7 @@ final class Demand {
     /** The wait that all new names share; null while each new name gets its own. */
     private volatile @Nullable CompletableFuture<Void> waitForRest;
 
-    /** The recent waits without an answer, oldest first. */
+    /** The waits whose names the client is requesting now, oldest first. An answer or a timeout removes a wait. */
     private final Queue<Wait> urgent = new ConcurrentLinkedQueue<>();
 
     /** The waits that have ended without an answer, by name. */
@@ -115,7 +115,7 @@ final class Demand {
         return isOnDemand ? waits.keySet() : Set.of();
     }
 
-    /** How long it should take at most to load a newly requested name. */
+    /** The time limit for loading a newly requested name. */
     Duration loadTime() {
         return longestWait.isZero() ? LookUpScope.USUAL_WAIT : longestWait;
     }
@@ -166,7 +166,10 @@ final class Demand {
         return isInFile ? NO_WAIT : wait;
     }
 
-    /** Requests an overdue name again without blocking, because the next watch may open only in half a minute. */
+    /**
+     * Requests an overdue name again, and does not block. Otherwise the name would stay missing until the next watch
+     * opens, which can take half a minute.
+     */
     private synchronized void retry(String name) {
         Wait wait = overdue.get(name);
         if (wait != null && !urgent.contains(wait)) {

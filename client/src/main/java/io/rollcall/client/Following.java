@@ -132,7 +132,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
             poller.resume();
         } else if (!isComplete() && opening == null) {
             // While a watch is live, delay the first poll by a whole interval. The poll is needed only for new names,
-            // and the loader has just read those.
+            // and the NameLoader has just read those.
             polling.setUnlessSet(
                     live == null ? POLLING_DELAY : settings.lookUp().interval());
             if (!pause.isSet()) {
@@ -193,7 +193,10 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
         loop.execute(poller::hurry);
     }
 
-    /** Reconsiders a server that answers again, because it may have been replaced by one that supports watches. */
+    /**
+     * Tries a watch again at a server that has resumed answering. The server may have been replaced by one that
+     * supports watches.
+     */
     void serverAnswers(ServerAddress server) {
         if (servers.mayHaveChanged(server, loop.nanos())) {
             pause.cancel();
@@ -258,8 +261,8 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
     @Override
     public void refused(RegistryWatch watch, WatchSignal.Refused refusal) {
         int status = refusal.status();
-        // A 401 or 403 is temporary if the token or certificate was renewed late. Retry only at a server that has
-        // served a watch before, because a secured Eureka server refuses every watch with these codes.
+        // A 401 or 403 is temporary if the login token or certificate expired before its renewal. Retry only at a
+        // server that has served a watch before, because a secured Eureka server refuses every watch with these codes.
         boolean loginEnded = (status == 401 || status == 403) && servers.hasServed(watch.server());
         if (status == 400 && watch.state.isKnown()) {
             log.info("server {} rejected the token, restarting the watch with a snapshot", watch.server());

@@ -4,7 +4,7 @@ import io.rollcall.client.internal.directory.Extent;
 import io.rollcall.client.internal.servers.NameLoader;
 import org.jspecify.annotations.Nullable;
 
-/** Connects the {@link NameLoader} to the waits and the cache. Confined to the loop. */
+/** Gives the {@link NameLoader} the names that look-ups wait for, and caches its replies. Confined to the loop. */
 record MissingNames(Demand demand, RegistryCache cache, Poller poller) implements NameLoader.Names {
 
     @Override

@@ -63,8 +63,8 @@ final class PeriodicSnapshot {
 
     private void followAgain(@Nullable SavedNames names, Directory directory) {
         if (names != null) {
-            // Drop names without instances if there are too many names. They may come from user input, and would make
-            // each later run follow the whole registry.
+            // If the names do not fit into one request, drop those without instances. Such names may come from user
+            // input, and would make each later run follow the whole registry.
             earlierNames = fits(names.extent()) ? names : names.only(directory::serves);
             demand.want(earlierNames.extent());
             return;

@@ -5,8 +5,8 @@ import io.rollcall.client.internal.servers.OpenWatch;
 import io.rollcall.client.loop.Loop;
 
 /**
- * Applies the signals of one stream to a {@link WatchedState}. The watch is <i>live</i> once it has received
- * everything. Only then does it change what look-ups find. Confined to the loop.
+ * Applies the signals of one stream to a {@link WatchedState}. The watch is <i>live</i> once it has caught up with the
+ * server. Only a live watch changes what look-ups find. Confined to the loop.
  */
 final class RegistryWatch {
 

@@ -65,9 +65,10 @@ public sealed interface WatchSignal {
     record StandingChanged(Standing standing) implements WatchSignal {}
 
     /**
-     * A drain waits for this client.
+     * The server asks this client to confirm a drain.
      *
-     * @param confirm the client runs it once look-ups show all earlier changes; it must not block
+     * @param confirm sends the confirmation, and must not block; the client runs it once look-ups show all earlier
+     *     changes
      */
     record ConfirmationWanted(Runnable confirm) implements WatchSignal {}
 

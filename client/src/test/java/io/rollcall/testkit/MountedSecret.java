@@ -7,7 +7,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.Map;
 
 /**
- * A folder that changes as a volume of Kubernetes does: each file links into {@code ..data}, a link that is replaced.
+ * A folder that is updated like a Kubernetes secret volume. Each file is a symbolic link into {@code ..data}. That is a
+ * link too, and an update replaces it.
  */
 public record MountedSecret(Path folder) {
     public Path token() {

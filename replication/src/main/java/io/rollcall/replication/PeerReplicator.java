@@ -253,7 +253,10 @@ public final class PeerReplicator {
         });
     }
 
-    /** Sets the function that answers inquiries on the threads that receive them. An empty text is no answer. */
+    /**
+     * Sets the function that answers a peer's questions about this node's state. It runs on the thread that receives
+     * the question, and returns an empty string if it has no answer.
+     */
     public void onInquiry(UnaryOperator<String> answerer) {
         requests.onInquiry(answerer);
     }

@@ -27,7 +27,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Measures commands, starts, idle nodes and three kinds of load, at three nodes each of Rollcall and of Consul or another build. */
+/**
+ * Compares three Rollcall nodes with three nodes of Consul or of another build. It measures the command-line tools, the
+ * start, the idle nodes and three kinds of load.
+ */
 public final class FootprintCommand {
     private static final Fleet FLEET = new Fleet(200, 5);
     private static final int NODES = 3;
@@ -79,7 +82,7 @@ public final class FootprintCommand {
             command.idle(settings.idle());
             command.loads();
             if (settings.age() > 0) {
-                // The JIT compiler takes much of a new node's CPU time.
+                // Measure again on older nodes, because the JIT compiler takes much of a new node's CPU time.
                 Pace.pause(Duration.ofSeconds(settings.age()).minusNanos(System.nanoTime() - started));
                 command.idle(settings.age());
                 command.cpuRow("a durable registration after " + settings.age() + " s", command::register);
@@ -107,7 +110,7 @@ public final class FootprintCommand {
         ours.start(folder);
     }
 
-    /** Returns the seconds until new nodes were ready. */
+    /** Starts and stops a new cluster. Returns how many seconds its nodes took to become ready. */
     private static double startAndStop(Product product, int nodes, Path folder) throws IOException {
         try (RunningCluster cluster = new RunningCluster(product, nodes)) {
             double seconds = cluster.start(folder);

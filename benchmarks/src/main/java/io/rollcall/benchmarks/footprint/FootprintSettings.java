@@ -6,9 +6,9 @@ import java.nio.file.Path;
 /**
  * The flags, with times in seconds.
  *
- * @param idle how long the new nodes rest before their CPU time counts, and how long it counts
- * @param seconds of each load, after a warm-up of the same length
- * @param age of the nodes when their idle CPU time and their durable writes are measured again; 0 for never
+ * @param idle the pause after the start, and also the length of each measurement of idle CPU time
+ * @param seconds how long each load is measured, after a warm-up of the same length
+ * @param age the uptime at which idle CPU time and durable writes are measured again; 0 for never
  * @param before the start script of another build, which takes the place of Consul
  */
 public record FootprintSettings(

@@ -80,7 +80,7 @@ final class Comparison implements AutoCloseable {
         try {
             ofCredentials(new FleetLogins(folder));
         } finally {
-            // The nodes read these files until they end.
+            // Stop the nodes before deleting the folder, because they keep reading its files.
             close();
             Disk.remove(folder);
         }

@@ -30,7 +30,10 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** A password, tokens and a certificate with which a fleet may renew, and the settings of a node that accepts them. */
+/**
+ * The credentials with which a fleet renews: a password, tokens and a certificate. Also creates the settings of a node
+ * that accepts them.
+ */
 final class FleetLogins {
     /** This URL is never called, because the node reads the issuer's keys from a file. */
     private static final String ISSUER = "https://kubernetes.cluster.invalid";
@@ -85,7 +88,10 @@ final class FleetLogins {
                 "--tls.required=false");
     }
 
-    /** Anonymous callers are refused, so a renewal fails if the node overlooks its login. */
+    /**
+     * Returns the flags of a node whose access file has the password and {@code line}. The node refuses anonymous
+     * callers, so a renewal fails if the node ignores its credentials.
+     */
     private String[] node(String line, String... more) throws IOException {
         Path file = Files.createTempFile(folder, "access", "");
         AccessFile.EMPTY

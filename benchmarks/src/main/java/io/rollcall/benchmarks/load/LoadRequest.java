@@ -41,7 +41,7 @@ public record LoadRequest(String name, byte[] bytes, int expected, boolean count
         return register("", instance);
     }
 
-    /** Registers below a prefix of the path, which selects a namespace. */
+    /** Returns a registration in the namespace that {@code prefix} selects, such as {@code /ns/west}. */
     public static LoadRequest register(String prefix, Instance instance) {
         return post(
                 "register", prefix + "/eureka/apps/" + instance.app(), COMMON, EurekaJson.registration(instance), 204);

@@ -55,7 +55,7 @@ final class ByStates {
                         List.of(small, large),
                         (work, micros) -> table.row(
                                 state.label, work, micros.get(0), micros.get(1), micros.get(1) / micros.get(0)));
-                // Fails if leases have ended during the measurement.
+                // Check the state again: the run must fail if leases have ended during the measurement.
                 small.awaitState();
                 large.awaitState();
             } // Print the results so far, because each state takes minutes to measure and the next one may fail.
@@ -67,7 +67,7 @@ final class ByStates {
             throws IOException, InterruptedException {
         for (Work work : WORK) {
             Turns.Window<FleetNode, Double> window = (node, round) -> micros(node, work.batch, settings.window());
-            // The first round warms the nodes up.
+            // The first round only warms the nodes up, so the median leaves it out.
             row.accept(
                     work.name,
                     Turns.measure(nodes, 1 + settings.rounds(), window).stream()

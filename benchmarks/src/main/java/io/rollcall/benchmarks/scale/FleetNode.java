@@ -30,7 +30,7 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Type;
 
-/** A node whose fleet is in one {@link State}, with the small requests that {@link ByStates} measures. */
+/** A node whose fleet is in one {@link State}. Its methods send the requests that {@link ByStates} measures. */
 final class FleetNode implements AutoCloseable {
     /** These flags turn off the C2 compiler, which would work for minutes and use more CPU time than the requests. */
     private static final List<String> FLAGS = List.of("-Xms2g", "-Xmx2g", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=1");
@@ -93,7 +93,7 @@ final class FleetNode implements AutoCloseable {
         return Server.rollcall("Rollcall", port, jar, FLAGS, ProcessBuilder.Redirect.INHERIT, settings);
     }
 
-    /** Registers the fleet. The applications of its first half are those that crash. */
+    /** Registers the fleet. If the state needs crashed instances, the first half of the fleet gets short leases. */
     void fill() throws IOException {
         server.awaitAnswer("/health/ready");
         if (state == State.FAILED_OVER) {

@@ -5,7 +5,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** The settings of a run. The part {@code states} compares {@code fleet} instances with ten times as many, and rests for {@code rest} seconds. */
+/**
+ * The settings of a run. The benchmark {@code states} compares {@code fleet} instances with ten times as many. It
+ * measures the idle CPU time for {@code rest} seconds.
+ */
 public record ScaleSettings(
         @Default("instances,states,watchers,nodes,simulated") List<String> only,
         @Default("1000,10000,100000,1000000") List<Integer> instances,

@@ -16,11 +16,13 @@ import reactor.core.scheduler.Schedulers;
 /**
  * Chooses the thread on which the subscriber of a look-up continues after a wait. Thread-safe.
  *
- * <p>A thread that is creating a bean blocks until the name is loaded. It holds Spring's singleton lock and may block
- * for the result, so a subscriber that needs a new bean on another thread would deadlock.
+ * <p>A thread that is creating a bean blocks until the name is loaded, and then runs the subscriber itself. That thread
+ * holds Spring's singleton lock and may wait for the result. On another thread, a subscriber that needs a new bean
+ * would therefore deadlock.
  *
- * <p>Other subscribers continue in a separate pool. The client would start a thread for each busy subscriber, and
- * Reactor's {@code boundedElastic} may be full of callers that block for this look-up.
+ * <p>Other subscribers continue in a separate pool. The client's pool does not suit, because each busy subscriber would
+ * occupy one of its threads. Reactor's {@code boundedElastic} does not suit, because it may be full of callers that
+ * block for this look-up.
  */
 final class ReactiveLookUps {
     private static final int MOST_THREADS = 32;
@@ -44,7 +46,7 @@ final class ReactiveLookUps {
         afterWait = Schedulers.fromExecutor(pool);
     }
 
-    /** Runs a look-up for each subscriber. The arguments are its asynchronous and its blocking variant. */
+    /** Runs a look-up for each subscriber. {@code async} and {@code blocking} are two variants of that look-up. */
     <T> Flux<T> of(Supplier<CompletionStage<List<T>>> async, Runnable blocking) {
         return Flux.defer(() -> {
             CompletableFuture<List<T>> list = async.get().toCompletableFuture();

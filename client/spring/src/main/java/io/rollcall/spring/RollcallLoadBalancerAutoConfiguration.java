@@ -9,7 +9,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.annotation.Import;
 
-/** Load balancing that loads the declared services early, and asks another instance if one is gone. */
+/**
+ * Configures load balancing. The application loads its declared services at startup, and retries a call at another
+ * instance if the chosen instance is gone.
+ */
 @AutoConfiguration(
         after = RollcallClientAutoConfiguration.class,
         afterName = {

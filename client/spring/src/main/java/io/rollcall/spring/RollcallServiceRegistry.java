@@ -52,7 +52,7 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
     private volatile CompletableFuture<Void> accepted = CompletableFuture.completedFuture(null);
 
     // The following fields are volatile or atomic, because deferred calls use them and must not take the lock.
-    /** The override that this application has set, in this run or by the drain of a killed one. */
+    /** The override that this application has set, either in this run or in a run that was killed during its drain. */
     private volatile InstanceStatus ownOverride = InstanceStatus.UNKNOWN;
     /** Whether calls that have not ended yet may fail without a reason to worry. */
     private volatile boolean leaving;

@@ -23,7 +23,10 @@ public final class EventLoops {
 
     private EventLoops() {}
 
-    /** Whether this thread runs a loop of Netty or of a client. It walks the stack, so call it only before a wait. */
+    /**
+     * Whether this thread runs an event loop of Netty or of a Rollcall client. The check walks the stack, which is
+     * slow, so call it only when the thread is about to block.
+     */
     public static boolean includesCurrentThread() {
         return Thread.currentThread().getName().equals(CLIENT_LOOP)
                 || StackWalker.getInstance().walk(frames -> frames.anyMatch(frame -> isLoop(frame.getClassName())));

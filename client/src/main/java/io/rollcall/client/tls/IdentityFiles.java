@@ -72,8 +72,8 @@ public final class IdentityFiles {
     }
 
     /**
-     * A key manager that always uses the newest files. A client sends its certificate even if the server names other
-     * authorities, so that the server can say why it refuses.
+     * A key manager that always uses the newest files. A client sends its certificate even if the server does not list
+     * its issuer as trusted. The server can then report why it refuses the client.
      */
     public KeyManager keyManager() {
         return new Newest();

@@ -46,7 +46,7 @@ class SeededFollowingTest {
         }
     }
 
-    /** Each application has one instance that stays, and one that is replaced. */
+    /** One seeded run. Each application has one instance that stays, and one that the run keeps replacing. */
     private static final class Sequence {
         final SimulatedNodes nodes = new SimulatedNodes();
         final SimulatedNodes.Link link = nodes.new Link();

@@ -45,7 +45,7 @@ final class SimulatedNodes {
         DEAD,
         /** Keeps its streams and answers polls, but refuses new streams. */
         FULL,
-        /** Has no watches. */
+        /** The node acts as a Eureka server: it answers polls, but refuses each watch with 404. */
         EUREKA
     }
 

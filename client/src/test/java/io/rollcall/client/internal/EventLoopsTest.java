@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Covers shaded copies and the transports of other systems. The starter's {@code EventLoopsIT} runs real threads. */
+/**
+ * Tests the class names of shaded copies of Netty, and of its transports for other operating systems. The starter's
+ * {@code EventLoopsIT} tests real threads.
+ */
 class EventLoopsTest {
     @Test
     void each_transport_of_netty_is_a_loop_also_in_a_shaded_copy() {

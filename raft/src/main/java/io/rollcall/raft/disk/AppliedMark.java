@@ -95,7 +95,7 @@ public final class AppliedMark {
         before = now.last;
     }
 
-    /** Writes the mark again and forces it, which blocks while the disk hangs. */
+    /** Tests the disk by writing the mark again and syncing the file. Blocks while the disk hangs. */
     public void probeDisk() {
         synchronized (this) {
             write(now);

@@ -4,9 +4,9 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does the disk work that a running member needs once a second. The engine's own writes cannot be timed, so this class
- * times a test write whenever one of them may be stuck. An idle member with a leader writes nothing. Belongs to one
- * thread.
+ * The once-a-second disk check of a running member. It calls {@link AppliedMark#settle}, and detects a hanging disk.
+ * The engine's own writes cannot be timed, so this class times a test write whenever the engine may be stuck in a
+ * write. An idle member with a leader writes nothing. Belongs to one thread.
  */
 public final class DiskCheck {
     private final DiskWatch disk;
@@ -19,10 +19,10 @@ public final class DiskCheck {
     }
 
     /**
-     * Blocks while the disk hangs.
+     * Runs one check. Blocks while the disk hangs.
      *
      * @param leader null if none is known, as while the engine writes a new term or a vote
-     * @param unwritten the first log index that waits for the disk
+     * @param unwritten the index of the first log entry that is not on disk yet; empty if all are
      */
     public void run(@Nullable String leader, OptionalLong unwritten) {
         boolean mayHang = leader == null || (unwritten.isPresent() && unwritten.equals(unwrittenBefore));

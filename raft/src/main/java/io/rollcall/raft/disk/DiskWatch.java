@@ -20,13 +20,15 @@ import org.slf4j.LoggerFactory;
  * Watches the free space for the log. The engine stops if it cannot write its log. Writes are therefore refused while
  * there is still space for pending entries, snapshots and the engine's votes.
  *
- * <p>Also notices a disk that hangs, from the time that a short task has been waiting for it. One thread runs these
- * tasks; any thread may read the state.
+ * <p>This class also detects a hanging disk, by timing short disk operations (see {@link #timed}). One thread runs
+ * these operations; any thread may read the state.
  */
 public final class DiskWatch {
     private static final Logger log = LoggerFactory.getLogger(DiskWatch.class);
 
-    /** A disk counts as stalled after this time. A disk that is merely busy responds sooner. */
+    /**
+     * The disk counts as stalled once a timed task has run for this long. A disk that is merely busy responds sooner.
+     */
     static final Duration STALL = Duration.ofSeconds(5);
 
     /**

@@ -90,7 +90,7 @@ public final class GroupState {
         return division().filter(one -> one.getRaftLog().getFlushIndex() >= 0).isPresent();
     }
 
-    /** The first log index that waits for the disk; empty if none does. */
+    /** The index of the first log entry that is not on disk yet; empty if all entries are. */
     public OptionalLong unwrittenIndex() {
         return division()
                 .map(RaftServer.Division::getRaftLog)

@@ -7,9 +7,9 @@ import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the {@link LinkState} of another member. Each member calls each other one once a second, so missing calls show
- * a broken direction. It counts checks instead of time, so that a pause of this process does not count. One thread
- * calls {@link #check}; any thread may read.
+ * Finds the {@link LinkState} of another member. Members call each other once a second, so missing calls show which
+ * direction is broken. This class counts checks instead of seconds, so that a pause of this process does not look like
+ * a broken link. One thread calls {@link #check}; any thread may read.
  */
 final class LinkHistory {
     /**
@@ -24,10 +24,10 @@ final class LinkHistory {
     private volatile LinkState state = LinkState.UNKNOWN;
 
     /**
-     * Called once a second.
+     * Updates the state of the link. Called once a second.
      *
      * @param hasCalled whether a request of the member has arrived since the last check
-     * @param failure of the last request to the member, if it failed
+     * @param failure why the last request to the member failed; null if it did not fail
      */
     void check(boolean hasCalled, boolean isReachable, @Nullable IOException failure) {
         checksWithoutCall = hasCalled ? 0 : checksWithoutCall + 1;

@@ -21,22 +21,22 @@ public final class Reconnector {
     /** After this number of checks in a row without a leader, the vote requests may be stuck in dead connections. */
     private static final int CHECKS_WITHOUT_LEADER = 2;
 
-    /** When a failed write last renewed the connection to each member. Guarded by this. */
+    /** When each member was last reconnected because of a failed write. Guarded by this. */
     private final Map<RaftPeerId, Long> forWritesAtNanos = new HashMap<>();
 
-    /** When a check last renewed the connection to each member. Guarded by this. */
+    /** When each member was last reconnected by {@link #check}. Guarded by this. */
     private final Map<RaftPeerId, Long> forLogAtNanos = new HashMap<>();
 
     private int checksWithoutLeader;
 
-    /** Renews a connection after a write has failed or got no answer. */
+    /** Reconnects to a member after a write has failed or got no answer, at most once per {@link #PAUSE}. */
     public void renewForWrites(Engine running, RaftPeerId to, long nowNanos) {
         if (takeTurn(forWritesAtNanos, to, PAUSE, nowNanos)) {
             running.rpc().reconnect(to);
         }
     }
 
-    /** Checks the connections for votes and log entries. One thread calls this method once a second. */
+    /** Replaces connections in which votes or log entries seem to be stuck. One thread calls this once a second. */
     void check(Engine running, long nowNanos) {
         GroupState group = running.group();
         boolean hasLeader = group.leaderId().isPresent();

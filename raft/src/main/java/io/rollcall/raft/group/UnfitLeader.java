@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands the leadership over while other members cannot write through this one: its disk is nearly full, or a follower
- * cannot call it. The engine would keep such a leader, because its heartbeats arrive. Only a follower with a better
- * {@link Fitness} gets the leadership. Belongs to the loop of the {@link EngineSupervisor}.
+ * Transfers the leadership if this leader cannot serve the writes of all members: its disk is nearly full, or a
+ * follower cannot call it. The engine would keep such a leader, because its heartbeats still arrive. Only a follower
+ * with a better {@link Fitness} gets the leadership. Belongs to the loop of the {@link EngineSupervisor}.
  */
 final class UnfitLeader {
     private static final Logger log = LoggerFactory.getLogger(UnfitLeader.class);

@@ -17,6 +17,6 @@ public enum LinkState {
     TLS_FAILED,
     /** The other member does not answer. */
     DOWN,
-    /** It is too early to say. */
+    /** There have been too few checks to determine the state. */
     UNKNOWN
 }

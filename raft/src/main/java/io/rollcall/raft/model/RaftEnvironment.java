@@ -14,9 +14,9 @@ import java.util.random.RandomGenerator;
  * External dependencies of the store.
  *
  * @param clock for the timestamps of entries; no decision depends on it
- * @param random two runs of any members must not draw the same number, so the seed must not be fixed
+ * @param random must not have a fixed seed, because each start of each member needs different numbers
  * @param hosts keeps resolved addresses across restarts of the engine, so that it can restart while DNS fails
- * @param nodes returns the URL of a member's node, if known, for the commands that messages recommend
+ * @param nodes returns the URL of a member's node, if known; messages use the URL when they suggest a command
  */
 public record RaftEnvironment(
         InstantSource clock,
@@ -32,8 +32,8 @@ public record RaftEnvironment(
     }
 
     /**
-     * Returns the free disk space. It asks FileStore only if File returns 0, which may mean an error, because FileStore
-     * reads the whole mount table.
+     * Returns the free disk space. File is asked first, because FileStore reads the whole mount table. File also
+     * returns 0 for an error, so FileStore checks that result.
      */
     private static long usableBytes(Path directory) throws IOException {
         long usable = directory.toFile().getUsableSpace();

@@ -7,8 +7,8 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
  * How well a member could lead.
  *
  * @param hasRoom whether its disk takes writes
- * @param served how many members could write through it: itself, and those with a link in both directions. A member of
- *     an earlier release says 0
+ * @param served how many members could send it their writes: itself, and those with a link in both directions. A member
+ *     of an earlier release reports 0
  */
 public record Fitness(boolean hasRoom, long served) {
     /**

@@ -13,8 +13,8 @@ public enum MemberCall {
     SET_CONFIGURATION(8),
     TRANSFER_LEADERSHIP(9),
     /**
-     * Asks a follower whether its connection from the leader has ended too. The answer's call id is the next index of
-     * the follower's log.
+     * Asks a follower whether it has also lost its connection from the leader. The answer's {@code callId} field
+     * carries the next index of the follower's log.
      */
     LEADER_LOST(10),
     /** Asks for the summary of the member's entries. */

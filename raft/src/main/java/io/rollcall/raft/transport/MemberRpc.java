@@ -47,9 +47,9 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the engine's messages over one connection from each member to each other one. The engine's own transport,
- * gRPC, takes about a third of the processor time of a write, and most of the classes that an engine loads. Any thread
- * may call.
+ * Carries the engine's messages over one connection from each member to each other one. It replaces the engine's gRPC
+ * transport. That transport takes about a third of a write's CPU time, and accounts for most of the classes that an
+ * engine loads. Thread-safe.
  */
 public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
     private static final Duration FIRST_LOOK_UP = Duration.ofSeconds(5);

@@ -156,7 +156,7 @@ public final class Linearizability {
         return then == null || (explains && isFirstUnseen(operations, place, index));
     }
 
-    /** Whether the result of an operation is possible with {@code then} but not with {@code stored}. */
+    /** Whether the operation's result is impossible with the value {@code stored}, but possible with {@code then}. */
     private static boolean makesPossible(Operation operation, @Nullable String stored, String then) {
         return operation.outcome() != Outcome.UNKNOWN && !isPossible(operation, stored) && isPossible(operation, then);
     }

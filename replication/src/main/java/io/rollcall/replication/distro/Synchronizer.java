@@ -144,8 +144,8 @@ public final class Synchronizer {
 
     /**
      * Refuses writes if at least two peers call this starting node while it reaches none, as when DNS is down. The
-     * clients then move to those peers. One calling peer is not enough: no node calls that peer, so it is not ready
-     * either.
+     * clients then move to those peers. One calling peer is not enough: if it is the only other running node, no node
+     * can call it, so it is not ready either.
      *
      * @return whether the first sync must go on beyond its time-out
      */

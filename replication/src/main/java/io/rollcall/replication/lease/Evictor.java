@@ -52,7 +52,7 @@ public final class Evictor {
         this.sparing = sparing;
     }
 
-    /** The earliest time at which a tick has work. */
+    /** The earliest time at which a tick has work to do. */
     public long dueAt() {
         return namespaces.isEmpty() ? book.dueAt() : 0;
     }

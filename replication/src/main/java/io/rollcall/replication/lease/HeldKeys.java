@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of held instances, sorted. Immutable. A changed copy shares the applications that have not changed, so a
- * comparison of the two skips their instances.
+ * The keys of held instances, sorted. Immutable. A modified copy shares the key lists of unchanged applications with
+ * the original, so {@link #changedSince} need not compare their keys.
  */
 public final class HeldKeys extends AbstractSet<InstanceKey> {
     public static final HeldKeys NONE = new HeldKeys(new TreeMap<>());
@@ -44,7 +44,7 @@ public final class HeldKeys extends AbstractSet<InstanceKey> {
         return new HeldKeys(all);
     }
 
-    /** Replaces the keys of some applications. */
+    /** Returns a copy in which the given applications have the given keys. An empty list removes an application. */
     HeldKeys with(Map<String, List<InstanceKey>> changed) {
         if (changed.isEmpty()) {
             return this;

@@ -54,7 +54,7 @@ public final class NamespaceEvictor {
         this.selfPreservation = selfPreservation;
     }
 
-    /** Begins a tick. */
+    /** Begins a tick, and forgets the evictions that are older than {@link #WINDOW}. */
     void begin(long now) {
         hasNewOverdue = false;
         while (!evictedAt.isEmpty() && evictedAt.peek() < now - WINDOW.toNanos()) {

@@ -35,9 +35,9 @@ public record ClusterView(
      *
      * @param node the node that answered there; empty if none has answered yet
      * @param detail the last failure and where to look for its cause; empty if there is none
-     * @param cause of that failure
-     * @param life what is known of the peer although the link is {@link Link#DOWN}; otherwise {@link Life#UNKNOWN}
-     * @param queued number of writes that wait to be sent, or for the answer
+     * @param cause the cause of the last failure
+     * @param life whether the peer still runs, if the link is {@link Link#DOWN}; otherwise {@link Life#UNKNOWN}
+     * @param queued number of writes that are not yet sent, or not yet acknowledged
      * @param lastDigest how long ago the last digest round with the peer ended; empty if none has
      * @param digestResult its result: "equal", "differs", "repaired 3"
      * @param traffic requests that this node sent, by kind

@@ -122,7 +122,7 @@ public final class PeerLink {
         return cause == PeerReply.Cause.REFUSED;
     }
 
-    /** Whether all requests have failed since before this time. */
+    /** Whether the link is failing now, and its run of failures began before the given time. */
     boolean wasFailingAt(long nanos) {
         return failures > 0 && failingSince < nanos;
     }

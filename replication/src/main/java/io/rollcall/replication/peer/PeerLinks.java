@@ -181,7 +181,10 @@ public final class PeerLinks {
                 : ClusterView.Life.UNKNOWN;
     }
 
-    /** Whether a link may lead to the named node. A link that has never answered may lead to any unlinked node. */
+    /**
+     * Whether a link may lead to the named node. A link that has never answered may lead to any node that has no link
+     * yet.
+     */
     private boolean mayLeadTo(PeerLink link, String name) {
         return link.node() == null ? to(name) == null : link.leadsTo(name);
     }

@@ -17,7 +17,9 @@ public sealed interface PeerReply {
         }
     }
 
-    /** Why a request failed, as far as that decides what this node does, or what an operator must change. */
+    /**
+     * Why a request failed. Failures have separate constants only if this node or an operator must react differently.
+     */
     enum Cause {
         /** The peer's host refused the connection. No other failure is evidence that the peer's process has ended. */
         REFUSED,
@@ -34,7 +36,10 @@ public sealed interface PeerReply {
         /** The connection, with its TLS handshake, was not made in time. */
         CONNECT_TIMEOUT,
         ANSWER_TIMEOUT,
-        /** Large messages time out while small ones pass. This describes a link, even one that is up, not a reply. */
+        /**
+         * Large messages time out while small ones pass. No single reply has this cause. It describes a link, which may
+         * still be up.
+         */
         LARGE_MESSAGES_LOST,
         /** The peer declines all requests, because a later process has its name. */
         SAME_NAME,

@@ -28,7 +28,10 @@ public final class Expiry {
         this.parts = parts;
     }
 
-    /** Does what is due. Returns how long the process was paused since the last tick, or zero. */
+    /**
+     * Runs the periodic work, such as evictions and the removal of old records. Returns how long the process was paused
+     * since the last tick, or zero.
+     */
     public Duration tick() {
         synchronized (replica) {
             Duration paused = parts.state.clock().tick();
@@ -121,8 +124,8 @@ public final class Expiry {
     }
 
     /**
-     * The silent nodes whose instances stay listed, each with the running time at which it last confirmed them. Takes
-     * no lock.
+     * Returns the silent nodes whose instances stay listed. Each value says when that node last vouched for its
+     * instances, in nanoseconds of this node's {@code ActiveClock}. Takes no lock.
      */
     public Map<NodeId, Long> silences() {
         Map<NodeId, Long> silences = new HashMap<>();
@@ -134,8 +137,8 @@ public final class Expiry {
     }
 
     /**
-     * Reports each change of a listed instance or of its home. The follower runs under the lock, so it must only note
-     * the key.
+     * Reports each change of a listed instance or of its home. {@code follower} runs under the replica's lock, so it
+     * must do no more than record the key.
      */
     public void onChange(Consumer<InstanceKey> follower) {
         parts.state.live().onChange(follower);

@@ -11,8 +11,8 @@ import java.util.function.Function;
 /**
  * How a node treats the instances of another node (their home) that has stopped confirming that they are alive.
  *
- * <p>A summary has no field for this. It repeats the entry of such a home: once for {@link #HELD}, twice for
- * {@link #RELEASED}, three times for {@link #STOPPED}.
+ * <p>The summary message has no field for this value. Instead, a summary repeats the entry of such a home: once for
+ * {@link #HELD}, twice for {@link #RELEASED}, three times for {@link #STOPPED}.
  */
 public enum Silence {
     /** No special treatment: the home is alive, or its instances are hidden one lease after its last sign of life. */

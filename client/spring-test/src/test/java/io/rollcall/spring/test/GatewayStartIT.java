@@ -37,7 +37,7 @@ class GatewayStartIT {
     private static final List<String> SERVICES =
             IntStream.range(0, 80).mapToObj(number -> "routed-" + number).toList();
 
-    /** When the node that the gateway tries first stops answering. */
+    /** The moment at which the gateway's first node stops answering. */
     enum Silence {
         FROM_THE_START,
         AFTER_ITS_FIRST_ANSWER

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Applications with the starter begin with a token or certificate that may only read, and then get one that may
- * register.
+ * Tests that the starter uses a replaced token or certificate. Each application starts with credentials that may only
+ * read, and then gets credentials that may register.
  */
 @Tag("system")
 class LoginFilesIT {

@@ -16,13 +16,14 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Follows the declared services, and delays the web server's start until they are loaded. All names share one wait. No
- * failure stops the start, because a service's first call loads it too. Thread-safe.
+ * Follows the declared services, and delays the web server's start until they are loaded. One timeout applies to all
+ * services together. A failure does not stop the start, because the first call to a service also loads that service.
+ * Thread-safe.
  */
 class DeclaredServices implements SmartLifecycle {
     private static final SafeLog log = SafeLog.of(DeclaredServices.class);
 
-    /** This phase comes just before the web server's, when the sources of a gateway's routes have started. */
+    /** This phase comes just before the web server's. By then, the sources of a gateway's routes have started. */
     private static final int PHASE = DEFAULT_PHASE - 4096;
 
     private final List<Declarations> sources;

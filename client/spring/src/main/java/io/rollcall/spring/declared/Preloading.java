@@ -20,8 +20,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * The beans that load declared services, with one source for each optional library. Routes come from the gateways' own
- * beans, because the prefixes of their properties differ between versions.
+ * The beans that load declared services, with one source for each optional library. Routes are read from a gateway's
+ * beans instead of its properties, because the property prefixes differ between versions.
  */
 @Configuration(proxyBeanMethods = false)
 public class Preloading {

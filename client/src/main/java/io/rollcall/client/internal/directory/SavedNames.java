@@ -22,7 +22,10 @@ public record SavedNames(Map<String, Long> lastUse) {
 
     public static final SavedNames NONE = new SavedNames(Map.of());
 
-    /** Unused names expire after this time, because nodes report the client as a caller of each name it follows. */
+    /**
+     * A name expires after this time without a look-up. Otherwise the client would follow the name for ever, and nodes
+     * would keep reporting the client as one of its callers.
+     */
     private static final Duration KEPT = Duration.ofDays(7);
 
     private static final String FIELD = "followed";

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Whom a client trusts, and how it proves who it is. */
+/** The certificates that a client trusts, and its own credentials: a client certificate, a password or a token. */
 public record ClientAccess(
         Optional<TrustedFile> trusted, Optional<IdentityFiles> identity, Authorization authorization) {
 

@@ -9,7 +9,7 @@ import io.rollcall.client.RegistryReply;
 public interface FailureListener {
     FailureListener NONE = new FailureListener() {};
 
-    /** Returns the text that describes the failure in the reply to a request, or in the signal of a watch. */
+    /** Returns a description of the failure. The transport puts it into the request's reply or the watch's signal. */
     default String failed(HttpFailure failure) {
         return failure.why();
     }

@@ -17,10 +17,10 @@ import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why an HTTP request got no usable answer. Code decides by the cause, and never by the text.
+ * Why an HTTP request got no usable answer. Code must branch on {@code cause}, never on {@code why}.
  *
  * @param tls null unless the cause is {@link Cause#TLS}
- * @param why a clause about the server, for people
+ * @param why the reason as part of a log or error message, in which "it" means the server
  */
 public record HttpFailure(Cause cause, TlsFailure.@Nullable Cause tls, String why) {
     public enum Cause {

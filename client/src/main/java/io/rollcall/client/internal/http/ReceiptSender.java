@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 
 /**
  * Sends the receipts with which a client confirms drains. A proxy, or an older node behind a load balancer, may refuse
- * them, so that each drain would time out. After a refusal, new watches at that server therefore do not offer receipts
- * for a while. Thread-safe.
+ * the receipts. Each drain would then time out. After a refusal, new watches at that server therefore declare for a
+ * while that they do not confirm drains. Thread-safe.
  */
 final class ReceiptSender {
     private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofMinutes(10);

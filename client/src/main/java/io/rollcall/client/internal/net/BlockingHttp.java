@@ -39,7 +39,10 @@ public final class BlockingHttp implements AutoCloseable {
             return new Options(connectTimeout, requestTimeout, () -> tls, null);
         }
 
-        /** The timeout of a first DNS look-up. It is shorter than the request's, so that the error can name DNS. */
+        /**
+         * The timeout of a host's first DNS look-up. It is shorter than the request timeout, so that a hanging look-up
+         * is reported as a DNS failure.
+         */
         Duration firstLookUp() {
             return requestTimeout.minus(requestTimeout.dividedBy(4));
         }

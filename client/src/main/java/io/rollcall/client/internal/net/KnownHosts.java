@@ -27,7 +27,7 @@ import java.util.function.LongSupplier;
  * removed name from a failed name server, so only a new answer replaces the addresses. Thread-safe.
  */
 public final class KnownHosts {
-    /** The shortest time between two look-ups of a host. The JVM's own cache adds to it. */
+    /** The shortest time between two look-ups of a host. The JVM's DNS cache can delay a new address further. */
     public static final Duration REFRESH = Duration.ofSeconds(2);
 
     /**
@@ -42,12 +42,12 @@ public final class KnownHosts {
     /** A host that has not been looked up for this long is left out of {@link #failures}. */
     private static final Duration UNUSED = Duration.ofMinutes(2);
 
-    /** The addresses of a host share the timeout of a connection, but each gets at least this time. */
+    /** The connect timeout is divided among the addresses of a host. This is the minimum share of one address. */
     private static final long SHORTEST_ATTEMPT_MILLIS = 500;
 
     private static final int MAX_HOSTS = 1_024;
 
-    /** Returns at least one address. May block without a limit. */
+    /** Resolves a host name to at least one address. A call may block indefinitely. */
     @FunctionalInterface
     public interface Resolver {
         Resolver SYSTEM = host -> List.of(InetAddress.getAllByName(host));
@@ -82,7 +82,7 @@ public final class KnownHosts {
         this.nanos = nanos;
     }
 
-    /** Starts a look-up and returns, so that the addresses are known if DNS fails before the first connection. */
+    /** Starts a look-up in the background, so that the addresses are known if DNS fails before the first connection. */
     public void prepare(String host) {
         host(host).refresh();
     }

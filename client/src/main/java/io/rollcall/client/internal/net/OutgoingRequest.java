@@ -5,7 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * An HTTP request. Its constructor rejects what could not be sent as one request.
+ * An HTTP request. The constructor rejects a URL that is not http or https, and header values with line breaks or other
+ * illegal characters.
  *
  * @param headers without {@code Host}, {@code User-Agent} and {@code Content-Length}
  */

@@ -8,13 +8,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to a server. Requests with the same route can use the same connection.
+ * The scheme, host, port and proxy by which a request reaches a server. Requests with the same route can use the same
+ * connection.
  *
  * @param host as in a URL, so an IPv6 address has brackets
  * @param proxy null for a direct connection
  */
 record ServerRoute(boolean isSecure, String host, int port, @Nullable InetSocketAddress proxy) {
-    /** Follows the JDK's HTTP client: only the first proxy counts, and only if it is an HTTP proxy. */
+    /** Returns the route of a URL. As in the JDK's client, only the first proxy is used, and only if it is for HTTP. */
     static ServerRoute of(URI uri, @Nullable ProxySelector proxies) {
         boolean isSecure = "https".equalsIgnoreCase(uri.getScheme());
         List<Proxy> chosen = proxies == null ? List.of() : proxies.select(uri);

@@ -117,8 +117,8 @@ public final class NameLoader {
     }
 
     /**
-     * Divides the wait, less the latency of an answer, among the servers. One extra share is reserved for a watch that
-     * is already opening.
+     * Returns the length of a turn. The look-up's timeout, minus the latency of an answer, is divided among the
+     * servers. One extra turn is reserved for a watch that is already opening.
      */
     private long turnNanos() {
         return Math.max(

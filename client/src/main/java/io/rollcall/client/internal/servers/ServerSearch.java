@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServerSearch {
 
-    /** How long a server may be silent until the next one is asked, too. */
+    /** How long the search waits for a server's answer before it also asks the next server. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
-    /** The pause before each round. It grows, because all clients search while no node has a leader. */
+    /** The pause before each round. It grows to limit the load, because all clients search while Raft has no leader. */
     private static final Backoff PAUSE = new Backoff(Duration.ofMillis(500), Duration.ofMinutes(1));
 
     private final ServerList servers;

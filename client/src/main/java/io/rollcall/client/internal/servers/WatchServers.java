@@ -48,10 +48,11 @@ public final class WatchServers {
     }
 
     /**
-     * The server for a new watch; null if all are avoided. Untried servers come first. Otherwise the client could
-     * alternate between two silent servers, because the backoff of one ends while it waits for the other.
+     * Returns the server for a new watch, or null if the client currently avoids all servers. Untried servers come
+     * first. Otherwise the client could alternate between two silent servers, because the backoff of one ends while it
+     * waits for the other.
      *
-     * @param watched comes first unless it has failed
+     * @param watched the server of the live watch, if any; it comes first unless it has failed
      */
     public @Nullable ServerAddress next(@Nullable ServerAddress watched, long nowNanos) {
         return available(nowNanos)

@@ -18,9 +18,9 @@ import java.util.Optional;
  * The first bytes of a connection. The caller sends {@link #MAGIC}, the newest version of the protocol that it speaks,
  * and its member id. The called member answers with the magic and the version that both speak.
  *
- * <p>The caller then names the member that it wants, and adds its payload. The called member answers with a byte that
- * says whether it refuses; if so, its id, the reason and its own payload follow. Each of these parts has a length of
- * two bytes.
+ * <p>The caller then sends the id of the member that it wants to reach, and a payload. The called member answers with
+ * one byte: 0 to accept, or 1 to refuse. A refusal continues with that member's id, the reason and a payload. Each of
+ * these ids, reasons and payloads is preceded by its length in two bytes.
  */
 final class Greeting {
     static final byte[] MAGIC = "RCRAFT".getBytes(StandardCharsets.US_ASCII);

@@ -3,7 +3,7 @@ package io.rollcall.raft.transport.link;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Decides whether a port takes the connection of a member. */
+/** Decides whether this member accepts an incoming connection from another member. */
 public interface Reception {
     /**
      * Returns empty to take the connection.

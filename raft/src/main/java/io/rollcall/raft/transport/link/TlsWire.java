@@ -48,7 +48,8 @@ public record TlsWire(KeyManager keys, TrustManager trusted, Wire.Timing timing)
     @Override
     public Socket accept(Socket accepted) throws IOException {
         ClientHello hello = ClientHello.read(accepted.getInputStream());
-        // A member of the first release offers only HTTP/2. Web browsers and scanners offer more.
+        // A member of the first release offers only HTTP/2 in ALPN. Web browsers and scanners offer other protocols
+        // too.
         if (hello.protocols().equals(List.of(OLDER_PROTOCOL))) {
             throw new OlderMemberException();
         }

@@ -143,7 +143,9 @@ public final class ClusterStatus {
                 .toList();
     }
 
-    /** Whether a node whose beats have stopped may still run, and take writes. */
+    /**
+     * Whether the cluster may be partitioned: some node's beats have stopped, but that node may still accept writes.
+     */
     public boolean mayBeSplit() {
         return current().stream().anyMatch(node -> !node.equals(table.self()) && !isAlive(node) && !hasStopped(node));
     }

@@ -30,9 +30,9 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evicts instances that self-preservation holds: each one that a new instance of its application has replaced, and
- * those that were held for {@code ReplicaSettings.longestHold}. A round examines only the applications that have
- * changed, or that wait for a time or a verdict. Guarded by the {@code Replica}'s lock.
+ * Evicts an instance that self-preservation holds, once a new instance of its application has replaced it, or after
+ * {@code ReplicaSettings.longestHold}. A round examines an application only if it has changed, or if the earliest time
+ * for such an eviction has passed. Guarded by the {@code Replica}'s lock.
  */
 public final class HeldInstances {
     /** A round may examine all listed instances, so the pause between rounds grows by this much for each instance. */
@@ -156,7 +156,10 @@ public final class HeldInstances {
                 .toList();
     }
 
-    /** The first time at which a held instance may be replaced or time out, unless its application changes. */
+    /**
+     * Returns when to examine an application again if it does not change. That is the earliest time at which one of its
+     * held instances may count as replaced, or may time out.
+     */
     private OptionalLong nextLook(List<Lease> held, List<Lease> up) {
         List<Lease> others =
                 up.stream().filter(lease -> !lastHeld.contains(lease.key())).toList();

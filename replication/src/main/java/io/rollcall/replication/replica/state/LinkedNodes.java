@@ -4,7 +4,7 @@ import io.rollcall.replication.record.NodeId;
 import java.util.Set;
 
 /**
- * The nodes at the addresses of the peers.
+ * The nodes that this node has found at the configured addresses of its peers.
  *
  * @param known the node that answered last at each address
  * @param answering those of them that answered the last request

@@ -61,7 +61,7 @@ public final class Shortfall {
         return bytes;
     }
 
-    /** Whether this node has never had the whole registry of its peers. */
+    /** Whether every pull since the start, including the first sync, has left out records for lack of heap. */
     public boolean isSinceFirstSync() {
         return sinceFirstSync;
     }

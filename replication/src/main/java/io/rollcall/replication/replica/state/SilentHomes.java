@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
  * answer, which takes minutes with Spring's defaults. The instances of a silent home therefore stay listed for
  * {@link ReplicaSettings#silentHome} after its last confirmation.
  *
- * <p>A node judges only the homes among its peers. Every node also believes the other nodes, so that nodes without a
- * link to the home, and nodes that start later, list the same instances.
+ * <p>A node judges only the homes among its peers. Every node also adopts the judgements of other nodes, so that nodes
+ * without a link to the home, and nodes that start later, list the same instances.
  *
  * <p>Guarded by the {@code Replica}'s lock, but any thread may ask for the {@link #report}.
  */
@@ -126,8 +126,8 @@ public final class SilentHomes {
     }
 
     /**
-     * Whether this node has missed the last beats of a home. The home's leases would then expire here before its
-     * clients have had time to move.
+     * Whether another node has received later beats of a stopped home than this node has. If this node accepted the
+     * stop, it would hide the home's instances before their clients have had time to move.
      */
     private boolean missedItsEnd(NodeId home, long lastBeat) {
         return isJudgedHere(home) && vouches.beat(home) + SAME_BEAT < lastBeat;

@@ -80,7 +80,8 @@ public final class StatusRules {
     private static Instance ignoringWeight(Instance instance) {
         Map<String, String> metadata = instance.metadata();
         if (instance.status() != OUT_OF_SERVICE) {
-            // These flags are outdated: removing an override through the Eureka API has replaced the status.
+            // Drop the Nacos flags. They are outdated if the removal of an override through the Eureka API has replaced
+            // the status.
             return Marks.without(instance, Set.of(HEALTHY, ENABLED));
         }
         if (!Overlay.hasWeightZero(metadata)) {

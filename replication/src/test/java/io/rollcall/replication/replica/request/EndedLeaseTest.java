@@ -77,7 +77,7 @@ class EndedLeaseTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_request_at_another_node_leaves_it_held_at_its_home(Request request) {
+    void a_request_at_another_node_leaves_the_instance_held_at_its_home(Request request) {
         hold();
         TestNode other = new TestNode("b");
         other.merge(ReadStreams.all(home));

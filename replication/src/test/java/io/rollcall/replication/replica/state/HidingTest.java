@@ -114,7 +114,7 @@ class HidingTest {
     }
 
     @Test
-    void the_clock_may_sleep_only_until_a_home_falls_silent() {
+    void the_next_tick_is_due_when_a_home_falls_silent() {
         live(5, ONE, OTHER);
         assertThat(node.replica.expiry().untilDue()).isEqualTo(Duration.ofSeconds(1));
 

@@ -115,7 +115,7 @@ class FailedCallsHistoriesTest {
     }
 
     @Test
-    void a_node_that_refuses_is_dead_only_when_no_other_node_hears_it() {
+    void a_node_that_refuses_connections_is_dead_only_when_no_other_node_hears_it() {
         story.network.failCalls(one, odd, CallFault.REJECTED_BY_FIREWALL);
         story.network.failCalls(odd, one, CallFault.REJECTED_BY_FIREWALL);
         passAllListed(LEASE + 10);

@@ -20,8 +20,8 @@ import java.time.Duration;
  * @param apartSeconds for how long it is cut off; 0 if it is not
  * @param longRun whether the run continues until orphans and tombstones have expired
  * @param moving number of keys whose entries move to another store while their instances are here
- * @param silentHosts whether hosts lose power, calls fail, clients wait for silent hosts, and nodes hold their
- *     instances
+ * @param silentHosts whether hosts lose power and calls fail; clients then wait for silent hosts, and nodes hold the
+ *     instances of those hosts
  */
 record Plan(
         Bias bias,
