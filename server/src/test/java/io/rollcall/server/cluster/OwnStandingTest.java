@@ -38,7 +38,7 @@ class OwnStandingTest {
     }
 
     @Test
-    void a_node_without_peers_says_so_and_goes_on_answering() {
+    void an_isolated_node_reports_cut_off_and_goes_on_answering() {
         try (VirtualCluster cluster = new VirtualCluster(folder, 3).start()) {
             LocalNode c = cluster.node("c");
             cluster.isolate(cluster.member("c"));
@@ -70,7 +70,7 @@ class OwnStandingTest {
     }
 
     @Test
-    void two_of_five_are_cut_off() {
+    void two_of_five_nodes_report_cut_off_after_a_split() {
         try (VirtualCluster cluster = new VirtualCluster(folder, 5).start()) {
             for (VirtualNode few : cluster.members().subList(0, 2)) {
                 for (VirtualNode many : cluster.members().subList(2, 5)) {

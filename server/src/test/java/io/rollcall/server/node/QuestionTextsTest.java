@@ -62,7 +62,7 @@ class QuestionTextsTest {
     }
 
     @Test
-    void a_starting_node_asks_with_single_words() throws MalformedMessageException {
+    void the_questions_of_a_starting_node_travel_as_single_words() throws MalformedMessageException {
         cluster.member("a").serveAllProtocols().start();
         cluster.member("b").startWithOwnStore(MemoryStore.Fault.FAILED);
         cluster.time.pass(Duration.ofSeconds(20));

@@ -154,7 +154,7 @@ class ExportTest {
     }
 
     @Test
-    void a_process_that_moves_back_keeps_its_registration() {
+    void a_process_that_moves_back_to_nacos_keeps_its_registration() {
         InstanceKey moved = source.register(instance("shop", 1));
         try (RunningExport export = follow()) {
             export.await(() -> assertThat(ports("shop")).containsExactly(1));
@@ -290,7 +290,7 @@ class ExportTest {
     }
 
     @Test
-    void an_empty_namespace_is_named() {
+    void an_empty_namespace_causes_a_warning() {
         assertThat(once("--namespace", "development").err()).contains("namespace development has no instances");
     }
 

@@ -100,7 +100,7 @@ class ProviderOutageTest {
     }
 
     @Test
-    void grace_has_an_end_and_is_not_for_operators() {
+    void the_grace_for_expired_tokens_is_limited_and_excludes_operators() {
         kube.start("grace=2m");
         String pod = kube.token(Duration.ZERO);
         String operator = kube.issuer.token("deployer", Duration.ZERO);

@@ -65,7 +65,7 @@ class TokenRulesTest {
     }
 
     @Test
-    void start_and_end_have_a_minute_of_leeway_also_for_a_remembered_token() {
+    void nbf_and_exp_have_a_minute_of_leeway_also_for_a_remembered_token() {
         kube.start("grace=1h");
         long now = kube.time.instant().getEpochSecond();
         renewWith("nbf", now + 60).expect(200);
@@ -145,7 +145,7 @@ class TokenRulesTest {
     }
 
     @Test
-    void a_person_with_too_many_groups_learns_so() {
+    void the_refusal_of_a_token_with_too_many_groups_names_the_cause() {
         kube.start("");
         Map<String, Object> claims = kube.issuer.claims("alice", HOUR);
         claims.put("_claim_names", Map.of("groups", "src1"));

@@ -158,7 +158,7 @@ class NacosProofsTest {
     }
 
     @Test
-    void a_new_line_keeps_the_connection_and_a_removed_one_ends_it() {
+    void a_new_access_line_keeps_the_connection_and_a_removed_one_ends_it() {
         GrpcClient client = registered();
         proofs.permit("orders", "read@dev");
         node.pass(10, client);

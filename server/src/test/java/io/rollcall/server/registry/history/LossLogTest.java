@@ -23,7 +23,7 @@ class LossLogTest {
     private final CapturedLog log = new CapturedLog(LossLog.class.getName());
 
     @Test
-    void each_loss_has_a_line_and_a_cancellation_has_none() {
+    void each_loss_is_logged_and_a_cancellation_is_not() {
         try (LocalNode node = new LocalNode()) {
             node.cancel(node.register("PAY", "stopped"));
             node.replica.disconnect(node.register("PAY", "nacos"), LocalNode.START.toEpochMilli());
@@ -41,7 +41,7 @@ class LossLogTest {
     }
 
     @Test
-    void an_instance_that_does_not_return_after_a_restart_has_a_line(@TempDir Path folder) {
+    void an_instance_that_does_not_return_after_a_restart_is_logged(@TempDir Path folder) {
         try (LocalNode node = RestartedNodes.remembering(LocalNode.instance("PAY", "p"), folder)) {
             node.pass(LEASE_END);
 
@@ -53,7 +53,7 @@ class LossLogTest {
     }
 
     @Test
-    void an_instance_of_a_dead_node_has_a_line(@TempDir Path folder) {
+    void the_loss_of_an_instance_of_a_dead_node_is_logged(@TempDir Path folder) {
         try (VirtualCluster cluster = new VirtualCluster(folder, 2)
                 .set("self-preservation.enabled=false")
                 .start()) {
