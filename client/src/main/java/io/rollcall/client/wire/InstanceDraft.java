@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the fields of an instance while a document is read, in any order, and then validates them as a whole. The
- * JSON and the XML reader both fill it, so that both formats have the same rules. For one thread.
+ * JSON and the XML reader both fill it, so that both formats have the same rules. Not thread-safe.
  *
  * <p>Defaults are those of Eureka. Field names are those of the JSON format.
  */

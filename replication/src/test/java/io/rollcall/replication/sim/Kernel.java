@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Virtual time, and the events planned in it. They happen in the order of their times, and in the order of planning if
- * the times are equal. Time starts at 0. For one thread.
+ * the times are equal. Time starts at 0. Not thread-safe.
  */
 public final class Kernel {
     private final PriorityQueue<Event> queue =

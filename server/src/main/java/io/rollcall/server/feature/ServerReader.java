@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Reads all instances of a server that does not speak Eureka's protocol. For one thread. */
+/** Reads all instances of a server that does not speak Eureka's protocol. Not thread-safe. */
 public interface ServerReader {
     /**
      * Reads the server. Blocks.

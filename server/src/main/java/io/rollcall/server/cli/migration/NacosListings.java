@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Reads a Nacos server for a command. For one thread. */
+/** Reads a Nacos server for a command. Not thread-safe. */
 final class NacosListings implements Supplier<Listing> {
 
     private final RegistryAddress address;

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * Stores frequently sent answers in direct buffers, from which the operating system sends without another copy. The
  * garbage collector may free a buffer long after its last use, so at most {@value #MOST} exist at a time; further
- * answers stay on the heap. For one thread.
+ * answers stay on the heap. Not thread-safe.
  */
 public final class OutsideHeap {
     static final int MOST = 2;

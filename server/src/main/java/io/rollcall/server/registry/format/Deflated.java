@@ -64,7 +64,7 @@ public record Deflated(byte[] bytes, int plainLength, int crc, int crcShift) {
 
     /**
      * Joins parts into one gzip member. It never writes several members, because some widely used clients stop after the
-     * first. For one thread.
+     * first. Not thread-safe.
      */
     public static final class GzipMember {
         private final Pieces.Sink out;

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * A growing array of JSON bytes. Answers consist mostly of numbers and of bytes that were checked and escaped at
- * registration; a general JSON generator would do both again. For one thread.
+ * registration; a general JSON generator would do both again. Not thread-safe.
  */
 public final class JsonBytes {
     private byte[] bytes;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A forward-only reader of one received XML document. It rejects constructs that no registration has but an attack may
- * use: a DOCTYPE, custom entities and processing instructions. {@link XmlParser} has the limits. For one thread.
+ * use: a DOCTYPE, custom entities and processing instructions. {@link XmlParser} has the limits. Not thread-safe.
  *
  * <p>Names are read with their prefix. Eureka does not use XML namespaces, and metadata names may contain a colon.
  */

@@ -11,7 +11,7 @@ import org.codehaus.stax2.XMLStreamProperties;
 
 /**
  * Writes an XML document or a part of one, either on one line or with each element on its own line, indented by two
- * spaces. For one thread.
+ * spaces. Not thread-safe.
  *
  * <p>The output is well-formed for any text, because one invalid value would break the whole answer for all clients.
  * Element names must be valid; {@link ElementNames} creates valid ones.

@@ -195,7 +195,7 @@ public final class EurekaLists {
 
     /**
      * Replaces the cached full list in compressed JSON by a smaller encoding, unless {@code goOn} returns false. This can
-     * take seconds, blocks no reader, and is discarded if the list changes meanwhile. For one thread.
+     * take seconds, blocks no reader, and is discarded if the list changes meanwhile. Not thread-safe.
      */
     void recompress(BooleanSupplier goOn) {
         Rendered cached = answers.getIfPresent(FULL);
