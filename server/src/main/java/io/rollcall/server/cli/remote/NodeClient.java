@@ -21,19 +21,21 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Calls Rollcall's own API at the first node of {@code --at} that answers.
  *
- * @param answering the index of the node that answered last. It is asked first, so a silent node delays a command only
- *     once
+ * @param answering the index of the node that answered last, or -1 before the first request. That node is asked first,
+ *     so a silent node delays a command only once
  */
 public record NodeClient(
         NodeAccess access, RegistryHttp http, List<RegistryAddress> addresses, AtomicInteger answering) {
@@ -42,6 +44,11 @@ public record NodeClient(
 
     /** For requests that a node answers at once. */
     public static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /** How long a node may take to answer a liveness probe before a command prefers the next node. */
+    static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
+
+    private static final int NONE = -1;
 
     private static final String API = "api/v1/";
     private static final int MAX_DETAIL_LENGTH = 300;
@@ -57,7 +64,7 @@ public record NodeClient(
                 access.nodes(at.source(), at.value()).stream()
                         .map(access::inNamespace)
                         .toList(),
-                new AtomicInteger());
+                new AtomicInteger(NONE));
     }
 
     /** Joins names to a path, each of them encoded. */
@@ -199,9 +206,9 @@ public record NodeClient(
 
     /** Returns the answer of the first node that gives one. */
     private <T> T first(Function<RegistryAddress, T> exchange) {
-        List<String> failures = new ArrayList<>();
+        SortedMap<Integer, String> failures = new TreeMap<>();
         boolean allLackRoute = true;
-        int start = answering.get();
+        int start = answering.get() == NONE ? firstAlive() : answering.get();
         for (int tried = 0; tried < addresses.size(); tried++) {
             int index = (start + tried) % addresses.size();
             try {
@@ -212,12 +219,25 @@ public record NodeClient(
                 if (failed.exitCode() == CommandFailedException.REFUSED) {
                     throw failed;
                 }
-                failures.add(failed.getMessage());
+                failures.put(index, failed.getMessage());
                 allLackRoute &= failed.problem() == ProblemCode.NO_SUCH_PATH;
             }
         }
-        throw new CommandFailedException(String.join("; ", failures))
+        throw new CommandFailedException(String.join("; ", failures.values()))
                 .withProblem(allLackRoute ? ProblemCode.NO_SUCH_PATH : ProblemCode.OTHER);
+    }
+
+    /**
+     * Returns the index of the first node that answers a liveness probe, or else of the last node. A hung node still
+     * accepts connections. A request to it would wait for its whole timeout, and a write could take effect much later.
+     */
+    private int firstAlive() {
+        Duration limit = access.timeouts().apply(PROBE_TIMEOUT);
+        int last = addresses.size() - 1;
+        return IntStream.range(0, last)
+                .filter(index -> http.isAlive(addresses.get(index), limit))
+                .findFirst()
+                .orElse(last);
     }
 
     private static OutgoingRequest request(RegistryAddress address, String method, String path) {

@@ -119,6 +119,17 @@ public final class RegistryHttp {
         return send(address, request(address, "GET", URI.create(address.root() + path)), MAX_PROBE_BYTES);
     }
 
+    /** Whether a node answers a liveness probe in time, with any status. The probe carries no password or token. */
+    boolean isAlive(RegistryAddress address, Duration limit) {
+        OutgoingRequest probe = OutgoingRequest.of("GET", address.withoutNamespace() + "health/live");
+        try {
+            await(address, start(probe, MAX_PROBE_BYTES), limit);
+            return true;
+        } catch (CommandFailedException noAnswer) {
+            return false;
+        }
+    }
+
     /** Sends a request, and waits as {@link #await} does. */
     public Answer send(RegistryAddress address, OutgoingRequest request, int mostBytes) {
         return await(address, start(request, mostBytes));
@@ -134,13 +145,17 @@ public final class RegistryHttp {
      * @throws CommandFailedException if there is no complete answer in time; the message says what to do
      */
     public Answer await(RegistryAddress address, Future<WholeAnswer> exchange) {
+        return await(address, exchange, within);
+    }
+
+    private Answer await(RegistryAddress address, Future<WholeAnswer> exchange, Duration limit) {
         try {
-            WholeAnswer whole = exchange.get(within.toMillis(), TimeUnit.MILLISECONDS);
+            WholeAnswer whole = exchange.get(limit.toMillis(), TimeUnit.MILLISECONDS);
             return new Answer(whole.status(), whole.head().headers(), whole.body());
         } catch (TimeoutException late) {
             exchange.cancel(true);
             throw new CommandFailedException(
-                    address + " has not answered to the end within " + within.toSeconds() + " s");
+                    address + " has not answered to the end within " + limit.toSeconds() + " s");
         } catch (ExecutionException failed) {
             throw new CommandFailedException(unreachable(address, HttpFailure.of(failed)));
         } catch (InterruptedException stopped) {

@@ -13,17 +13,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import io.rollcall.server.CommandRun;
+import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TlsMock;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,7 +90,57 @@ class NodeClientTest {
     void a_node_that_has_failed_delays_a_command_only_once() {
         ask(jsonResponse("{\"detail\":\"it starts\"}", 503), "," + empty.url()).expect(0);
 
-        assertThat(mock.getAllServeEvents()).hasSize(1);
+        assertThat(mock.getAllServeEvents())
+                .extracting(event -> event.getRequest().getUrl())
+                .containsExactlyInAnyOrder("/health/live", "/api/v1/applications");
+    }
+
+    @Test
+    void a_hung_node_gets_no_write_and_no_password_if_another_node_is_named() throws IOException {
+        try (LocalNode node = new LocalNode();
+                ServerSocketChannel hung = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0))) {
+            node.register(Instances.up("SHOP", "s-1"));
+            String nodes = "http://127.0.0.1:" + Ports.refusing() + ",http://ops:geheim@127.0.0.1:"
+                    + hung.socket().getLocalPort() + "," + node.url();
+
+            NodeClient.of(withShortProbes(), new OptionValue("--at", nodes), NodeClient.TIMEOUT)
+                    .ask("DELETE", "instances/SHOP/s-1");
+
+            assertThat(node.find("SHOP", "s-1")).isNull();
+            assertThat(unreadRequests(hung)).doesNotContain("DELETE", BASIC);
+        }
+    }
+
+    private static NodeAccess withShortProbes() {
+        return new NodeAccess(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                usual -> usual.equals(NodeClient.PROBE_TIMEOUT) ? Duration.ofMillis(200) : Eventually.PATIENCE);
+    }
+
+    /** Returns what clients have sent to a port that has accepted no connection yet. */
+    private static String unreadRequests(ServerSocketChannel port) throws IOException {
+        port.configureBlocking(false);
+        ByteBuffer sent = ByteBuffer.allocate(1 << 16);
+        for (SocketChannel next = port.accept(); next != null; next = port.accept()) {
+            try (SocketChannel client = next) {
+                client.read(sent);
+            }
+        }
+        return StandardCharsets.ISO_8859_1.decode(sent.flip()).toString();
+    }
+
+    @Test
+    void the_failures_of_all_nodes_are_named_in_the_given_order() {
+        String first = "http://127.0.0.1:" + Ports.refusing() + "/first/";
+        String second = "http://127.0.0.1:" + Ports.refusing() + "/second/";
+
+        assertThat(CommandRun.of("ls", "--at", first + "," + second).expect(2).err())
+                .containsSubsequence(first, second);
     }
 
     @Test
