@@ -21,7 +21,7 @@ public record CertificateRenewal(Path folder, SetupPlan before, SetupPlan renewe
      */
     public static CertificateRenewal plan(Path folder, List<String> changed) {
         SetupPlan before = SetupPlan.read(folder);
-        SetupPlan renewed = changed.isEmpty() ? before : SetupPlan.parse(changed);
+        SetupPlan renewed = changed.isEmpty() ? before : before.parseChanges(changed);
         return new CertificateRenewal(folder, before, renewed, before.with(renewed.nodes()));
     }
 

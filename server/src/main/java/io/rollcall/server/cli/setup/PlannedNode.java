@@ -2,6 +2,7 @@ package io.rollcall.server.cli.setup;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,8 +29,12 @@ record PlannedNode(String name, List<Host> hosts, int port) {
 
     private static final Pattern PLACE = Pattern.compile("(\\[[^\\[\\]]+]|[^:]+)(?::([0-9]{1,5}))?");
 
-    /** Reads {@link #FORM}. The message of an exception names the wrong part. */
-    static PlannedNode parse(String argument) {
+    /**
+     * Reads {@link #FORM}. The message of an exception names the wrong part.
+     *
+     * @param earlierPorts by node name; a node keeps its port if the argument names none
+     */
+    static PlannedNode parse(String argument, Map<String, Integer> earlierPorts) {
         int equals = argument.indexOf('=');
         if (equals < 0) {
             throw new IllegalArgumentException("'" + argument + "' does not have the form " + FORM);
@@ -57,7 +62,10 @@ record PlannedNode(String name, List<Host> hosts, int port) {
         if (hosts.size() > MAX_HOSTS) {
             throw new IllegalArgumentException(name + " has more than " + MAX_HOSTS + " hosts");
         }
-        return new PlannedNode(name, hosts.stream().distinct().toList(), port == 0 ? DEFAULT_PORT : port);
+        return new PlannedNode(
+                name,
+                hosts.stream().distinct().toList(),
+                port == 0 ? earlierPorts.getOrDefault(name, DEFAULT_PORT) : port);
     }
 
     private static Host host(String node, String text) {

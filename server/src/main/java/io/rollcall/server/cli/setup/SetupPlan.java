@@ -58,7 +58,18 @@ public record SetupPlan(List<PlannedNode> nodes) {
 
     /** Reads one node from each argument. */
     public static SetupPlan parse(List<String> arguments) {
-        return new SetupPlan(arguments.stream().map(PlannedNode::parse).toList());
+        return parse(arguments, Map.of());
+    }
+
+    /** Same as {@link #parse(List)}, but a node of this plan keeps its port if its argument names none. */
+    SetupPlan parseChanges(List<String> arguments) {
+        return parse(arguments, nodes.stream().collect(Collectors.toMap(PlannedNode::name, PlannedNode::port)));
+    }
+
+    private static SetupPlan parse(List<String> arguments, Map<String, Integer> earlierPorts) {
+        return new SetupPlan(arguments.stream()
+                .map(argument -> PlannedNode.parse(argument, earlierPorts))
+                .toList());
     }
 
     /** Reads the nodes of a folder that {@link Setup#create} has written. */

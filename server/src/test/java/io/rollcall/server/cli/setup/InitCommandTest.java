@@ -155,9 +155,9 @@ class InitCommandTest {
     }
 
     @Test
-    void renewed_certificates_have_new_keys_and_the_same_authority() throws Exception {
+    void a_renewed_node_has_a_new_key_and_keeps_its_authority_and_port() throws Exception {
         Path own = folder.resolve("secured");
-        init(own, "a=10.0.0.5").expect(0);
+        init(own, "a=10.0.0.5:8443").expect(0);
 
         init(own, "--renew", "a=10.0.0.9").expect(0);
 
@@ -170,7 +170,7 @@ class InitCommandTest {
         assertThat(hosts(certificate)).contains("10.0.0.9").doesNotContain("10.0.0.5");
         assertThat(certificate(certificate).getPublicKey())
                 .isNotEqualTo(certificate(own.resolve("a/certificate.pem")).getPublicKey());
-        assertThat(own.resolve("authority/nodes")).hasContent("a=10.0.0.9:8761\n");
+        assertThat(own.resolve("authority/nodes")).hasContent("a=10.0.0.9:8443\n");
         assertThat(init(folder.resolve("none"), "--renew").err()).contains("--folder names the directory that init");
     }
 
@@ -312,7 +312,7 @@ class InitCommandTest {
                 "a=b\u00fccher.example|a=xn--bcher-kva.example:8761"
             })
     void hosts_may_be_written_in_several_ways(String typed, String understood) {
-        assertThat(PlannedNode.parse(typed).argument()).isEqualTo(understood);
+        assertThat(PlannedNode.parse(typed, Map.of()).argument()).isEqualTo(understood);
     }
 
     @Test
