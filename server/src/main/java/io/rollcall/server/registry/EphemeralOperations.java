@@ -25,7 +25,8 @@ record EphemeralOperations(Replica replica) {
         Precondition precondition = change.precondition();
         if (precondition instanceof Precondition.Entry) {
             throw new InvalidInstanceException(
-                    "If-Match and If-None-Match are for persistent entries; an ephemeral instance has no version");
+                    "If-Match and If-None-Match are for persistent entries; an ephemeral instance has no version."
+                            + " To register a persistent entry, say ephemeral=false");
         }
         Supplier<RequestOutcome> operation = operation(change, caller.origin());
         try {

@@ -47,7 +47,10 @@ final class PersistentOperations {
                     Outcome.Reason.WRONG_MODE, "a persistent entry has no lastDirtyTimestamp to compare");
         }
         if (!entries.isPersistent(key) && replica.get(key) != null) {
-            return new Outcome.Refused(Outcome.Reason.WRONG_MODE, IS_EPHEMERAL);
+            boolean creates = change instanceof Change.Register || change instanceof Change.Restore;
+            return new Outcome.Refused(
+                    Outcome.Reason.WRONG_MODE,
+                    creates ? IS_EPHEMERAL : Namespace.shown(key) + " is ephemeral; say ephemeral=true, or nothing");
         }
         Expected expected =
                 change.precondition() instanceof Precondition.Entry entry ? entry.expected() : Expected.ANYTHING;

@@ -86,7 +86,8 @@ class PersistentChangesTest extends PersistentInstanceRequests {
         register(db(), "");
 
         node.delete(NATIVE, "If-Match", "\"1\"").expectProblem(400, "ephemeral instance has no version");
-        put(NATIVE, db(), "If-None-Match", "*").expectProblem(400, "ephemeral instance has no version");
+        put(NATIVE, db(), "If-None-Match", "*")
+                .expectProblem(400, "ephemeral instance has no version", "say ephemeral=false");
         assertThat(node.get(NATIVE).json().path("version").isNull()).isTrue();
     }
 

@@ -168,6 +168,14 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
     }
 
     @Test
+    void a_persistent_cancel_of_an_ephemeral_instance_names_the_right_mode() {
+        register(db(), "");
+
+        node.send("DELETE", NATIVE + "?ephemeral=false", "").expectProblem(409, "is ephemeral; say ephemeral=true");
+        assertThat(node.find("DB", "db-1")).isNotNull();
+    }
+
+    @Test
     void an_explicit_request_changes_the_mode_in_both_directions_and_keeps_the_registration() {
         register(db().withMetadata(Map.of("zone", "a")), "");
 
