@@ -20,7 +20,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param zone the zone of this application, whose servers and instances it prefers; also its metadata entry zone
  * @param order place of this registry among several discovery clients; the lowest is asked first
  * @param refreshInterval time between two polls while no server can push changes
- * @param startTimeout how long the start waits for the first list, and again for declared services; zero does not wait
+ * @param startTimeout limit of each wait at the start (first list, declared services, registration); zero does not wait
  * @param distrust how long the registry must report that most instances are gone until they get no more calls
  * @param serversByZone instead of servers: their URLs by zone; without zone, the first zone is asked first
  * @param lookUp whether the application reads the registry; if not, it finds no instance

@@ -81,7 +81,9 @@ public final class Keys {
             "tls.certificates-file",
             "This node's certificate chain (PEM). The certificate must name every host at which clients call the node.");
     public static final Key<Boolean> TLS_REQUIRED = add(Key.flag(
-            "tls.required", true, "Whether a node with TLS answers plain HTTP with 403, except for `/health`."));
+            "tls.required",
+            true,
+            "Whether a node with TLS answers plain HTTP with 403, except for probes such as `/health/ready`."));
     public static final Key<Optional<Path>> TLS_TRUSTED_FILE = file(
             "tls.trusted-file",
             "CA certificate (PEM) for the peers, in place of Java's trust store. Turns https on for `dns:` and `srv:` peers.");
@@ -114,7 +116,7 @@ public final class Keys {
             "Eureka servers to replicate with, in both directions. A URL may contain `NAME:PASSWORD@`.");
     public static final Key<Optional<Path>> EUREKA_PEERS_CREDENTIALS = file(
             "eureka-peers-credentials-file",
-            "File with the line `NAME:PASSWORD`. The node sends this login to Eureka servers, and accepts it from them.");
+            "File with the line `NAME:PASSWORD`. The node sends this login to Eureka servers. Without `access.file`, it also accepts it from them.");
     public static final Key<Optional<Path>> EUREKA_PEERS_CERTIFICATES = file(
             "eureka-peers-certificates-file",
             "Certificates (PEM) to trust for Eureka servers, in place of Java's trust store.");
