@@ -22,6 +22,7 @@ import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TlsMock;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
@@ -98,7 +99,8 @@ class NodeClientTest {
     @Test
     void a_hung_node_gets_no_write_and_no_password_if_another_node_is_named() throws IOException {
         try (LocalNode node = new LocalNode();
-                ServerSocketChannel hung = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0))) {
+                ServerSocketChannel hung = ServerSocketChannel.open()) {
+            hung.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             node.register(Instances.up("SHOP", "s-1"));
             String nodes = "http://127.0.0.1:" + Ports.refusing() + ",http://ops:geheim@127.0.0.1:"
                     + hung.socket().getLocalPort() + "," + node.url();
