@@ -32,8 +32,12 @@ import org.xbill.DNS.Type;
 
 /** A node whose fleet is in one {@link State}. Its methods send the requests that {@link ByStates} measures. */
 final class FleetNode implements AutoCloseable {
-    /** These flags turn off the C2 compiler, which would work for minutes and use more CPU time than the requests. */
-    private static final List<String> FLAGS = List.of("-Xms2g", "-Xmx2g", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=1");
+    /**
+     * These flags turn off the C2 compiler, which would work for minutes and use more CPU time than the requests. They
+     * also touch the whole heap at the start, because its page faults can double the CPU time of a read.
+     */
+    private static final List<String> FLAGS =
+            List.of("-Xms2g", "-Xmx2g", "-XX:+AlwaysPreTouch", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=1");
 
     /** This lease lasts longer than a measurement, so no instance has to renew. */
     private static final LeaseTerms LIVING = new LeaseTerms(600, 600);
