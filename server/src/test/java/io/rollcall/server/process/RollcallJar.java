@@ -24,8 +24,9 @@ public enum RollcallJar {
     SECOND("80f284d7"),
     THIRD("d8c23127"),
     FOURTH("a1d8fab2"),
+    FIFTH("82508503"),
     /** The last release. Only tests with {@code @LongRun} may use the jars of earlier releases. */
-    LAST("82508503"),
+    LAST("9d7bd99d"),
     CURRENT("");
 
     private final String commit;

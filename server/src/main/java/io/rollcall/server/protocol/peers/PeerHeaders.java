@@ -56,7 +56,7 @@ public final class PeerHeaders {
 
     /** Returns the headers of the answer to an accepted hello. */
     static Map<String, String> welcome(String credentials) {
-        return Map.of(AUTHENTICATION_INFO, credentials, NAMESPACES, "true", VALUES, "true", RELEASE, "6");
+        return Map.of(AUTHENTICATION_INFO, credentials, NAMESPACES, "true", VALUES, "true", RELEASE, "7");
     }
 
     static String credentials(String... parts) {

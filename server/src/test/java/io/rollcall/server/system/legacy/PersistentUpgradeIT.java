@@ -142,10 +142,6 @@ class PersistentUpgradeIT {
                 .expect(204));
     }
 
-    /**
-     * Raises a weight in the namespace dev. This tests that new nodes announce their support for namespaces and
-     * operator values, because the last release refuses the change otherwise.
-     */
     private void raiseWeight(ProcessCluster cluster, RollcallProcess at) {
         weight++;
         Eventually.until(

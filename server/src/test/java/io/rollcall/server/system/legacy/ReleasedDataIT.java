@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
 import io.rollcall.server.CommandRun;
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualCluster;
+import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.process.ProcessCluster;
 import io.rollcall.server.process.RaftMembers;
 import io.rollcall.server.process.RollcallJar;
@@ -19,16 +24,19 @@ import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.ParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that the current jar can start on the data files that each earlier release wrote. */
 @Tag("system")
@@ -64,6 +72,7 @@ class ReleasedDataIT {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CURRENT")
     void a_node_lists_what_the_release_listed_and_restores_its_backup(RollcallJar release) throws IOException {
         release.unpackData(folder);
+        assertThat(has("data/a+list")).isEqualTo(release.compareTo(RollcallJar.FOURTH) >= 0);
         try (RollcallProcess node = new RollcallProcess("name=a", "data-dir=data", "health.enabled=false")) {
             useOptionalFiles(node);
             node.in(folder).started();
@@ -112,6 +121,46 @@ class ReleasedDataIT {
                         "--credentials-file=" + folder.resolve("login"))
                 .expect(0);
         assertLists(node, "public");
+    }
+
+    static Stream<RollcallJar> releasesWithIssuers() {
+        return Stream.of(RollcallJar.values())
+                .filter(release -> release.compareTo(RollcallJar.FIFTH) > 0 && release != RollcallJar.CURRENT);
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesWithIssuers")
+    void saved_keys_and_logins_work_while_the_provider_is_down(RollcallJar release) throws IOException, ParseException {
+        release.unpackData(folder);
+        Path files = folder.resolve("identity");
+        String token = new ObjectMapper()
+                .readTree(files.resolve("token.json").toFile())
+                .path("id_token")
+                .asText();
+        JWTClaimsSet claims = SignedJWT.parse(token).getJWTClaimsSet();
+        // The token and the login were valid for an hour, so the node runs at the time of the recording.
+        VirtualTime time =
+                new VirtualTime(claims.getExpirationTime().toInstant().minusSeconds(1_800));
+        try (VirtualCluster cluster = new VirtualCluster(folder, 2, time, 0, event -> {});
+                Stream<Path> logins = Files.list(files.resolve("rollcall/logins"))) {
+            LocalNode node = cluster.member("a")
+                    .set(
+                            "data-dir=" + files.resolve("data"),
+                            "access.file=" + files.resolve("access"),
+                            "cluster-secret-file=" + files.resolve("secret"),
+                            "issuers=company=" + claims.getIssuer() + " audience=rollcall keys=http://127.0.0.1:"
+                                    + Ports.refusing())
+                    .start();
+            time.passUntil("the node is ready", () -> node.get("/health/ready").isGood());
+            // The name of a saved login ends with the node's port.
+            Path login = logins.findFirst().orElseThrow();
+            Files.move(login, Path.of(login.toString().replaceFirst("\\d+%2F$", node.port() + "%2F")));
+
+            node.get("/eureka/apps").expect(401);
+            node.get("/eureka/apps", "Authorization", "Bearer " + token).expect(200);
+            CommandRun.of(Map.of("XDG_CONFIG_HOME", files.toString()), "ls", "--at", node.url())
+                    .expect(0);
+        }
     }
 
     @Test
