@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import picocli.CommandLine.Command;
@@ -95,6 +97,7 @@ public final class DoctorCommand extends SettingsCommand {
         List<AddressesDocument> addresses = new ArrayList<>();
         List<String> earlier = new ArrayList<>();
         List<VerdictDocument> inTrouble = new ArrayList<>();
+        SortedMap<String, NodeClient> ready = new TreeMap<>();
         for (NodeClient node : nodes.each()) {
             try {
                 RunningNode running = RunningNode.ask(node);
@@ -104,6 +107,9 @@ public final class DoctorCommand extends SettingsCommand {
                 node.findIfServed("verdicts/trouble", VerdictDocument.Listing.class)
                         .ifPresent(listing -> inTrouble.addAll(listing.applications()));
                 clocks.add(ClockReading.of(node.http(), node.addresses().get(0), console.wall()));
+                if (running.cluster().ready()) {
+                    ready.putIfAbsent(running.name(), node);
+                }
             } catch (CommandFailedException failed) {
                 if (failed.exitCode() == CommandFailedException.REFUSED) {
                     throw new CommandFailedException(failed.getMessage());
@@ -112,6 +118,7 @@ public final class DoctorCommand extends SettingsCommand {
             }
         }
         found.addAll(doctor.examineNodes(reports, AddressFindings.of(addresses, earlier), clocks));
+        found.addAll(new ListCheck(ready, console::sleep).run());
         found.addAll(new ApplicationCheck(inTrouble).run());
         return found;
     }

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.migration;
 
+import io.rollcall.client.internal.http.HttpTransport;
 import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Applications;
@@ -13,6 +14,7 @@ import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
+import io.rollcall.server.protocol.eureka.ApplicationListResource;
 import io.rollcall.server.registry.compose.Origin;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,6 +31,23 @@ public record ListingReader(RegistryHttp http) {
 
     public Listing read(RegistryAddress address) {
         return read(address, address.bases());
+    }
+
+    /** Reads a Rollcall node's own instances. The node does not count this request as that of a caller. */
+    public Listing inspect(RegistryAddress address) {
+        URI base = address.root().resolve("eureka/");
+        OutgoingRequest request = request(address, base.resolve("apps?own=true"))
+                .with(HttpTransport.APPLICATION_HEADER, ApplicationListResource.INSPECTOR);
+        RegistryHttp.Answer answer = http.send(address, request, RegistryHttp.MAX_BYTES);
+        if (answer.status() != 200) {
+            throw RegistryHttp.refused(address, answer);
+        }
+        try {
+            List<UnusableInstance> unusable = new ArrayList<>();
+            return new Listing(base, registered(parse(base, answer, unusable)), unusable);
+        } catch (IOException broken) {
+            throw new CommandFailedException(String.valueOf(broken.getMessage()));
+        }
     }
 
     /** Reads a namespace, or all of a registry that has no namespaces. */

@@ -82,7 +82,7 @@ public record NodeClient(
     }
 
     /** Returns a client for another namespace of the same nodes. */
-    NodeClient switchedTo(Namespace namespace) {
+    public NodeClient switchedTo(Namespace namespace) {
         return new NodeClient(
                 access,
                 http,

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.eureka;
 
+import io.rollcall.client.internal.http.HttpTransport;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.feature.http.RelayHeader;
 import io.rollcall.server.platform.access.Identity;
@@ -35,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 @Path(EurekaFeature.BASE + "/apps")
 public record ApplicationListResource(RegistryReader reader, Pollers pollers, CallerTable callers, boolean deltaEnabled)
         implements DirectResource {
+    /** The application name of {@code doctor}. It calls no instance, so a drain must not wait for its next poll. */
+    public static final String INSPECTOR = "rollcall-doctor";
+
     @GET
     @HEAD
     @RoutePolicy(
@@ -98,7 +102,9 @@ public record ApplicationListResource(RegistryReader reader, Pollers pollers, Ca
     }
 
     private Reply render(Query query, HttpRequestPacket request) {
-        countPoll(request, RelayHeader.parse(request.getHeader(RelayHeader.NAME)));
+        if (!(query instanceof Query.Own && INSPECTOR.equals(request.getHeader(HttpTransport.APPLICATION_HEADER)))) {
+            countPoll(request, RelayHeader.parse(request.getHeader(RelayHeader.NAME)));
+        }
         Rendering rendering = Negotiation.list(request);
         return Negotiation.reply(Objects.requireNonNull(reader.eureka().read(query, rendering)), rendering);
     }
