@@ -185,7 +185,7 @@ final class Registrar {
                         key, registration.instance().status())
                 : new RegistryRequest.SetOverride(key, change.status);
         busy = true;
-        failover.send(request, reply -> {
+        failover.sendOwn(request, owner(), reply -> {
             busy = false;
             if (reply instanceof RegistryReply.Accepted) {
                 change.done.complete(null);
@@ -196,6 +196,10 @@ final class Registrar {
             overrides.remove(change);
             step();
         });
+    }
+
+    private Failover.Owner owner() {
+        return new Failover.Owner(registration.instance().lastDirtyTimestamp(), cancelled::isDone);
     }
 
     private void register() {
@@ -316,7 +320,7 @@ final class Registrar {
             return;
         }
         busy = true;
-        failover.send(new RegistryRequest.Cancel(key), reply -> {
+        failover.sendOwn(new RegistryRequest.Cancel(key), owner(), reply -> {
             // No request may follow, so busy stays set.
             if (reply instanceof RegistryReply.Accepted || reply instanceof RegistryReply.Unknown) {
                 log.info("cancelled {}", key);
@@ -355,7 +359,7 @@ final class Registrar {
     private CompletableFuture<RegistryReply> ask(RegistryRequest request) {
         CompletableFuture<RegistryReply> answer = new CompletableFuture<>();
         awaited.add(answer);
-        failover.send(request, answer::complete);
+        failover.sendOwn(request, owner(), answer::complete);
         return answer.whenComplete((reply, failure) -> awaited.remove(answer));
     }
 }

@@ -22,6 +22,17 @@ public interface RegistryTransport {
         send(server, request, reply -> whenAnswered.accept(new Answer(reply, "")));
     }
 
+    /**
+     * Same as {@link #exchange}, for a drain, an override or a cancel of the client's own instance. A server that may have
+     * a later registration can refuse the request with 412. The default implementation sends no condition.
+     *
+     * @param lastDirtyTimestamp that of the client's newest registration
+     */
+    default void exchangeUnlessReplaced(
+            ServerAddress server, RegistryRequest request, long lastDirtyTimestamp, Consumer<Answer> whenAnswered) {
+        exchange(server, request, whenAnswered);
+    }
+
     /** Whether the next poll must read the full list, for example because the servers have no deltas. Called on the loop. */
     default boolean needsFullList() {
         return false;

@@ -176,6 +176,16 @@ public final class ScriptedServers implements RegistryTransport {
         }
     }
 
+    /** The timestamps that the client's own writes have named. */
+    final List<Long> named = new ArrayList<>();
+
+    @Override
+    public void exchangeUnlessReplaced(
+            ServerAddress server, RegistryRequest request, long lastDirtyTimestamp, Consumer<Answer> whenAnswered) {
+        named.add(lastDirtyTimestamp);
+        exchange(server, request, whenAnswered);
+    }
+
     /** Returns and removes the recorded requests with their servers. */
     public List<Asked> takeAsked() {
         List<Asked> taken = List.copyOf(asked);

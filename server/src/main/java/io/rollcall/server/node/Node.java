@@ -15,11 +15,13 @@ import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.feature.http.ProblemMapper;
 import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.Pauses;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.discovery.PeerHosts;
+import io.rollcall.server.platform.http.AbandonedWrites;
 import io.rollcall.server.platform.http.HttpPorts;
 import io.rollcall.server.platform.http.HttpServer;
 import io.rollcall.server.platform.http.NotReadyReason;
@@ -58,6 +60,7 @@ public final class Node implements NodeContext, AutoCloseable {
     private final Config config;
     private final Environment environment;
     private final NodeClock clock;
+    private final Pauses pauses;
     private final RegistryCore core;
     private final DeliveryTracker deliveries;
     private final DrainPeers drainPeers;
@@ -110,7 +113,8 @@ public final class Node implements NodeContext, AutoCloseable {
                         environment.heapBytes()),
                 this::trusts,
                 this::mayBeRead);
-        clock = new NodeClock(clockLoop, core.replica().expiry(), this::check);
+        pauses = new Pauses(environment::nanos);
+        clock = new NodeClock(clockLoop, core.replica().expiry(), pauses, this::check);
         standing = new OwnStanding(core.watches()::announce);
         receipts = new ReceiptRelay(core.watches().receipts(), this::peers, watchLoop);
         drainPeers = new DrainPeers(this::peers, environment::nanos);
@@ -141,6 +145,7 @@ public final class Node implements NodeContext, AutoCloseable {
                 core.budget(),
                 new Workers(config),
                 this,
+                new AbandonedWrites(pauses, environment::nanos),
                 config.get(Keys.ACCESS_FILE)
                         .map(file -> AccessControl.open(
                                 file,
@@ -168,6 +173,7 @@ public final class Node implements NodeContext, AutoCloseable {
         restart = new Restart(this, parts, this::hasCopiedAll);
         referral = new Referral(this, persistence, clockLoop);
         readiness = new Readiness(parts, persistence, restart, referral, holds, shortage, environment.wall());
+        core.registry().lateWrites().refuseWhile(this::mayLackRegistrations);
         List<Object> endpoints = new ArrayList<>(List.of(new ProblemMapper()));
         parts.forEach(part -> endpoints.addAll(part.routes()));
         server = http.mainServer(endpoints, core.watches()::end);
@@ -257,6 +263,10 @@ public final class Node implements NodeContext, AutoCloseable {
         referral.check(entries);
         readiness.check(entries);
         recompressor.check();
+    }
+
+    private boolean mayLackRegistrations() {
+        return pauses.isRecovering() || !isSynchronized() || standing.offered() == Standing.CUT_OFF;
     }
 
     private boolean trusts(Sender sender) {

@@ -2,6 +2,7 @@ package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.replication.replica.Expiry;
+import io.rollcall.server.platform.Pauses;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,14 +21,16 @@ final class NodeClock {
 
     private final Loop loop;
     private final Expiry expiry;
+    private final Pauses pauses;
     private final Runnable checks;
 
     /** The sequence number of the scheduled tick. After the start, only the loop uses this field. */
     private long ticks;
 
-    NodeClock(Loop loop, Expiry expiry, Runnable checks) {
+    NodeClock(Loop loop, Expiry expiry, Pauses pauses, Runnable checks) {
         this.loop = loop;
         this.expiry = expiry;
+        this.pauses = pauses;
         this.checks = checks;
     }
 
@@ -38,6 +41,7 @@ final class NodeClock {
     }
 
     private void sleep(long count) {
+        pauses.tick();
         ticks += count;
         loop.after(Duration.ofMillis(count * TICK_MILLIS), () -> tick(count - 1));
     }

@@ -5,6 +5,7 @@ import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,19 +16,34 @@ import org.jspecify.annotations.Nullable;
  * @param address the remote address of its connection; null for {@link #NODE}
  * @param protocol a name for the history, such as {@code Nacos}
  * @param request describes the request for the audit log; called only before {@link Registry#apply} returns
+ * @param registration the newest lastDirtyTimestamp of a client that changes its own instance; see {@link LateWriteGuard}
  */
 public record Caller(
         RequestOrigin origin,
         @Nullable Identity identity,
         @Nullable InetAddress address,
         String protocol,
-        Supplier<String> request) {
+        Supplier<String> request,
+        OptionalLong registration) {
 
     public static final String HTTP = "HTTP";
 
     /** This process. It has all rights, and the history names no author. */
     public static final Caller NODE =
             new Caller(RequestOrigin.CLIENT, new Identity("node", Role.ADMIN, List.of()), null, "", () -> "");
+
+    public Caller(
+            RequestOrigin origin,
+            @Nullable Identity identity,
+            @Nullable InetAddress address,
+            String protocol,
+            Supplier<String> request) {
+        this(origin, identity, address, protocol, request, OptionalLong.empty());
+    }
+
+    public Caller withRegistration(OptionalLong timestamp) {
+        return new Caller(origin, identity, address, protocol, request, timestamp);
+    }
 
     /** A client of a protocol whose requests have no path. */
     public static Caller client(String protocol, @Nullable Identity identity, InetAddress address) {

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Applies changes to the ephemeral instances of this node's replica. Thread-safe. */
-record EphemeralOperations(Replica replica) {
+record EphemeralOperations(Replica replica, LateWriteGuard lateWrites) {
 
     Outcome apply(Change change, Caller caller) {
         Precondition precondition = change.precondition();
@@ -33,6 +33,9 @@ record EphemeralOperations(Replica replica) {
             return replica.onBehalfOf(caller::author, () -> {
                 Outcome failed =
                         precondition instanceof Precondition.Registered wanted ? check(change.key(), wanted) : null;
+                if (failed == null && caller.registration().isPresent()) {
+                    failed = lateWrites.refusalIfOutdated(caller, replica.present(change.key()));
+                }
                 return failed != null ? failed : Outcome.of(operation.get());
             });
         } catch (RegistryFullException full) {

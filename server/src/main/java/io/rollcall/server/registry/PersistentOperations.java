@@ -29,14 +29,16 @@ final class PersistentOperations {
     private final Replica replica;
     private final PersistentEntries entries;
     private final EntryChanges changes;
+    private final LateWriteGuard lateWrites;
 
     /** The open changes of mode at this node. Each belongs to a request that waits for it. */
     private final Map<InstanceKey, CompletableFuture<Outcome>> modeChanges = new ConcurrentHashMap<>();
 
-    PersistentOperations(Replica replica, PersistentEntries entries, EntryChanges changes) {
+    PersistentOperations(Replica replica, PersistentEntries entries, EntryChanges changes, LateWriteGuard lateWrites) {
         this.replica = replica;
         this.entries = entries;
         this.changes = changes;
+        this.lateWrites = lateWrites;
     }
 
     Outcome apply(Change change, Caller caller) {
@@ -51,6 +53,10 @@ final class PersistentOperations {
             return new Outcome.Refused(
                     Outcome.Reason.WRONG_MODE,
                     creates ? IS_EPHEMERAL : Namespace.shown(key) + " is ephemeral; say ephemeral=true, or nothing");
+        }
+        Outcome outdated = lateWrites.refusalIfOutdated(caller, entries.registered(key));
+        if (outdated != null) {
+            return outdated;
         }
         Expected expected =
                 change.precondition() instanceof Precondition.Entry entry ? entry.expected() : Expected.ANYTHING;

@@ -45,6 +45,7 @@ public final class Registry {
     private final EphemeralOperations ephemeral;
     private final PersistentOperations persistent;
     private final Permissions permissions = new Permissions();
+    private final LateWriteGuard lateWrites = new LateWriteGuard();
     private final EurekaPeerRequests eurekaPeers;
     private final InstanceHistory history;
     private final AddressGuard addresses;
@@ -65,9 +66,9 @@ public final class Registry {
         this.replica = replica;
         this.entries = entries;
         this.rules = rules;
-        this.ephemeral = new EphemeralOperations(replica);
-        this.persistent =
-                new PersistentOperations(replica, entries, new EntryChanges(replica, entries.proposals(), history));
+        this.ephemeral = new EphemeralOperations(replica, lateWrites);
+        this.persistent = new PersistentOperations(
+                replica, entries, new EntryChanges(replica, entries.proposals(), history), lateWrites);
         this.eurekaPeers = new EurekaPeerRequests(trust);
         this.history = history;
     }
@@ -84,7 +85,8 @@ public final class Registry {
         }
         Change admitted = ReservedMetadata.admit(change, caller);
         requireFitForEurekaPeers(admitted, caller);
-        return route(admitted, caller);
+        Outcome unverified = lateWrites.refusalIfBehind(caller);
+        return unverified != null ? unverified : route(admitted, caller);
     }
 
     private Outcome route(Change change, Caller caller) {
@@ -296,6 +298,10 @@ public final class Registry {
     /** Declares that Eureka servers get the ephemeral instances of {@code public}, without an operator's values. */
     void replicatesToEureka(boolean hasPeers) {
         hasEurekaPeers = hasPeers;
+    }
+
+    public LateWriteGuard lateWrites() {
+        return lateWrites;
     }
 
     public Permissions permissions() {

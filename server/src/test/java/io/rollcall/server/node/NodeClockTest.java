@@ -11,6 +11,7 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.server.platform.Pauses;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;
@@ -44,7 +45,7 @@ class NodeClockTest {
             new NodeId("a", 1), ReplicaSettings.DEFAULT, time, loop::nanos, new DigestKey(1, 2), change -> {});
 
     NodeClockTest() {
-        new NodeClock(loop, replica.expiry(), () -> checks++).start();
+        new NodeClock(loop, replica.expiry(), new Pauses(loop::nanos), () -> checks++).start();
         time.advance(Duration.ofSeconds(1));
     }
 

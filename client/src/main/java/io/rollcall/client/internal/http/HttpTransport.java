@@ -33,6 +33,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,9 @@ public final class HttpTransport implements RegistryTransport {
 
     /** The header by which a watcher says whether it confirms drains, by sending their receipts back to the server. */
     public static final String CONFIRMS_HEADER = "Rollcall-Confirms";
+
+    /** Names the newest lastDirtyTimestamp of a client that changes its own instance. Older servers ignore it. */
+    public static final String REGISTRATION_HEADER = "Rollcall-Registration";
 
     /** Largest accepted answer to a write. */
     private static final long MAX_SMALL_BODY = 1 << 20;
@@ -107,10 +111,23 @@ public final class HttpTransport implements RegistryTransport {
         new TimedRequest(() -> answer(server, request), whenAnswered).start(executor, loop, timeout(request));
     }
 
+    @Override
+    public void exchangeUnlessReplaced(
+            ServerAddress server, RegistryRequest request, long lastDirtyTimestamp, Consumer<Answer> whenAnswered) {
+        Function<URI, Answer> sendBelow = base -> sendNow(
+                server,
+                request,
+                httpRequest(server, base, request).with(REGISTRATION_HEADER, Long.toString(lastDirtyTimestamp)));
+        new TimedRequest(() -> paths.send(server, request, sendBelow), whenAnswered)
+                .start(executor, loop, timeout(request));
+    }
+
     private Answer answer(ServerAddress server, RegistryRequest request) {
         Answer ofNode =
                 request instanceof RegistryRequest.FetchSome some ? selectAtNode(server, some.interest()) : null;
-        return ofNode != null ? ofNode : paths.send(server, request, base -> sendNow(server, base, request));
+        return ofNode != null
+                ? ofNode
+                : paths.send(server, request, base -> sendNow(server, request, httpRequest(server, base, request)));
     }
 
     /** Returns null if the server cannot select, so that the client has to read its full list. */
@@ -132,10 +149,10 @@ public final class HttpTransport implements RegistryTransport {
         }
     }
 
-    private Answer sendNow(ServerAddress server, URI base, RegistryRequest request) {
+    private Answer sendNow(ServerAddress server, RegistryRequest request, OutgoingRequest outgoing) {
         long limit = isFetch(request) ? maxBodyBytes : MAX_SMALL_BODY;
         try {
-            WholeAnswer response = call(server, httpRequest(server, base, request), limit);
+            WholeAnswer response = call(server, outgoing, limit);
             return new Answer(reply(request, response), explanation(response));
         } catch (IOException failure) {
             return TimedRequest.unreachable(reasonOf(failure));

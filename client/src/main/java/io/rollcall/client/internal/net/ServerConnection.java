@@ -11,6 +11,7 @@ import java.net.ProtocolException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.net.StandardSocketOptions;
 import java.net.http.HttpTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
@@ -136,6 +137,9 @@ final class ServerConnection {
 
     /** Sends a request, and reads the head of its answer. */
     AnswerHead exchange(OutgoingRequest request) throws IOException {
+        if (!request.isRead()) {
+            resetOnClose(true);
+        }
         try {
             write(request);
         } catch (IOException closed) {
@@ -145,7 +149,22 @@ final class ServerConnection {
         if (!answerBegins()) {
             throw new UnansweredException();
         }
+        if (!request.isRead()) {
+            resetOnClose(false);
+        }
         return AnswerHead.read(in);
+    }
+
+    /**
+     * After an ordinary close, the kernel goes on sending a lost request, which can then undo a newer write. A reset
+     * discards it. The option must be set beforehand, because an interrupt or the end of the process closes the socket.
+     */
+    private void resetOnClose(boolean resets) {
+        try {
+            channel.setOption(StandardSocketOptions.SO_LINGER, resets ? 0 : -1);
+        } catch (IOException closed) {
+            // The next read reports the failure, or still finds the server's answer.
+        }
     }
 
     private void write(OutgoingRequest request) throws IOException {

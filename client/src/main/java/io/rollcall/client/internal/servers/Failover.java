@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,13 @@ public final class Failover {
         this.whenMoved = whenMoved;
     }
 
+    /**
+     * The registration that a change is meant for.
+     *
+     * @param hasEnded whether the client has given the instance up since
+     */
+    public record Owner(long lastDirtyTimestamp, BooleanSupplier hasEnded) {}
+
     private enum Verdict {
         FINAL,
         /** The server works, but another one may give a better answer. */
@@ -65,7 +73,20 @@ public final class Failover {
      * @param whenDone receives the final answer; if there is none, a doubtful answer, or else the last one
      */
     public void send(RegistryRequest request, Predicate<RegistryReply> doubtful, Consumer<RegistryReply> whenDone) {
-        Call call = new Call(request, doubtful, whenDone);
+        start(new Call(request, null, doubtful, whenDone));
+    }
+
+    /**
+     * Sends a change of the client's own instance, so that a delayed copy cannot change a later process.
+     *
+     * <p>If a server refuses the change while the client still waits for it, the change is not late, and that server gets it
+     * again without the timestamp. Otherwise a process whose clock is behind its predecessor's could never drain or cancel.
+     */
+    public void sendOwn(RegistryRequest request, Owner owner, Consumer<RegistryReply> whenDone) {
+        start(new Call(request, owner, reply -> false, whenDone));
+    }
+
+    private void start(Call call) {
         running.add(call);
         call.askNext();
     }
@@ -90,6 +111,7 @@ public final class Failover {
     /** One request on its way through the servers. */
     private final class Call {
         private final RegistryRequest request;
+        private final @Nullable Owner owner;
         private final Predicate<RegistryReply> doubtful;
         private final Consumer<RegistryReply> whenDone;
         private final Iterator<ServerAddress> order =
@@ -100,8 +122,13 @@ public final class Failover {
         private @Nullable RegistryReply doubtfulReply;
         private Loop.Timer silenceTimer = () -> {};
 
-        Call(RegistryRequest request, Predicate<RegistryReply> doubtful, Consumer<RegistryReply> whenDone) {
+        Call(
+                RegistryRequest request,
+                @Nullable Owner owner,
+                Predicate<RegistryReply> doubtful,
+                Consumer<RegistryReply> whenDone) {
             this.request = request;
+            this.owner = owner;
             this.doubtful = doubtful;
             this.whenDone = whenDone;
         }
@@ -110,6 +137,27 @@ public final class Failover {
             ServerAddress server = order.next();
             asked.add(server);
             limitSilence();
+            if (owner == null) {
+                ask(server);
+            } else {
+                askUnlessReplaced(server, owner);
+            }
+        }
+
+        private void askUnlessReplaced(ServerAddress server, Owner own) {
+            transport.exchangeUnlessReplaced(server, request, own.lastDirtyTimestamp, loop.callback(answer -> {
+                if (Replies.refusalStatus(answer.reply()) != 412 || !asked.contains(server)) {
+                    answered(server, answer);
+                } else if (own.hasEnded.getAsBoolean()) {
+                    end();
+                    whenDone.accept(answer.reply());
+                } else {
+                    ask(server);
+                }
+            }));
+        }
+
+        private void ask(ServerAddress server) {
             transport.exchange(server, request, loop.callback(answer -> answered(server, answer)));
         }
 

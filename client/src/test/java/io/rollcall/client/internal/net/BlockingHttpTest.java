@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.net.ProxySelector;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -35,6 +36,8 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The test plays the server. Only the test's resolver knows the name {@code registry}. */
 class BlockingHttpTest {
@@ -226,6 +229,19 @@ class BlockingHttpTest {
             receive(socket);
             sent.cancel(true);
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http", "https"})
+    void an_abandoned_write_resets_its_connection(String scheme, @TempDir Path folder) throws Exception {
+        TestIdentity identity = TestIdentity.create(folder, "server", "dns:registry");
+        use(Optional.of(TestIdentity.trusting("TLS", identity)), Optional.empty());
+        Future<WholeAnswer> sent = send("DELETE", scheme + "://" + authority);
+        try (Socket plain = accept()) {
+            receive(scheme.equals("https") ? secured(plain, identity) : plain);
+            sent.cancel(true);
+            assertThatThrownBy(plain.getInputStream()::read).isInstanceOf(SocketException.class);
         }
     }
 

@@ -29,6 +29,12 @@ public final class HttpCallers {
         return caller(RequestOrigin.CLIENT, request);
     }
 
+    /** Adds the registration that a write names, if any. Throws a {@link ProblemException} if that is no timestamp. */
+    public static Caller withRegistration(Caller caller, HttpRequestPacket request) {
+        String header = HttpTransport.REGISTRATION_HEADER;
+        return caller.withRegistration(Parameters.timestamp(header, request.getHeader(header)));
+    }
+
     /** What the sender of a read asks for. */
     public static CallerTable.Interest interest(
             HttpRequestPacket request, Namespace namespace, String name, String protocol) {

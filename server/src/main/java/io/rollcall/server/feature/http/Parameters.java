@@ -24,6 +24,10 @@ public final class Parameters {
 
     /** Parses a lastDirtyTimestamp in milliseconds. */
     public static OptionalLong dirty(@Nullable String text) {
+        return timestamp("lastDirtyTimestamp", text);
+    }
+
+    static OptionalLong timestamp(String name, @Nullable String text) {
         if (text == null) {
             return OptionalLong.empty();
         }
@@ -35,7 +39,7 @@ public final class Parameters {
         } catch (NumberFormatException notOne) {
             // refused below
         }
-        throw ProblemException.badRequest("lastDirtyTimestamp must be a whole number of milliseconds, 0 or more");
+        throw ProblemException.badRequest(name + " must be a whole number of milliseconds, 0 or more");
     }
 
     /** Parses the parameter {@link #EPHEMERAL}. */

@@ -48,6 +48,7 @@ final class FastLane extends BaseFilter {
 
     private final RouteTable routes;
     private final NodeState state;
+    private final AbandonedWrites abandoned;
     private final ReplySender sender;
     private final Workers workers;
     private final AsyncResponses later;
@@ -55,9 +56,10 @@ final class FastLane extends BaseFilter {
     private final LongSupplier nanos;
     private volatile boolean open = true;
 
-    FastLane(RouteTable routes, NodeState state, ReplySender sender, AsyncResponses later, LongSupplier nanos) {
+    FastLane(HttpPorts shared, RouteTable routes, ReplySender sender, AsyncResponses later, LongSupplier nanos) {
         this.routes = routes;
-        this.state = state;
+        this.state = shared.state();
+        this.abandoned = shared.abandoned();
         this.sender = sender;
         this.workers = sender.workers();
         this.later = later;
@@ -177,7 +179,8 @@ final class FastLane extends BaseFilter {
             return null;
         }
         try {
-            return route.answerFast(request, body, MOST_ANSWER_BYTES);
+            Reply dropped = abandoned.refusal(route, request);
+            return dropped != null ? dropped : route.answerFast(request, body, MOST_ANSWER_BYTES);
         } catch (RuntimeException fault) {
             // The resource handles the request, and reports the fault if it occurs again.
             log.warn(FAULT, fault);

@@ -28,6 +28,7 @@ public record HttpPorts(
         HeapBudget budget,
         Workers workers,
         NodeState state,
+        AbandonedWrites abandoned,
         @Nullable AccessControl access) {
     /**
      * Creates the server of a further port, with the codec, limits and guards of the main port. The caller starts and

@@ -122,7 +122,7 @@ public final class HttpServer implements AutoCloseable {
         if (access != null) {
             insertBeforeDispatcher(new AccessFilter(access, routes, connections.hasTls(), refusals));
         }
-        lane = new FastLane(routes, shared.state(), sender, later, System::nanoTime);
+        lane = new FastLane(shared, routes, sender, later, System::nanoTime);
         if (tuning.fastLane()) {
             insertBeforeDispatcher(lane);
         }

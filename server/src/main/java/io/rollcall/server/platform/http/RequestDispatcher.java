@@ -50,6 +50,7 @@ final class RequestDispatcher extends HttpHandler {
     private final RouteTable routes;
     private final JerseyHandler jersey;
     private final NodeState state;
+    private final AbandonedWrites abandoned;
     private final InFlight inFlight;
     private final Workers workers;
     private final ReplySender sender;
@@ -78,6 +79,7 @@ final class RequestDispatcher extends HttpHandler {
         this.routes = routes;
         this.jersey = jersey;
         this.state = shared.state();
+        this.abandoned = shared.abandoned();
         this.inFlight = sender.inFlight();
         this.workers = shared.workers();
         this.sender = sender;
@@ -179,7 +181,7 @@ final class RequestDispatcher extends HttpHandler {
                 answer(route, request, response, NO_BODY);
                 return;
             }
-            Reply cached = route.answerFast(request.getRequest(), NO_BODY, Integer.MAX_VALUE);
+            Reply cached = answerFast(route, request, NO_BODY);
             if (cached instanceof Reply.Whole) {
                 sender.send(request, response, cached);
                 return;
@@ -191,6 +193,11 @@ final class RequestDispatcher extends HttpHandler {
                 inFlight.one(),
                 new ResponseTimeout(late -> false));
         onceWritable(request, response, () -> execute(route, request, response, NO_BODY));
+    }
+
+    private @Nullable Reply answerFast(Route route, Request request, byte[] body) {
+        Reply dropped = abandoned.refusal(route, request.getRequest());
+        return dropped != null ? dropped : route.answerFast(request.getRequest(), body, Integer.MAX_VALUE);
     }
 
     private static boolean readsAnswers(Request request) {
@@ -206,7 +213,7 @@ final class RequestDispatcher extends HttpHandler {
         BodyMemory memory =
                 route.role() == Role.PEER ? peerBodies : route.pool() == WorkerPool.RENEWALS ? renewalBodies : bodies;
         new BodyReader(this, request, response, route.mostBodyBytes(), memory.new Share(inFlight.one()), body -> {
-                    Reply fast = mayBeFast ? route.answerFast(request.getRequest(), body, Integer.MAX_VALUE) : null;
+                    Reply fast = mayBeFast ? answerFast(route, request, body) : null;
                     if (fast instanceof Reply.Whole) {
                         sender.send(request, response, fast);
                     } else if (!(fast instanceof Reply.Later late) || !answerLater(route, request, response, late)) {
@@ -254,6 +261,7 @@ final class RequestDispatcher extends HttpHandler {
     }
 
     private void execute(Route route, Request request, Response response, byte[] body) {
+        abandoned.queued(request.getRequest());
         try {
             workers.executor(route.pool()).execute(() -> answer(route, request, response, body));
         } catch (RejectedExecutionException full) {
@@ -264,7 +272,8 @@ final class RequestDispatcher extends HttpHandler {
 
     private void answer(Route route, Request request, Response response, byte[] body) {
         try {
-            Reply reply = route.handler().answer(request, response, body);
+            Reply dropped = abandoned.refusal(route, request.getRequest());
+            Reply reply = dropped != null ? dropped : route.handler().answer(request, response, body);
             if (reply instanceof Reply.Deferred deferred) {
                 sender.defer(request, response, deferred);
             } else if (reply != null) {

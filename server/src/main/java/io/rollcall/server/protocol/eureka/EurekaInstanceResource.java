@@ -46,6 +46,7 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
             replicated = true,
             pool = WorkerPool.RENEWALS,
             immediate = true,
+            renewal = true,
             fastPath = FastRenewals.class)
     public Response renew(
             @Context InstanceRequest asked,
@@ -71,7 +72,7 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
             immediate = true,
             fastPath = FastCancels.class)
     public CompletionStage<Response> cancel(@Context InstanceRequest asked) {
-        Caller caller = HttpCallers.of(registry, asked.head());
+        Caller caller = writer(asked);
         return apply(new Change.Cancel(asked.key()), caller);
     }
 
@@ -82,7 +83,7 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
             @Context InstanceRequest asked,
             @QueryParam("value") @Nullable String value,
             @QueryParam("lastDirtyTimestamp") @Nullable String dirty) {
-        Caller caller = HttpCallers.of(registry, asked.head());
+        Caller caller = writer(asked);
         InstanceStatus status = Parameters.status("value", value);
         OptionalLong stamp = Parameters.dirty(dirty);
         return apply(new Change.SetStatus(asked.key(), status, stamp), caller);
@@ -95,7 +96,7 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
             @Context InstanceRequest asked,
             @QueryParam("value") @Nullable String value,
             @QueryParam("lastDirtyTimestamp") @Nullable String dirty) {
-        Caller caller = HttpCallers.of(registry, asked.head());
+        Caller caller = writer(asked);
         InstanceStatus status = value == null ? InstanceStatus.UNKNOWN : Parameters.status("value", value);
         OptionalLong stamp = Parameters.dirty(dirty);
         return apply(new Change.ClearStatus(asked.key(), status, stamp), caller);
@@ -105,10 +106,14 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
     @Path("metadata")
     @RoutePolicy(role = Role.REGISTER, replicated = true, pool = WorkerPool.RENEWALS, immediate = true)
     public CompletionStage<Response> putMetadata(@Context InstanceRequest asked, @Context UriInfo uri) {
-        Caller caller = HttpCallers.of(registry, asked.head());
+        Caller caller = writer(asked);
         Map<String, String> pairs = new LinkedHashMap<>();
         uri.getQueryParameters().forEach((name, values) -> pairs.put(name, values.get(0)));
         return apply(new Change.PutMetadata(asked.key(), pairs), caller);
+    }
+
+    private Caller writer(InstanceRequest asked) {
+        return HttpCallers.withRegistration(HttpCallers.of(registry, asked.head()), asked.head());
     }
 
     private CompletionStage<Response> apply(Change change, Caller caller) {

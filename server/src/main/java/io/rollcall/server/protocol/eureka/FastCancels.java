@@ -3,11 +3,13 @@ package io.rollcall.server.protocol.eureka;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.feature.http.HttpCallers;
+import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.FastPath;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.Mode;
+import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Precondition;
 import io.rollcall.server.registry.Registry;
 import org.glassfish.grizzly.http.HttpRequestPacket;
@@ -28,7 +30,12 @@ record FastCancels(Registry registry) implements FastPath {
         if (stored == null) {
             return null;
         }
-        Caller caller = HttpCallers.client(request);
+        Caller caller;
+        try {
+            caller = HttpCallers.withRegistration(HttpCallers.client(request), request);
+        } catch (ProblemException malformed) {
+            return null;
+        }
         if (stored.kind().isPersistent()) {
             return new Reply.Later(() -> registry.apply(new Change.Cancel(stored.key()), caller)
                     .settled()
@@ -36,6 +43,9 @@ record FastCancels(Registry registry) implements FastPath {
         }
         // The instance may have changed its mode meanwhile. The resource then cancels the entry.
         Change cancel = new Change.Cancel(stored.key(), Mode.EPHEMERAL, Precondition.NONE);
-        return registry.apply(cancel, caller).isSuccess() ? EurekaAnswers.OK : null;
+        Outcome outcome = registry.apply(cancel, caller);
+        boolean isLate =
+                outcome instanceof Outcome.Refused refused && refused.reason() == Outcome.Reason.PRECONDITION_FAILED;
+        return outcome.isSuccess() || isLate ? EurekaAnswers.reply(outcome, EurekaAnswers.OK) : null;
     }
 }

@@ -54,6 +54,13 @@ record LimitMetrics(NodeContext node) implements MetricGroup {
         hits.add(count(ReplicationCounter.REFUSED_NEW_NAMESPACE), "namespaces");
         page.counter("registry_address_refusals_total", "Registrations that addresses.allow refused")
                 .add(node.registry().addresses().refusals());
+        Metric late = page.counter(
+                "registry_late_writes_total",
+                "Writes refused because the caller had hung up, the instance had a later registration, or this node may have lacked one",
+                "reason");
+        late.add(node.http().abandoned().dropped(), "abandoned");
+        late.add(node.registry().lateWrites().outdated(), "outdated");
+        late.add(node.registry().lateWrites().unverified(), "unverified");
         page.counter("registry_tls_handshakes_failed_total", "TLS handshakes with clients that failed")
                 .add(node.http().connections().counters().getOrDefault("tlsHandshakesFailed", 0L));
         Issuers.metrics(node.issuers(), page);

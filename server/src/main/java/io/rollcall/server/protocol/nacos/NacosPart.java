@@ -116,6 +116,7 @@ public final class NacosPart implements Feature.Part {
         noConfig = new NoConfig(config.get(NacosFeature.REFUSE_CONFIG_READS), environment::nanos);
         requests = new GrpcRequests(
                 config,
+                node.http().abandoned(),
                 naming,
                 listings,
                 logins,
@@ -129,7 +130,8 @@ public final class NacosPart implements Feature.Part {
         udp = new UdpPush(hub, logins);
         NamingCalls calls = new NamingCalls(logins, naming);
         resources = List.of(
-                new InstanceResource(calls, naming, new InstanceUpdates(naming)),
+                new InstanceResource(
+                        calls, naming, new InstanceUpdates(naming), node.http().abandoned()),
                 new InstanceListResource(calls, listings, udp, node.core().watches()),
                 new ServiceResource(calls, naming, listings),
                 new ServiceListResource(calls, listings),

@@ -22,6 +22,7 @@ import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.DrainDocument;
+import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.Mode;
 import io.rollcall.server.registry.Outcome;
@@ -175,7 +176,8 @@ public record NativeInstanceResource(
     }
 
     private CompletionStage<Outcome> apply(Change change, InstanceRequest asked) {
-        return registry.apply(change, HttpCallers.client(asked.head())).settled();
+        Caller caller = HttpCallers.withRegistration(HttpCallers.client(asked.head()), asked.head());
+        return registry.apply(change, caller).settled();
     }
 
     private CompletionStage<Response> answer(Change change, InstanceRequest asked) {

@@ -27,7 +27,7 @@ import org.glassfish.grizzly.http.server.Request;
 @Path(NativeApiFeature.BASE + "/renewals")
 public record RenewalsResource(Registry registry) {
     @POST
-    @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.RENEWALS, body = BodyLimit.BATCH)
+    @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.RENEWALS, renewal = true, body = BodyLimit.BATCH)
     public Response renew(@Context Namespace namespace, @Context Request request, byte[] body) {
         RequestBodies.requireJson(request);
         List<Renewal> renewals = Renewal.readAll(RequestBodies.document(request, body));

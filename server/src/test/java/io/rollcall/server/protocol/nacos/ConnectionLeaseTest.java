@@ -7,13 +7,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.Pauses;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.Caller;
+import io.rollcall.testkit.Eventually;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the instances of gRPC clients follow their connections. */
 class ConnectionLeaseTest {
@@ -232,5 +238,55 @@ class ConnectionLeaseTest {
             assertThat(client.unread()).isEmpty();
             assertThat(stalled.ids("ORDERS")).hasSize(1);
         }
+    }
+
+    private static byte[] write(String type, String service, String fields) {
+        return RawCalls.message(
+                "InstanceRequest",
+                "{'serviceName':'" + service + "','type':'" + type + "','instance':" + GrpcClient.instance(80, fields)
+                        + "}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void after_a_pause_a_write_is_dropped_if_its_call_or_its_connection_has_ended(boolean endsConnection)
+            throws IOException {
+        node.connect().register("db", 80, "'ephemeral':false");
+        node.local.pass(Duration.ZERO);
+        node.local.pause();
+        node.local.pass(Pauses.LONG_WAIT);
+        CompletableFuture<Void> blocked = new CompletableFuture<>();
+        CompletableFuture<Void> release = new CompletableFuture<>();
+        node.local.replica.onClientChange(change -> {
+            blocked.complete(null);
+            release.join();
+        });
+        try (RawCalls calls = new RawCalls(node.port(), 65_535)) {
+            calls.setUp();
+            // This registration blocks the connection's thread, so that all further input waits in the socket.
+            calls.call(write("registerInstance", "other", ""));
+            Eventually.until(blocked::isDone);
+            int stream = calls.call(write("deregisterInstance", "db", "'ephemeral':false"));
+            if (endsConnection) {
+                calls.endOutput();
+            } else {
+                calls.send(RawCalls.RESET, 0, stream, new byte[] {0, 0, 0, 8});
+            }
+            release.complete(null);
+
+            Eventually.until(() -> node.local.node.http().abandoned().dropped() == 1);
+        }
+        node.local.resume();
+        assertThat(node.ids("DB")).hasSize(1);
+    }
+
+    @Test
+    void after_a_pause_a_client_that_waits_gets_its_write() {
+        node.local.pass(Duration.ZERO);
+        node.local.pause();
+        node.local.pass(Pauses.LONG_WAIT);
+        node.local.resume();
+        node.connect().register("shop", 80, "");
+        assertThat(node.ids("SHOP")).hasSize(1);
     }
 }

@@ -162,6 +162,10 @@ final class RawCalls implements AutoCloseable {
         return before;
     }
 
+    void endOutput() throws IOException {
+        socket.shutdownOutput();
+    }
+
     /** Reads until the node closes the connection. */
     void awaitEnd() throws IOException {
         try {

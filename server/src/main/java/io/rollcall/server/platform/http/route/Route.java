@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A row of the {@link RouteTable}, with a label such as {@code PUT /{base}/apps/{app}/{id}}.
  *
+ * @param isWrite whether the request may change more than a lease
  * @param segmentsAfterApp how many segments of the path follow the name of the application; {@link PathTemplate#ABSENT}
  *     if it names none
  */
@@ -25,6 +26,7 @@ public record Route(
         boolean isReplicated,
         WorkerPool pool,
         boolean isImmediate,
+        boolean isWrite,
         int mostBodyBytes,
         boolean needsSync,
         boolean worksWithoutEntries,

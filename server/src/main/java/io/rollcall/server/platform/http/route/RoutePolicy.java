@@ -23,6 +23,9 @@ public @interface RoutePolicy {
     /** Whether the answer never waits. Without a body, the request then needs no worker and is never refused. */
     boolean immediate() default false;
 
+    /** Whether the request renews leases. Unlike other writes, it runs even if it is late and its caller has hung up. */
+    boolean renewal() default false;
+
     BodyLimit body() default BodyLimit.DOCUMENT;
 
     /** Whether the answer contains instances, so that the node must first have synchronized with the others. */

@@ -2,6 +2,7 @@ package io.rollcall.server.platform.http.route;
 
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.http.reply.Reply;
+import io.rollcall.server.platform.http.workers.WorkerPool;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
 import java.lang.annotation.Annotation;
@@ -71,6 +72,7 @@ public record RouteReader(
                     policy.replicated(),
                     policy.pool(),
                     policy.immediate(),
+                    isWrite(verb, policy),
                     policy.body().bytes(config),
                     policy.needsSync(),
                     policy.worksWithoutEntries(),
@@ -83,6 +85,10 @@ public record RouteReader(
                     times.of(label, policy.body()));
             table.add(verb, template, route);
         }
+    }
+
+    private static boolean isWrite(String verb, RoutePolicy policy) {
+        return !verb.equals("GET") && !verb.equals("HEAD") && policy.pool() != WorkerPool.READS && !policy.renewal();
     }
 
     /** The path of a class or method with a slash in front; empty if it has none. */

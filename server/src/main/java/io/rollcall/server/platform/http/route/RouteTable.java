@@ -39,6 +39,7 @@ public final class RouteTable {
                 false,
                 WorkerPool.READS,
                 true,
+                false,
                 unmatchedBodyBytes,
                 false,
                 false,

@@ -6,6 +6,7 @@ import io.rollcall.client.wire.Excerpt;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.http.AbandonedWrites;
 import io.rollcall.server.protocol.nacos.config.NoConfig;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
@@ -40,6 +41,7 @@ public final class GrpcRequests {
             Set.of("SubscribeServiceRequest", "ServiceQueryRequest", "ServiceListRequest");
 
     private final Config config;
+    private final AbandonedWrites abandoned;
     private final Naming naming;
     private final ServiceListings listings;
     private final Logins logins;
@@ -78,6 +80,7 @@ public final class GrpcRequests {
 
     public GrpcRequests(
             Config config,
+            AbandonedWrites abandoned,
             Naming naming,
             ServiceListings listings,
             Logins logins,
@@ -86,6 +89,7 @@ public final class GrpcRequests {
             CallerTable callers,
             BooleanSupplier mayBeRead) {
         this.config = config;
+        this.abandoned = abandoned;
         this.naming = naming;
         this.listings = listings;
         this.logins = logins;
@@ -97,7 +101,7 @@ public final class GrpcRequests {
     }
 
     /** The result is never a failure: a refusal is a message too. */
-    CompletableFuture<byte[]> answer(GrpcSession session, byte[] message) {
+    CompletableFuture<byte[]> answer(GrpcSession session, byte[] message, BooleanSupplier isCancelled) {
         String type = "other";
         CompletableFuture<byte[]> answer;
         try {
@@ -115,7 +119,7 @@ public final class GrpcRequests {
                     || payload.type().equals("HealthCheckRequest")) {
                 type = payload.type();
             }
-            answer = dispatch(session, payload, handler);
+            answer = dispatch(session, payload, handler, isCancelled);
         } catch (RuntimeException failure) {
             answer = CompletableFuture.failedFuture(failure);
         }
@@ -128,7 +132,8 @@ public final class GrpcRequests {
         });
     }
 
-    private CompletableFuture<byte[]> dispatch(GrpcSession session, Payload payload, @Nullable Handler handler) {
+    private CompletableFuture<byte[]> dispatch(
+            GrpcSession session, Payload payload, @Nullable Handler handler, BooleanSupplier isCancelled) {
         if (payload.type().equals("ServerCheckRequest")) {
             return mayBeRead.getAsBoolean()
                     ? completedFuture(Messages.serverCheck(session.id()))
@@ -158,7 +163,16 @@ public final class GrpcRequests {
         }
         Logins.Origin origin = session.origin();
         session.needsNewCertificate = payload.token().isEmpty() && logins.needsNewCertificate(origin);
-        return session.await(logins.byToken(origin, payload.token()), payload).thenCompose(client -> {
+        CompletableFuture<Logins.Admitted> login = logins.byToken(origin, payload.token());
+        boolean mayBeLate =
+                !READS.contains(payload.type()) && abandoned.pauses().isRecovering();
+        CompletableFuture<Logins.Admitted> ready =
+                mayBeLate ? session.afterWaitingInput().thenCompose(read -> login) : login;
+        return session.await(ready, payload).thenCompose(client -> {
+            if (mayBeLate && (session.isClosed() || isCancelled.getAsBoolean())) {
+                abandoned.countDropped();
+                throw new NacosException(Code.UNAVAILABLE, AbandonedWrites.WHY);
+            }
             sessions.loggedIn(session, client);
             return handler.answer(
                     session, Fields.parseRequest(payload.body()), new Sender(client.caller(), payload.app()));

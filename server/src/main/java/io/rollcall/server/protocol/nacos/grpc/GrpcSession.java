@@ -42,6 +42,8 @@ final class GrpcSession implements PushChannel {
      */
     private static final int WAITING_BYTES = 2_048;
 
+    private static final Duration INPUT_WAIT = Duration.ofMillis(5);
+
     /** The addresses of both ends, which identify a connection. */
     record Ends(@Nullable SocketAddress remote, @Nullable SocketAddress local) {}
 
@@ -179,6 +181,18 @@ final class GrpcSession implements PushChannel {
         Future<?> unused =
                 socket.executor().schedule(() -> passed.complete(null), time.toMillis(), TimeUnit.MILLISECONDS);
         return passed;
+    }
+
+    /**
+     * Completes on the thread of the connection, once that has read what follows the current request. The first timer
+     * can end before the thread's next read, but the second cannot.
+     */
+    CompletableFuture<Void> afterWaitingInput() {
+        return after(INPUT_WAIT).thenCompose(passed -> after(INPUT_WAIT));
+    }
+
+    boolean isClosed() {
+        return !socket.channel().isActive();
     }
 
     @Override

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.AbandonedWrites;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
@@ -12,6 +13,7 @@ import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.mapping.NacosJson;
 import io.rollcall.server.protocol.nacos.mapping.NacosUpdate;
 import io.rollcall.server.protocol.nacos.naming.InstanceUpdates;
+import io.rollcall.server.protocol.nacos.naming.NacosException;
 import io.rollcall.server.protocol.nacos.naming.Naming;
 import io.rollcall.server.protocol.nacos.naming.Service;
 import jakarta.ws.rs.DELETE;
@@ -35,7 +37,7 @@ import org.glassfish.grizzly.http.server.Request;
  * a route in the metrics is its path template.
  */
 @Path("nacos")
-public record InstanceResource(NamingCalls calls, Naming naming, InstanceUpdates updates) {
+public record InstanceResource(NamingCalls calls, Naming naming, InstanceUpdates updates, AbandonedWrites abandoned) {
     /** Jersey looks for a method only among those of one template, so all methods of a path must share it. */
     static final String V1 = "v1/ns/instance";
 
@@ -75,7 +77,7 @@ public record InstanceResource(NamingCalls calls, Naming naming, InstanceUpdates
     /** In version 3, a beat is a registration with {@code heartBeat=true}. */
     @POST
     @Path(CLIENT)
-    @RoutePolicy(role = Role.ANYONE, pool = WorkerPool.RENEWALS)
+    @RoutePolicy(role = Role.ANYONE, pool = WorkerPool.RENEWALS, renewal = true)
     public CompletionStage<Response> registerOrBeat(@Context Request request, byte[] body) {
         return calls.answer(
                 request,
@@ -86,7 +88,14 @@ public record InstanceResource(NamingCalls calls, Naming naming, InstanceUpdates
                                         ? call.version().ok()
                                         : ApiVersion.result(
                                                 INSTANCE_NOT_FOUND, "instance not found", JsonGenerator::writeNull))
-                        : registered(call));
+                        : registeredUnlessAbandoned(call, request));
+    }
+
+    private CompletableFuture<Response> registeredUnlessAbandoned(NamingCalls.Call call, Request request) {
+        if (abandoned.drops(request.getRequest())) {
+            throw new NacosException(NacosException.Code.UNAVAILABLE, AbandonedWrites.WHY);
+        }
+        return registered(call);
     }
 
     @DELETE
@@ -203,7 +212,7 @@ public record InstanceResource(NamingCalls calls, Naming naming, InstanceUpdates
     /** A full beat contains the instance, and registers an unknown one: Node.js clients ignore the answer's code. */
     @PUT
     @Path("v1/ns/instance/beat")
-    @RoutePolicy(role = Role.ANYONE, pool = WorkerPool.RENEWALS)
+    @RoutePolicy(role = Role.ANYONE, pool = WorkerPool.RENEWALS, renewal = true)
     public CompletionStage<Response> beat(@Context Request request, byte[] body) {
         return calls.answer(request, body, call -> {
             boolean isFull = call.fields().has("beat");
@@ -223,7 +232,7 @@ public record InstanceResource(NamingCalls calls, Naming naming, InstanceUpdates
 
     @PUT
     @Path("v2/ns/instance/beat")
-    @RoutePolicy(role = Role.ANYONE, pool = WorkerPool.RENEWALS)
+    @RoutePolicy(role = Role.ANYONE, pool = WorkerPool.RENEWALS, renewal = true)
     public CompletionStage<Response> beatLater(@Context Request request, byte[] body) {
         return beat(request, body);
     }

@@ -1,0 +1,90 @@
+package io.rollcall.server.platform.http;
+
+import io.rollcall.server.platform.Pauses;
+import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.reply.Reply;
+import io.rollcall.server.platform.http.route.Route;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
+import org.glassfish.grizzly.Grizzly;
+import org.glassfish.grizzly.attributes.Attribute;
+import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.glassfish.grizzly.nio.NIOConnection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Drops a write whose caller has hung up, because the caller may have made newer writes at another node. This applies
+ * only to a write that may have waited for {@link Pauses#LONG_WAIT}: some clients close their sending side after each
+ * request, and a stopping client may not wait for the answer to its cancel. Thread-safe.
+ */
+public final class AbandonedWrites {
+    public static final String WHY =
+            "this write may have waited for seconds, and its caller seems to have hung up; nothing was changed, so send it again";
+
+    private static final Attribute<Long> QUEUED_AT_NANOS =
+            Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.queued-at");
+
+    private final Pauses pauses;
+    private final LongSupplier nanos;
+    private final LongAdder dropped = new LongAdder();
+
+    public AbandonedWrites(Pauses pauses, LongSupplier nanos) {
+        this.pauses = pauses;
+        this.nanos = nanos;
+    }
+
+    /** Notes that a request begins to wait for a worker. */
+    void queued(HttpRequestPacket request) {
+        QUEUED_AT_NANOS.set(request, nanos.getAsLong());
+    }
+
+    /** Returns the answer to a dropped request; null if it may run. The whole body must have been read. */
+    @Nullable
+    Reply refusal(Route route, HttpRequestPacket request) {
+        return route.isWrite() && mayHaveWaited(request) && !route.isFromPeer(request) && drops(request)
+                ? Problem.notReady(WHY).reply()
+                : null;
+    }
+
+    /** Whether to drop a write whose whole body has been read. The answer must then be 503, which ends the connection. */
+    public boolean drops(HttpRequestPacket write) {
+        boolean drops = mayHaveWaited(write) && hasHungUp((NIOConnection) write.getConnection());
+        if (drops) {
+            countDropped();
+        }
+        return drops;
+    }
+
+    private boolean mayHaveWaited(HttpRequestPacket request) {
+        Long queuedAt = QUEUED_AT_NANOS.peek(request);
+        return pauses.isRecovering()
+                || (queuedAt != null && nanos.getAsLong() - queuedAt >= Pauses.LONG_WAIT.toNanos());
+    }
+
+    /**
+     * Reads from the socket without blocking, because Grizzly reads nothing during a request. Any input counts as a
+     * hang-up: it is TLS's closing alert, or a pipelined request that hides the end of the input.
+     */
+    private static boolean hasHungUp(NIOConnection connection) {
+        try {
+            return ((SocketChannel) connection.getChannel()).read(ByteBuffer.allocate(1)) != 0;
+        } catch (IOException resetOrClosed) {
+            return true;
+        }
+    }
+
+    public Pauses pauses() {
+        return pauses;
+    }
+
+    public void countDropped() {
+        dropped.increment();
+    }
+
+    public long dropped() {
+        return dropped.sum();
+    }
+}
