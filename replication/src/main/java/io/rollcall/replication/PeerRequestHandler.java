@@ -88,6 +88,7 @@ final class PeerRequestHandler {
         for (OutboxItem item : batch.items()) {
             if (item instanceof OutboxItem.Summary summary) {
                 links.summarized(sender, summary);
+                synchronizer.meet(sender);
             }
         }
         PeerStreams.Received received = replica.peering().receive(sender, batch);

@@ -1,5 +1,8 @@
 package io.rollcall.benchmarks.micro;
 
+import io.rollcall.replication.replica.LastList;
+import io.rollcall.server.registry.restart.ListRestorer;
+import java.util.Optional;
 import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.InProcess;
 import io.rollcall.client.loop.Loop;
@@ -34,7 +37,7 @@ import org.openjdk.jmh.annotations.TearDown;
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 @Fork(value = 1, jvmArgsAppend = "-Xmx2g")
 public class LastListBenchmark extends MicroBenchmark {
-    private static final int PER_APPLICATION = 100;
+    private static final int PER_APPLICATION = 100; private static final ListFile.Address ADDRESS = new ListFile.Address(8761, false);
 
     @Param({"1000", "100000"})
     int instances = PER_APPLICATION;
@@ -80,11 +83,12 @@ public class LastListBenchmark extends MicroBenchmark {
         PrivateFile.delete(folder);
     }
 
+    private Config config() { return Config.of(Map.of("data-dir", folder.toString())); }
+
+    private ListFile file() { return new ListFile(config(), InstantSource.system()); }
+
     private ListKeeper keeper(InProcess of) {
-        Config config = Config.of(Map.of("data-dir", folder.toString()));
-        ListFile file = new ListFile(config, InstantSource.system());
-        return new ListKeeper(
-                file, new ListFile.Address(8761, false), of.core(), new RestartGrace(config, loop::nanos), loop);
+        return new ListKeeper(file(), ADDRESS, config(), of.replica().lastList(), new RestartGrace(config(), loop::nanos), loop);
     }
 
     /** Includes forcing the change to the disk. */
@@ -96,6 +100,11 @@ public class LastListBenchmark extends MicroBenchmark {
         loop.due.run();
     }
 
+    /** The only step of a write that holds the replica's lock. */
+    @Benchmark
+    @OutputTimeUnit(TimeUnit.MICROSECONDS)
+    public Optional<LastList.Changes> takeChanges() { return node.replica().lastList().takeChanges(); }
+
     @Benchmark
     public void writeAll() {
         ListKeeper keeper = keeper(node);
@@ -106,8 +115,11 @@ public class LastListBenchmark extends MicroBenchmark {
     @Benchmark
     public InProcess restore() {
         InProcess restarted = new InProcess();
-        keeper(restarted).restore(namespace -> true, Duration.ZERO);
-        if (restarted.replica().lastList().rememberedCount() != instances) {
+        LastList list = restarted.replica().lastList();
+        list.expect();
+        new ListRestorer(file(), ADDRESS, config(), list).load();
+        list.settle(namespace -> false, Duration.ZERO);
+        if (list.rememberedCount() != instances) {
             throw new IllegalStateException("the list was not restored");
         }
         return restarted;

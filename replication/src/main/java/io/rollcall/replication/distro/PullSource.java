@@ -62,7 +62,8 @@ public record PullSource(
                 homes(),
                 state.digest().key(),
                 records,
-                next);
+                next,
+                pull.asksForReport() ? state.stays().report(state.table().self(), identity.beat()) : null);
     }
 
     /** Adds the missing records from the pull's position on, and returns where the next part begins; null if nowhere. */
@@ -106,7 +107,7 @@ public record PullSource(
         Vouches vouches = state.vouches();
         List<HomeAge> homes = new ArrayList<>();
         for (NodeId home : vouches.known()) {
-            Duration age = Duration.ofNanos(Math.max(now - vouches.vouchedAt(home), 0));
+            Duration age = Duration.ofNanos(Math.max(now - state.stays().vouchedAt(home), 0));
             homes.add(new HomeAge(home, vouches.beat(home), age, silentHomes.of(home)));
         }
         homes.add(new HomeAge(state.table().self(), identity.beat(), Duration.ZERO));

@@ -10,6 +10,8 @@ import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,6 +31,9 @@ final class Puller {
     private final Replica replica;
     private @Nullable Pull running;
 
+    /** By name, the last process at which a pull has ended. */
+    private final Map<String, NodeId> pulledFrom = new ConcurrentHashMap<>();
+
     enum End {
         /** All parts were merged, and the peers had completed their own first sync. */
         COMPLETE,
@@ -40,6 +45,11 @@ final class Puller {
 
     Puller(Replica replica) {
         this.replica = replica;
+    }
+
+    /** Any thread may call it. */
+    boolean hasPulledFrom(NodeId peer) {
+        return peer.equals(pulledFrom.get(peer.name()));
     }
 
     boolean isRunning() {
@@ -88,12 +98,18 @@ final class Puller {
         }
 
         PeerRequest.Pull request(PullRange range) {
-            return new PeerRequest.Pull(seen, whole, range.after());
+            return new PeerRequest.Pull(seen, whole, range.after()).askingForReport();
         }
 
         /** Merges a part, after {@code requestNext} so that the peer prepares the next one in the meantime. */
         void take(PullRange range, NodeId peer, PeerAnswer.Part part, Runnable requestNext) {
             if (running != this || isOutdated()) {
+                return;
+            }
+            if (start == null && !whole && !part.whole() && mayLackRemovals(peer, part)) {
+                whole = true;
+                range.failed();
+                requestNext.run();
                 return;
             }
             Cursor from = range.position();
@@ -128,6 +144,7 @@ final class Puller {
             }
             if (last) {
                 running = null;
+                pulledFrom.put(peer.name(), peer);
                 whenEnded.accept(ready ? End.COMPLETE : End.FROM_UNREADY);
             } else if (failing) {
                 endIfQuiet();
@@ -140,6 +157,12 @@ final class Puller {
                         left,
                         Bucket.COUNT);
             }
+        }
+
+        /** Whether the first pull from a peer must compare all records with those of the last list. */
+        private boolean mayLackRemovals(NodeId peer, PeerAnswer.Part part) {
+            return !pulledFrom.containsKey(peer.name())
+                    && replica.peering().callLocked(parts -> parts.coverage.hasRetiredSinceSaving(part.retired()));
         }
 
         /** Abandons the pull if this node has a new incarnation: the pull's vector is no longer valid. */

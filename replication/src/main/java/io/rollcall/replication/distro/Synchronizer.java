@@ -9,6 +9,7 @@ import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.wire.PeerAnswer;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when this node pulls, and from which peer: all records in its first sync, and later the writes that a push or
- * a summary shows to be missing. {@link Puller} merges the parts.
+ * Decides when this node pulls, and from which peer: in its first sync, once from each process that it meets, and
+ * whenever a push or a summary shows that writes are missing. {@link Puller} merges the parts.
  */
 public final class Synchronizer {
     private static final Logger log = LoggerFactory.getLogger(Synchronizer.class);
@@ -108,7 +109,10 @@ public final class Synchronizer {
             switch (result) {
                 case COMPLETE -> {
                     copiedFrom = Optional.of(link.name());
-                    end("copied from " + link.address);
+                    pullFromOthers(
+                            links.matching(other -> other != link && !copiedUnready.contains(other.address))
+                                    .iterator(),
+                            "copied from " + link.address);
                 }
                 case FROM_UNREADY -> {
                     copiedUnready.add(link.address);
@@ -117,6 +121,18 @@ public final class Synchronizer {
                 case FAILED -> retry(link, candidates.size() > 1 ? RETRY.dividedBy(2) : RETRY);
             }
         }));
+    }
+
+    /** Ends the first sync with one attempt at each further peer that answers. Its last list may be the latest one. */
+    private void pullFromOthers(Iterator<PeerLink> others, String how) {
+        while (others.hasNext() && !links.isStopped()) {
+            PeerLink link = others.next();
+            if (link.isAnswering()) {
+                pullOnce(link, () -> pullFromOthers(others, how));
+                return;
+            }
+        }
+        end(how);
     }
 
     /**
@@ -180,6 +196,20 @@ public final class Synchronizer {
         log.info("the registry can be read here: {} instances, {}", replica.size(), how);
     }
 
+    /**
+     * Pulls once from each process, even if no write is missing, because only a pull tells which homes the peer has heard or
+     * remembers. Any thread may call it.
+     */
+    public void meet(NodeId node) {
+        if (!puller.hasPulledFrom(node)) {
+            loop.execute(() -> {
+                if (links.answering(node) != null) {
+                    pullFrom(node);
+                }
+            });
+        }
+    }
+
     /** Pulls missing writes from a node, unless another pull is running. */
     public void pullFrom(NodeId node) {
         PeerLink link = links.to(node.name());
@@ -187,14 +217,19 @@ public final class Synchronizer {
             return;
         }
         if (link != null && !puller.isRunning() && replica.isSynced() && !links.isStopped()) {
-            pull(link, puller.begin(end -> {
-                lastPullEndedAt = loop.nanos();
-                if (end == Puller.End.FAILED) {
-                    // The next summary from any peer requests the missing writes again.
-                    puller.abandon();
-                }
-            }));
+            pullOnce(link, () -> {});
         }
+    }
+
+    private void pullOnce(PeerLink link, Runnable then) {
+        pull(link, puller.begin(end -> {
+            lastPullEndedAt = loop.nanos();
+            if (end == Puller.End.FAILED) {
+                // The next summary from any peer requests the missing writes again.
+                puller.abandon();
+            }
+            then.run();
+        }));
     }
 
     private void pull(PeerLink link, Puller.Pull pull) {

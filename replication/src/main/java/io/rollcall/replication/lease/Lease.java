@@ -36,6 +36,9 @@ public final class Lease {
      */
     private volatile boolean unconfirmed;
 
+    /** Whether the instance's statement is from a last list, and its client has not been asked for the present one. */
+    private volatile boolean needsRegistration;
+
     /** Whether the {@link LeaseBook} has found this lease expired, and must be notified of its renewal or removal. */
     private volatile boolean overdue;
 
@@ -112,6 +115,14 @@ public final class Lease {
 
     public boolean isUnconfirmed() {
         return unconfirmed;
+    }
+
+    public boolean needsRegistration() {
+        return needsRegistration;
+    }
+
+    public void setNeedsRegistration(boolean needs) {
+        needsRegistration = needs;
     }
 
     public @Nullable Arrival arrival() {

@@ -115,12 +115,6 @@ public final class LeaseBook {
         return Math.min(Duration.ofSeconds(keptSeconds(terms)).toNanos(), mostNanos);
     }
 
-    /** Creates the lease of a remembered instance. This book does not contain it, and it is never renewed. */
-    public Lease createRemembered(
-            InstanceKey key, Duration stay, long now, long registeredAtMillis, long serviceUpAtMillis) {
-        return new Lease(key, stay.toNanos(), Integer.MAX_VALUE, now, registeredAtMillis, serviceUpAtMillis);
-    }
-
     /**
      * Returns the lease duration to apply. Widespread tutorials set it equal to the renewal interval, so a renewal half
      * a second late would find its instance evicted; such a lease lasts two intervals. A shorter duration is kept: the

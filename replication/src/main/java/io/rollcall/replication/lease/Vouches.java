@@ -77,6 +77,14 @@ public final class Vouches {
         }
     }
 
+    /** Replaces the times that a last list has given to a home by those of a peer that has heard the home. */
+    public void correct(NodeId home, long beat, long vouchedAt) {
+        Home known = homes.computeIfAbsent(home, unknown -> new Home(vouchedAt));
+        known.beat = Math.max(known.beat, beat);
+        known.vouchedAt = known.shown == 0 ? vouchedAt : Math.max(known.vouchedAt, vouchedAt);
+        known.aliveAt = known.guessed ? vouchedAt : Math.max(known.aliveAt, vouchedAt);
+    }
+
     /**
      * Processes the entry for one home in a summary. A beat that the home itself sends proves that it is alive. A
      * relayed beat proves this only if the same node reported a lower one within {@code timeout}: the first summary

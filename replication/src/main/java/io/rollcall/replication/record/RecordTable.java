@@ -29,7 +29,7 @@ public final class RecordTable {
     private final List<ConcurrentHashMap<InstanceKey, OverrideRecord>> overrides = new ArrayList<>(Bucket.COUNT);
     private final TreeMap<NodeId, WriterStream> streams = new TreeMap<>();
     private final WriterStream unknown = new WriterStream();
-    private final Observer[] observers;
+    private Observer[] observers;
     private volatile NodeId self;
     private long lastSeq;
     private final NamespaceBytes bytes = new NamespaceBytes();
@@ -50,6 +50,11 @@ public final class RecordTable {
             overrides.add(new ConcurrentHashMap<>(1));
         }
         stream(self);
+    }
+
+    /** Adds an observer that needs this table itself. Call it before the first change. */
+    public void observe(Observer observer) {
+        observers = Stream.concat(Stream.of(observers), Stream.of(observer)).toArray(Observer[]::new);
     }
 
     public NodeId self() {
@@ -257,6 +262,18 @@ public final class RecordTable {
     /** Returns every live instance in no particular order. Any thread may call it. */
     public Stream<InstanceRecord> allLive() {
         return instances.stream().flatMap(bucket -> bucket.values().stream()).filter(InstanceRecord::isLive);
+    }
+
+    /**
+     * Returns the keys that have a record. Any thread may call it; a key that changes meanwhile may be missing, or appear
+     * twice.
+     */
+    public List<InstanceKey> keys() {
+        List<InstanceKey> keys = new ArrayList<>();
+        instances.forEach(bucket -> keys.addAll(bucket.keySet()));
+        overrides.forEach(bucket ->
+                bucket.keySet().stream().filter(key -> instance(key) == null).forEach(keys::add));
+        return keys;
     }
 
     /** Returns all records in no particular order. Any thread may call it. */

@@ -50,8 +50,7 @@ public final class Expiry {
     public Duration untilDue() {
         synchronized (replica) {
             long now = parts.state.now();
-            long due =
-                    Math.min(parts.preservation.dueAt(), Math.min(parts.visibility.dueAt(), parts.remembered.dueAt()));
+            long due = Math.min(parts.preservation.dueAt(), parts.visibility.dueAt());
             return due <= now || parts.expiry.isGrowing()
                     ? Duration.ZERO
                     : Duration.ofNanos(Math.min(due - now, LONGEST_SLEEP.toNanos()));
@@ -61,12 +60,15 @@ public final class Expiry {
     private void removeExpired() {
         parts.preservation.evict();
         parts.visibility.tick();
-        parts.remembered.expire();
-        parts.preservation.removeOrphans();
-        parts.expiry.takeLeftOverrides().forEach(parts.writer::withdrawOverride);
-        parts.lifetimes.tick();
         parts.expiry.collectTombstones(parts.admission);
-        parts.coverage.tick();
+        // A starting node must draw no conclusions from its last list, which may be outdated.
+        if (!parts.state.stays().arePostponed()) {
+            parts.stayEnds.tick();
+            parts.preservation.removeOrphans();
+            parts.expiry.takeLeftOverrides().forEach(parts.writer::withdrawOverride);
+            parts.lifetimes.tick();
+            parts.coverage.tick();
+        }
         parts.takeovers.tick();
         parts.cluster.tick();
         parts.identity.tick();

@@ -40,7 +40,10 @@ public final class LeaseReport {
         if (lease.isPermanent()) {
             return lease.duration();
         }
-        long end = aliveAt(lease) + lease.duration().toNanos();
+        long end = recordedHome(lease)
+                .filter(state.stays()::has)
+                .map(home -> state.stays().aliveUntil(home, lease))
+                .orElseGet(() -> aliveAt(lease) + lease.duration().toNanos());
         return Duration.ofNanos(Math.max(end - state.now(), 0));
     }
 
@@ -50,14 +53,24 @@ public final class LeaseReport {
     }
 
     private long aliveAt(Lease lease) {
-        return Math.max(otherHome(lease).map(state.vouches()::vouchedAt).orElse(0L), lease.renewedAt());
+        return Math.max(recordedHome(lease).map(this::aliveAt).orElse(0L), lease.renewedAt());
+    }
+
+    private long aliveAt(NodeId home) {
+        return state.stays().has(home)
+                ? state.stays().beganAt(home)
+                : state.vouches().vouchedAt(home);
     }
 
     /**
      * Returns the home of an instance if it is another node. Only the home knows when the instance renewed; this node
-     * knows when the home last vouched for it.
+     * knows when the home last vouched for it. Empty for a remembered instance, whose lease no node keeps.
      */
     public Optional<NodeId> otherHome(Lease lease) {
+        return recordedHome(lease).filter(home -> !state.stays().has(home));
+    }
+
+    private Optional<NodeId> recordedHome(Lease lease) {
         return lease.isHome() || lease.isPermanent()
                 ? Optional.empty()
                 : Optional.ofNullable(state.table().live(lease.key()))

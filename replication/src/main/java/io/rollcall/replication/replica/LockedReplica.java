@@ -94,9 +94,9 @@ public final class LockedReplica {
         return records.size() > most || keys.size() > most ? MissedChanges.EVERYTHING : new MissedChanges.These(keys);
     }
 
-    /** Positions with another basis cannot be compared. No write identifies a remembered instance, and nodes differ in them. */
+    /** Positions with another basis cannot be compared. A node with remembered instances may have lost writes for good. */
     private long basis() {
-        return hash(coverage.retired().toString() + (live.allRemembered().isEmpty() ? "" : table.self()));
+        return hash(coverage.retired().toString() + (live.rememberedCount() == 0 ? "" : table.self()));
     }
 
     private boolean isBelowFloor(ReaderPosition past) {

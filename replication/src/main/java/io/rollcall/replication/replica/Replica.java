@@ -87,7 +87,7 @@ public final class Replica {
         peering = new Peering(this, parts);
         expiry = new Expiry(this, parts);
         entryKeys = new EntryKeys(this, parts);
-        lastList = new LastList(this, state, parts.remembered);
+        lastList = new LastList(this, parts);
     }
 
     /** Sets the limits for all later changes. */
@@ -260,9 +260,7 @@ public final class Replica {
 
     /** The same, or the instance that this node remembers from before its restart. Takes no lock. */
     public @Nullable LiveInstance registered(InstanceKey key) {
-        // A registration lists its instance before it removes the remembered one.
-        LiveInstance remembered = state.live().remembered(key);
-        return remembered != null ? remembered : get(key);
+        return get(key);
     }
 
     /** The same with the operator's values. Takes no lock. */
@@ -278,9 +276,9 @@ public final class Replica {
                 .toList();
     }
 
-    /** The instance if it is listed, hidden or remembered. */
+    /** The instance if it is listed or hidden. */
     public synchronized @Nullable LiveInstance present(InstanceKey key) {
-        return state.live().present(key);
+        return state.live().get(key);
     }
 
     /** Whether there is a live instance of this key, listed or hidden. Takes no lock. */
@@ -297,8 +295,7 @@ public final class Replica {
         return state.table().bytes().total()
                 + parts.expiry.bytes()
                 + parts.shown.bytes()
-                + state.values().bytes()
-                + state.live().rememberedBytes();
+                + state.values().bytes();
     }
 
     /** The estimated heap of the records of each namespace. Takes no lock. */

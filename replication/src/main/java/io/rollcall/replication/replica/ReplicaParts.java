@@ -25,11 +25,13 @@ import io.rollcall.replication.replica.request.Lifetimes;
 import io.rollcall.replication.replica.request.ModeChanges;
 import io.rollcall.replication.replica.request.Notes;
 import io.rollcall.replication.replica.request.Overrides;
-import io.rollcall.replication.replica.request.RememberedInstances;
 import io.rollcall.replication.replica.request.Renewals;
 import io.rollcall.replication.replica.request.SilentRoutes;
 import io.rollcall.replication.replica.request.TakeoverRules;
 import io.rollcall.replication.replica.request.ValueOperations;
+import io.rollcall.replication.replica.restart.ListLoader;
+import io.rollcall.replication.replica.restart.StayEnds;
+import io.rollcall.replication.replica.restart.UnsavedChanges;
 import io.rollcall.replication.replica.state.ChangeListener;
 import io.rollcall.replication.replica.state.GrowthLimits;
 import io.rollcall.replication.replica.state.HomeCounts;
@@ -45,6 +47,7 @@ import io.rollcall.replication.replica.state.ReplicationCounters;
 import io.rollcall.replication.replica.state.Shortfall;
 import io.rollcall.replication.replica.state.ShownInstances;
 import io.rollcall.replication.replica.state.SilentHomes;
+import io.rollcall.replication.replica.state.Stays;
 import io.rollcall.replication.replica.state.VisibilityScan;
 import io.rollcall.replication.replica.values.ValueTable;
 import java.time.Duration;
@@ -59,6 +62,7 @@ public final class ReplicaParts {
     public final ReplicaState state;
     public final SilentHomes silentHomes;
     public final RecordWriter writer;
+    final InstancePublisher publisher;
     final VisibilityScan visibility;
     final RecordExpiry expiry;
 
@@ -83,8 +87,12 @@ public final class ReplicaParts {
     final Lifetimes lifetimes;
     final ModeChanges modes;
     final Notes notes;
-    final RememberedInstances remembered;
     final EurekaReconciliation eureka;
+
+    // Restarts
+    final UnsavedChanges unsaved;
+    final ListLoader loader;
+    final StayEnds stayEnds;
     volatile GrowthLimits admission = GrowthLimits.UNLIMITED;
 
     ReplicaParts(
@@ -104,6 +112,10 @@ public final class ReplicaParts {
         HomeCounts homes = new HomeCounts();
         DigestTable digest = new DigestTable(digestKey);
         RecordTable table = new RecordTable(self, digest, homes, Notes.observer(live, persistent), valueTable, events);
+        unsaved = new UnsavedChanges(table);
+        table.observe(unsaved);
+        live.onChange(unsaved::note);
+        Vouches vouches = new Vouches();
         LeaseBook leases = new LeaseBook(settings.longestLease(), settings.eurekaDoubleLease());
         state = new ReplicaState(
                 settings,
@@ -116,15 +128,15 @@ public final class ReplicaParts {
                 homes,
                 live,
                 leases,
-                new Vouches(),
+                vouches,
+                new Stays(settings, clock, leases, vouches),
                 valueTable,
                 events);
 
         silentHomes = new SilentHomes(state);
         visibility = new VisibilityScan(state, silentHomes);
         expiry = new RecordExpiry(state);
-        InstancePublisher publisher =
-                new InstancePublisher(state, visibility, expiry, new CutLeases(settings.longestLease()));
+        publisher = new InstancePublisher(state, visibility, expiry, new CutLeases(settings.longestLease()));
         writer = new RecordWriter(state, publisher);
 
         values = new ValueOperations(state, writer, publisher);
@@ -132,9 +144,10 @@ public final class ReplicaParts {
         coverage = new Coverage(state, writer);
         identity = new NodeIdentity(state, publisher, writer, coverage);
         cluster = new ClusterStatus(state, silentHomes, coverage, identity);
-        remembered = new RememberedInstances(state, writer, publisher, values);
+        loader = new ListLoader(state, publisher, writer, coverage, shortfall);
+        stayEnds = new StayEnds(state, writer, cluster);
         SilentRoutes routes = new SilentRoutes(state, silentHomes);
-        lifetimes = new Lifetimes(state, writer, values, remembered, cluster, routes);
+        lifetimes = new Lifetimes(state, writer, values, publisher, cluster, routes);
         merger = new RecordMerger(state, publisher, writer, coverage, identity, lifetimes::takenOver);
         streams = new PeerStreams(state, publisher, coverage, cluster, identity, merger, shortfall);
         takeovers = new TakeoverRules(state, publisher, writer, cluster, identity);
@@ -144,7 +157,7 @@ public final class ReplicaParts {
         live.onChange(held::changed);
         preservation = new SelfPreservation(state, writer, silentHomes, cluster, evictor, held);
 
-        renewals = new Renewals(state, writer, identity, takeovers, remembered, notifier);
+        renewals = new Renewals(state, writer, identity, takeovers, notifier);
         clients = new ClientOperations(
                 state,
                 publisher,
@@ -154,9 +167,8 @@ public final class ReplicaParts {
                 renewals,
                 notifier,
                 new IgnoredAddresses(state),
-                remembered,
                 lifetimes);
-        overrides = new Overrides(state, writer, publisher, remembered, clients);
+        overrides = new Overrides(state, writer, publisher, clients);
         modes = new ModeChanges(state, writer, values, lifetimes, clients);
         notes = new Notes(state, publisher, writer, identity);
         eureka = new EurekaReconciliation(state, writer, identity, clients);

@@ -47,6 +47,7 @@ public sealed interface PeerAnswer {
      * @param floors the sender's floors at that moment; empty unless whole
      * @param retired by node name, the latest of the incarnations that no record refers to any more
      * @param next where the next part begins; null after the last
+     * @param report null unless the pull {@link PeerRequest.Pull#asksForReport asked for it}, and from releases up to 9d7bd99d
      */
     record Part(
             boolean ready,
@@ -57,7 +58,8 @@ public sealed interface PeerAnswer {
             List<HomeAge> homes,
             DigestKey key,
             List<RegistryRecord> records,
-            @Nullable Cursor next)
+            @Nullable Cursor next,
+            @Nullable HomeReport report)
             implements PeerAnswer {
         /** A home; {@code sinceVouched} is how long ago the sender received its last vouch. */
         public record HomeAge(NodeId home, long beat, Duration sinceVouched, Silence silence) {
@@ -97,7 +99,8 @@ public sealed interface PeerAnswer {
                     Silence.folded(in.list("homes", WireLimits.NODES, HomeAge::read), HomeAge::with),
                     in.digestKey(),
                     in.list("records", WireLimits.LISTED, RecordLayout::read),
-                    in.cursor());
+                    in.cursor(),
+                    in.isAtEnd() ? null : HomeReport.read(in));
         }
 
         @Override
@@ -111,6 +114,9 @@ public sealed interface PeerAnswer {
                     .digestKey(key)
                     .objects("records", records, RecordLayout::write)
                     .cursor("next", next);
+            if (report != null) {
+                report.write(out);
+            }
         }
     }
 

@@ -10,6 +10,7 @@ import io.rollcall.replication.record.Version;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A request from one node to another. */
@@ -94,6 +95,22 @@ public sealed interface PeerRequest {
      * seen} was below a floor then.
      */
     record Pull(Vector seen, boolean whole, @Nullable Cursor after) implements PeerRequest {
+        /**
+         * Releases up to 9d7bd99d refuse a further field in a request or an answer, but ignore an unknown writer. So this
+         * entry of the vector tells that the sender can read a {@link HomeReport}.
+         */
+        private static final NodeId READS_REPORT = new NodeId("rollcall:home-report", 0);
+
+        public Pull askingForReport() {
+            TreeMap<NodeId, Long> marked = new TreeMap<>(seen.reached());
+            marked.put(READS_REPORT, 0L);
+            return new Pull(new Vector(marked), whole, after);
+        }
+
+        public boolean asksForReport() {
+            return seen.reached().containsKey(READS_REPORT);
+        }
+
         private static Pull read(MessageReader in) throws IOException {
             return new Pull(in.vector("vector"), in.flag("whole"), in.cursor());
         }

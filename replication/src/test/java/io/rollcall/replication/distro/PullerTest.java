@@ -24,7 +24,7 @@ class PullerTest {
 
     private static PeerAnswer.Part part(@Nullable Cursor next) {
         return new PeerAnswer.Part(
-                true, true, Vector.EMPTY, Vector.EMPTY, new TreeMap<>(), List.of(), KEY, List.of(), next);
+                true, true, Vector.EMPTY, Vector.EMPTY, new TreeMap<>(), List.of(), KEY, List.of(), next, null);
     }
 
     /** Starts a pull whose first part ends there, and returns the ranges that it requests next. */

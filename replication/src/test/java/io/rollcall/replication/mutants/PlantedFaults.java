@@ -32,8 +32,57 @@ final class PlantedFaults {
     private PlantedFaults() {}
 
     static List<Mutant> all() {
-        return Stream.of(order(), streams(), deletions(), absence(), homes(), silence(), time(), identity())
+        return Stream.of(order(), streams(), deletions(), absence(), homes(), silence(), time(), identity(), restarts())
                 .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Last lists and late writes. */
+    private static List<Mutant> restarts() {
+        return Stream.of(
+                        Mutant.of(
+                                "restart-ignores-list",
+                                "a node ignores its last list",
+                                "LastList.java",
+                                "if (!parts.admission.admitsFromPeer(checkpoint.bytes())) {",
+                                "if (checkpoint != null) {"),
+                        Mutant.of(
+                                "restart-keeps-remembered-to-itself",
+                                "a pull tells nothing about remembered homes",
+                                "PullSource.java",
+                                "pull.asksForReport()",
+                                "pull == null"),
+                        Mutant.of(
+                                "restart-saves-no-tombstones",
+                                "the last list misses a change that readers do not see",
+                                "UnsavedChanges.java",
+                                "put(key); if (now == null) {",
+                                "if (now == null) {"),
+                        Mutant.of(
+                                "restart-adopts-vector-first",
+                                "a torn list brings its vector",
+                                "LastList.java",
+                                "keys.forEach(key -> withoutEvents(",
+                                "locked(() -> parts.loader.end(checkpoint)); keys.forEach(key -> withoutEvents("),
+                        Mutant.of(
+                                "restart-renews",
+                                "loading counts as a renewal",
+                                "ListLoader.java",
+                                "saved.encoded().lease(), 0,",
+                                "saved.encoded().lease(), state.now(),"),
+                        Mutant.of(
+                                "restart-stays-for-ever",
+                                "a stay never ends",
+                                "Stays.java",
+                                "return Math.max(leaseEnd, begin + stay.least);",
+                                "return Long.MAX_VALUE;"),
+                        Mutant.of(
+                                "restart-late-write",
+                                "a late write changes a later process",
+                                "LateWrites.java",
+                                "> named",
+                                "< 0"))
+                .map(mutant -> mutant.in(Bias.RESTARTS))
                 .toList();
     }
 
@@ -193,8 +242,8 @@ final class PlantedFaults {
                         "note-grows-old",
                         "the note of a persistent entry expires",
                         "RecordExpiry.java",
-                        "if (state.persistent().isPersistent(key) || state.live().remembered(key) != null) { kept.add(key);",
-                        "if (state.live().remembered(key) != null) { kept.add(key);"),
+                        "if (state.persistent().isPersistent(key)) { kept.add(key);",
+                        "if (key == null) { kept.add(key);"),
                 Mutant.of(
                         "superseded-only-at-home",
                         "a node that is not the home of an instance does not supersede it",

@@ -16,6 +16,7 @@ import io.rollcall.replication.replica.state.ChangeListener;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.replication.sim.ListCopy;
 import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.testkit.ManualLoop;
@@ -79,6 +80,14 @@ public final class TestNode {
 
     public static TestNode withEurekaDouble() {
         return new TestNode(Settings.with(ReplicaSettings.DEFAULT, "eurekaDoubleLease", true));
+    }
+
+    /** Starts this new node from the last list of another one. */
+    public void startFrom(TestNode other) {
+        LastList list = replica.lastList();
+        list.expect();
+        ListCopy.of(other.replica, other.time.millis()).loadInto(list, time.millis(), Duration.ZERO);
+        list.settle(namespace -> false, Duration.ZERO);
     }
 
     /** Merges records as if they came from a peer. */

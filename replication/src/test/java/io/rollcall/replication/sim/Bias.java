@@ -23,7 +23,9 @@ public enum Bias {
     /** Only batches and forwarded renewals arrive, but no larger messages or other requests. */
     NARROW(200, 400),
     /** Hosts lose power, and their clients wait for them. */
-    SILENT(200, 400);
+    SILENT(200, 400),
+    /** Nodes miss changes, stop together, and return in any order. These runs have a scenario of their own. */
+    RESTARTS(130, 1_800);
 
     private final Duration tombstoneTtl;
     private final Duration orphanTtl;

@@ -2,6 +2,7 @@ package io.rollcall.replication.sim;
 
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.peer.PeerTransport;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +20,7 @@ public final class Cluster {
     private final TreeMap<PeerAddress, Machine> addresses = new TreeMap<>();
 
     private Consumer<NodeLife> whenEnded = life -> {};
+    private long lastSettledAt;
 
     /** The way in which requests travel between nodes. */
     @FunctionalInterface
@@ -69,6 +71,15 @@ public final class Cluster {
     /** Sets the listener for nodes that crash. */
     public void onEnd(Consumer<NodeLife> listener) {
         whenEnded = listener;
+    }
+
+    void settled() {
+        lastSettledAt = kernel.now();
+    }
+
+    /** The time since a node with a disk last began to answer reads. */
+    public Duration sinceLastSettled() {
+        return Duration.ofNanos(kernel.now() - lastSettledAt);
     }
 
     void ended(NodeLife life) {

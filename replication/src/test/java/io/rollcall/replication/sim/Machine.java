@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ public final class Machine implements Kernel.Host, InstantSource {
     private boolean dark;
     private @Nullable NodeLife life;
     private long lastIncarnation;
+    private @Nullable Disk disk;
     /** The keys whose entries this machine keeps outside the replica. They survive a restart. */
     private final Set<InstanceKey> kept = new HashSet<>();
 
@@ -75,6 +77,15 @@ public final class Machine implements Kernel.Host, InstantSource {
 
     public Replica replica() {
         return running().replica();
+    }
+
+    /** Lets the nodes that start from now on keep a last list. */
+    public void addDisk() {
+        disk = new Disk(kernel, this, chance.fork());
+    }
+
+    public Optional<Disk> disk() {
+        return Optional.ofNullable(disk);
     }
 
     // Entries kept elsewhere
@@ -157,7 +168,7 @@ public final class Machine implements Kernel.Host, InstantSource {
 
     // Start and end
 
-    /** Starts a node with empty memory. Its incarnation is the time of day, but always higher than the previous one. */
+    /** Starts a node. Its incarnation is the time of day, but always higher than the previous one. */
     public NodeLife start(Cluster cluster) {
         return start(cluster, Math.max(millis(), lastIncarnation + 1));
     }

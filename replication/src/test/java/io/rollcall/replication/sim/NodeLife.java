@@ -38,6 +38,7 @@ public final class NodeLife {
 
     private final long startedAt;
     private boolean over;
+    private boolean isSettled;
 
     NodeLife(Cluster cluster, Machine machine, long incarnation, Chance chance) {
         this.cluster = cluster;
@@ -81,8 +82,23 @@ public final class NodeLife {
     }
 
     void start() {
+        isSettled = machine.disk().isEmpty();
+        // As in the server, a list lasts twice as long as an orphan.
+        machine.disk()
+                .ifPresent(disk ->
+                        disk.load(this, cluster.settings().replica().orphanTtl().multipliedBy(2)));
         replicator.start();
         tick();
+    }
+
+    void settled() {
+        isSettled = true;
+        cluster.settled();
+    }
+
+    /** Whether the server would answer reads. */
+    public boolean answersReads() {
+        return isSettled && replica.isSynced();
     }
 
     private void tick() {

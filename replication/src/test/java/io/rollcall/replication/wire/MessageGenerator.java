@@ -224,7 +224,8 @@ public final class MessageGenerator {
                                 node(), natural(), Duration.ofNanos(natural()), any(List.of(Silence.values())))),
                         digestKey(),
                         some(this::record),
-                        cursor());
+                        cursor(),
+                        random.nextBoolean() ? null : new HomeReport(vector(), some(this::stay)));
             case DIGEST -> new PeerAnswer.Root(digestKey(), number());
             case BUCKETS -> new PeerAnswer.Listing(digestKey(), vector(), buckets(), some(this::listed));
             case REPAIR -> new PeerAnswer.Repaired(some(this::record));
@@ -240,5 +241,16 @@ public final class MessageGenerator {
                         random.nextInt(9),
                         Duration.ofMillis(random.nextInt(90_000)));
         };
+    }
+
+    private HomeReport.Stay stay() {
+        return new HomeReport.Stay(
+                new RememberedHome(node(), natural(), duration(), duration(), duration()),
+                duration(),
+                random.nextBoolean() ? null : duration());
+    }
+
+    private Duration duration() {
+        return Duration.ofNanos(natural() >> 1);
     }
 }

@@ -100,6 +100,7 @@ class PeerCodecTest {
                 List.of(age),
                 new DigestKey(1, 2),
                 List.of(),
+                null,
                 null);
         byte[] bytes = PeerCodec.encode(age.home(), 0, part);
         assertThat(PeerCodec.decodeAnswer(PeerRequest.Kind.PULL, bytes).message())

@@ -187,6 +187,7 @@ public final class Node implements NodeContext, AutoCloseable {
      */
     public void start() throws IOException {
         try {
+            restart.load();
             listen();
             persistence.start(peers, port());
             clock.start();

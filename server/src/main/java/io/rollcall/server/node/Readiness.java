@@ -117,7 +117,7 @@ final class Readiness {
             add(
                     reasons,
                     Cause.STARTING,
-                    "this node is finding out whether to serve its last list",
+                    "this node asks its peers whether their registry is complete",
                     "its log, if that lasts");
         }
         if (reasons.isEmpty()) {

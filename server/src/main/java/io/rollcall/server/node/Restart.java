@@ -11,6 +11,7 @@ import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.registry.restart.ListFile;
 import io.rollcall.server.registry.restart.ListKeeper;
+import io.rollcall.server.registry.restart.ListRestorer;
 import io.rollcall.server.registry.restart.RestartGrace;
 import io.rollcall.server.registry.watch.WatchHub;
 import java.nio.file.Files;
@@ -20,12 +21,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Decides what a starting node serves: the copy of a peer that knows the registry, else its own last list, else errors
- * for the time of the {@link RestartGrace}. The node answers no read before. Thread-safe.
+ * Runs the start of a node's registry: it loads the last list, and waits for the first sync. If neither has brought a complete
+ * registry, it starts the {@link RestartGrace}. The node answers no read before. Thread-safe.
  */
 final class Restart {
+    private static final Logger log = LoggerFactory.getLogger(Restart.class);
+
     private static final Duration POLL = Duration.ofMillis(50);
 
     /** How long a node keeps asking the peer whose registry it copied. Nodes that start together often answer late. */
@@ -55,6 +60,7 @@ final class Restart {
     /** Null on a node that keeps no list. */
     private final @Nullable ListFile file;
 
+    private volatile @Nullable ListRestorer restorer;
     private volatile @Nullable ListKeeper keeper;
     private volatile Knowledge knowledge;
     private volatile boolean settled;
@@ -86,15 +92,27 @@ final class Restart {
     }
 
     private Knowledge knowledge() {
-        boolean isOver = settled && loop.nanos() - knowsAtNanos >= 0 && list.rememberedCount() == 0;
+        boolean isOver = settled && loop.nanos() - knowsAtNanos >= 0;
         return isOver ? Knowledge.KNOWS : knowledge;
+    }
+
+    /** Loads the last list. Call it before the node listens, because records can be loaded only into an empty replica. */
+    void load() {
+        if (file != null) {
+            ListRestorer opened = new ListRestorer(file, address(node.config().get(Keys.PORT)), node.config(), list);
+            opened.load();
+            restorer = opened;
+        }
+    }
+
+    private ListFile.Address address(int port) {
+        return new ListFile.Address(port, node.config().needsTls());
     }
 
     /** A node that waits for no other server has settled when this method returns. */
     void start() {
         if (file != null) {
-            keeper = new ListKeeper(
-                    file, new ListFile.Address(node.port(), node.config().needsTls()), node.core(), grace, loop);
+            keeper = new ListKeeper(file, address(node.port()), node.config(), list, grace, loop);
         }
         if (!settled) {
             when(node.core().replica()::isSynced, () -> askPeers(loop.nanos() + PATIENCE.toNanos()));
@@ -143,8 +161,7 @@ final class Restart {
 
     /**
      * Whether the copied registry may be incomplete. That is the case if the peer that supplied the copy has not
-     * answered, and no other peer answers KNOWS. The supplier may have restarted too, and a copy does not include
-     * remembered instances.
+     * answered, and no other peer answers KNOWS. The supplier may have restarted too, without a last list.
      */
     private boolean isCopyInDoubt(Map<String, Knowledge> said) {
         return !said.containsValue(Knowledge.KNOWS)
@@ -173,29 +190,30 @@ final class Restart {
     }
 
     private void settle() {
-        ListKeeper kept = keeper;
+        Optional<ListRestorer> own = Optional.ofNullable(restorer);
+        own.ifPresent(it -> it.importIfNeeded(knowledge == Knowledge.KNOWS, this::isProvided));
         if (knowledge == Knowledge.RESTARTED
-                && (kept == null || !kept.restore(this::isMissing, graceTime))
-                && isMissing(Namespace.PUBLIC)) {
+                && own.filter(ListRestorer::isComplete).isEmpty()
+                && !isProvided(Namespace.PUBLIC)) {
             grace.start();
-        }
-        if (knowledge == Knowledge.KNOWS && kept != null) {
-            kept.correct();
         }
         // A node with a new disk in a running cluster may replace one that had clients.
         if (knowledge != Knowledge.NEW) {
             assumeEarlierClients();
         }
-        list.settle(knowledge == Knowledge.RESTARTED ? graceTime : Duration.ZERO);
+        list.settle(this::isProvided, knowledge == Knowledge.RESTARTED ? graceTime : Duration.ZERO);
+        if (list.rememberedCount() > 0) {
+            log.info(
+                    "this node lists {} remembered instances until their clients return or their leases end",
+                    list.rememberedCount());
+        }
         knowsAtNanos = loop.nanos() + graceTime.toNanos();
         settled = true;
-        if (kept != null) {
-            kept.start();
-        }
+        Optional.ofNullable(keeper).ifPresent(ListKeeper::start);
     }
 
-    private boolean isMissing(Namespace namespace) {
-        return parts.stream().noneMatch(part -> part.hasCopied(namespace));
+    private boolean isProvided(Namespace namespace) {
+        return parts.stream().anyMatch(part -> part.hasCopied(namespace));
     }
 
     boolean isSettled() {

@@ -72,7 +72,7 @@ public final class AddressGuard {
 
     private boolean hasRivalAtAnotherNode(Instance instance) {
         LiveInstance stored = replica.get(instance.key());
-        return stored != null && !stored.lease().isHome() && !hasAddressOf(stored, instance);
+        return stored != null && !stored.isRemembered() && !stored.lease().isHome() && !hasAddressOf(stored, instance);
     }
 
     /**

@@ -48,7 +48,8 @@ final class PersistentOperations {
             return new Outcome.Refused(
                     Outcome.Reason.WRONG_MODE, "a persistent entry has no lastDirtyTimestamp to compare");
         }
-        if (!entries.isPersistent(key) && replica.get(key) != null) {
+        LiveInstance ephemeral = replica.get(key);
+        if (!entries.isPersistent(key) && ephemeral != null && !ephemeral.isRemembered()) {
             boolean creates = change instanceof Change.Register || change instanceof Change.Restore;
             return new Outcome.Refused(
                     Outcome.Reason.WRONG_MODE,
@@ -117,10 +118,7 @@ final class PersistentOperations {
 
     /** Waits for the log first if the id is unknown here: a committed entry may not have been applied yet. */
     Outcome afterCatchUp(InstanceKey key, Supplier<Outcome> decision) {
-        if (entries.store() == null
-                || entries.isPersistent(key)
-                || replica.has(key)
-                || replica.registered(key) != null) {
+        if (entries.store() == null || entries.isPersistent(key) || replica.has(key)) {
             return decision.get();
         }
         return afterBarrier(decision);

@@ -6,7 +6,9 @@ import io.rollcall.replication.record.RecordTable;
 import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.SilentHomes;
+import io.rollcall.replication.wire.HomeReport;
 import io.rollcall.replication.wire.OutboxItem;
+import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerAnswer.Part.HomeAge;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,15 +89,43 @@ public final class ClusterStatus {
         return new Vector(progress);
     }
 
-    void receive(List<HomeAge> reported) {
+    /**
+     * Notes the homes that a peer has heard, and returns those that are no longer remembered for that reason. The peer's
+     * records must be merged first, or instances that it has removed would be listed.
+     */
+    List<NodeId> heardByPeer(PeerAnswer.Part part) {
+        HomeReport report = part.report();
+        if (report == null) {
+            // An earlier release loads no records, so it knows its homes from running nodes.
+            part.homes().forEach(each -> state.stays().heardByPeer(each.home(), each.beat()));
+        } else {
+            report.heard().reached().forEach(state.stays()::heardByPeer);
+        }
+        List<NodeId> heard = state.stays().endHeard();
+        for (HomeAge each : part.homes()) {
+            if (heard.contains(each.home())) {
+                vouches.correct(each.home(), each.beat(), vouchedAt(each));
+                silentHomes.reported(each.home(), each.silence(), each.beat());
+            }
+        }
+        return heard;
+    }
+
+    private long vouchedAt(HomeAge age) {
+        return Math.max(state.now() - age.sinceVouched().toNanos(), 1);
+    }
+
+    /** @param remembered the homes whose ages the peer has only from a last list */
+    void receive(List<HomeAge> reported, Set<NodeId> remembered) {
         for (HomeAge each : reported) {
             NodeId home = each.home();
             if (home.equals(table.self())) {
                 continue;
             }
-            if (!coverage.isRetired(home)) {
-                long vouchedAt = Math.max(state.now() - each.sinceVouched().toNanos(), 1);
-                vouches.add(home, each.beat(), vouchedAt);
+            if (!coverage.isRetired(home)
+                    && !remembered.contains(home)
+                    && !state.stays().has(home)) {
+                vouches.add(home, each.beat(), vouchedAt(each));
                 silentHomes.reported(home, each.silence(), each.beat());
             }
             if (home.name().equals(table.self().name())) {

@@ -14,6 +14,7 @@ import io.rollcall.replication.replica.state.ReplicationCounter;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -36,6 +37,9 @@ public final class Coverage {
     private long lastRetirement;
     /** By node name, the latest incarnation that no record refers to any more. It includes all earlier ones. */
     private final TreeMap<String, Long> retired = new TreeMap<>();
+    /** What the loaded last list had retired; null if this node has started empty. */
+    private @Nullable Map<String, Long> retiredAtSaving;
+
     /** For each bucket, the writes that a running sync has copied. */
     private final Vector[] copied = new Vector[Bucket.COUNT];
 
@@ -82,6 +86,22 @@ public final class Coverage {
         }
     }
 
+    public void loaded(Map<String, Long> savedRetired) {
+        retired.putAll(savedRetired);
+        retiredAtSaving = savedRetired;
+    }
+
+    /**
+     * Whether a peer has retired a writer since the last list was saved. The peer then has no floor that would show that
+     * the list lacks this writer's removals.
+     */
+    public boolean hasRetiredSinceSaving(Map<String, Long> retiredThere) {
+        Map<String, Long> saved = retiredAtSaving;
+        return saved != null
+                && retiredThere.entrySet().stream()
+                        .anyMatch(each -> each.getValue() > saved.getOrDefault(each.getKey(), Long.MIN_VALUE));
+    }
+
     void copied(int bucket, Vector upTo) {
         copied[bucket] = upTo;
     }
@@ -104,10 +124,14 @@ public final class Coverage {
                 continue;
             }
             vouches.add(node, now);
-            if (!vouches.isAlive(node, now, REWRITTEN_AFTER) || isRetired(node)) {
+            boolean isRemembered = state.stays().has(node);
+            // If a peer has retired the writer of a loaded record, the record has ended there. A new dot would revive
+            // it.
+            if (isRetired(node) ? !isRemembered : !vouches.isAlive(node, now, REWRITTEN_AFTER)) {
                 writer.replaceRecordsOf(node);
             }
-            if (!vouches.isAlive(node, now, age)) {
+            // A node that is down may have further writes of a remembered writer, until its last list is too old.
+            if (!vouches.isAlive(node, now, isRemembered ? age.multipliedBy(2) : age)) {
                 dead.add(node);
             }
         }
@@ -121,5 +145,9 @@ public final class Coverage {
                 retire(node.name(), node.incarnation());
             }
         }
+        state.stays()
+                .forget(node -> isRetired(node)
+                        && table.isSilenced(node)
+                        && state.homes().of(node) == 0);
     }
 }

@@ -180,6 +180,17 @@ public final class NodeIdentity {
         }
     }
 
+    /** Returns a former incarnation of this node that has never run. */
+    public NodeId unusedIncarnation() {
+        NodeId self = table.self();
+        NodeId before = new NodeId(self.name(), self.incarnation() - 1);
+        if (!table.writers().contains(before) && !coverage.isRetired(before)) {
+            return before;
+        }
+        reincarnate(self.incarnation() + 1);
+        return unusedIncarnation();
+    }
+
     /** Takes an incarnation above {@code above}, and writes this node's records again. */
     private void reincarnate(long above) {
         NodeId before = table.self();

@@ -12,6 +12,7 @@ import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.Shortfall;
 import io.rollcall.replication.wire.Cursor;
+import io.rollcall.replication.wire.HomeReport;
 import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerAnswer.Part.HomeAge;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Merges the write streams of other nodes, which arrive as pushes and as parts of pulls. */
@@ -52,6 +54,7 @@ public record PeerStreams(
                 gap |= !merge(sender, push);
             } else if (item instanceof OutboxItem.Summary summary) {
                 progress = cluster.receive(sender, summary);
+                publisher.relabel(state.stays().endHeard());
                 publisher.listRevived();
                 // An outbox keeps its order, so writes that the sender counts and this node lacks were lost.
                 gap |= lacking(progress).of(sender) > 0;
@@ -149,11 +152,21 @@ public record PeerStreams(
     public void merge(PeerAnswer.Part part, Cursor from, Vector start, boolean last) {
         state.agreeOnDigestKey(part.key());
         NodeId self = state.table().self();
-        cluster.receive(part.homes());
+        HomeReport report = part.report();
+        List<HomeReport.Stay> stays = report == null ? List.of() : report.stays();
+        cluster.receive(
+                part.homes(), stays.stream().map(stay -> stay.of().home()).collect(Collectors.toSet()));
         identity.retire(part.retired());
         identity.reported(self, part.upTo().of(self), beatOf(self, part));
         if (state.table().self().equals(self)) {
+            publisher.mergeStays(stays.stream()
+                    .filter(stay -> !stay.of().home().equals(self)
+                            && !coverage.isRetired(stay.of().home()))
+                    .toList());
             mergeRecords(part, from, start, last);
+            if (last) {
+                publisher.relabel(cluster.heardByPeer(part));
+            }
         }
         // Otherwise the request contained this node's former incarnation, and the puller starts again.
         publisher.reviewAll();

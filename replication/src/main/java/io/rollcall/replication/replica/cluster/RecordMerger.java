@@ -78,6 +78,11 @@ public record RecordMerger(
             if (!values.equals(state.values().inForce(key))) {
                 publisher.valuesChanged(key);
             }
+            if (state.stays().has(instance.version().home()) && lease.isHeard(state.now())) {
+                // A later last list has replaced this node's takeover. Other nodes must learn again that the client
+                // runs.
+                writer.takeOver(instance, lease, ReplicationCounter.TAKEOVER_DEAD);
+            }
         }
     }
 

@@ -29,7 +29,6 @@ import io.rollcall.replication.replica.status.StatusState;
 import io.rollcall.replication.replica.values.Piece;
 import io.rollcall.replication.wire.WireLimits;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +42,6 @@ public record ClientOperations(
         Renewals renewals,
         ClientChange.Notifier notifier,
         IgnoredAddresses ignoredAddresses,
-        RememberedInstances remembered,
         Lifetimes lifetimes) {
     public RequestOutcome register(
             EncodedInstance arriving,
@@ -67,7 +65,9 @@ public record ClientOperations(
         InstanceRecord stored = state.table().instance(key);
         long dirty = writer.limitTimestamp(
                 arriving.lastDirtyTimestamp(), stored, before == null || !arriving.equals(before.encoded()));
+        // Any registration replaces a remembered one, because the last list may be outdated.
         if (before != null
+                && !before.isRemembered()
                 && stored != null
                 && DirtyCheck.of(dirty, timestamp(before, stored)) == DirtyCheck.OLDER_409) {
             state.count(ReplicationCounter.OLDER_REGISTRATION, key);
@@ -78,7 +78,10 @@ public record ClientOperations(
             renewals.renew(before, origin);
         } else {
             admit(key, arriving, stored, origin, admission);
-            boolean hadGone = identity.isSynced() && lifetimes.registers(key, arriving, kind);
+            boolean isRemembered = before != null && before.isRemembered();
+            boolean isJudged =
+                    !(isRemembered && lifetimes.postponesJudging(key, arriving, kind)) && identity.isSynced();
+            boolean hadGone = (isJudged && lifetimes.registers(key, arriving, kind)) || isRemembered;
             boolean replacesStatus = kind.setsStatus() || hadGone || origin == RequestOrigin.EUREKA_PEER;
             StatusState status = status(incoming, before, replacesStatus);
             EncodedInstance encoded = statement(arriving, incoming, status, origin);
@@ -115,11 +118,9 @@ public record ClientOperations(
                     "the instance has " + length + " bytes as JSON, and nodes replicate at most "
                             + WireLimits.ACCEPTED_STATEMENT_BYTES + "; send less metadata");
         }
-        LiveInstance replaced = state.live().remembered(key);
-        long added = Footprint.of(key, encoded)
-                - (replaced == null ? Footprint.of(stored) : Footprint.of(key, replaced.encoded()));
+        long added = Footprint.of(key, encoded) - Footprint.of(stored);
         if (added > 0) {
-            admission.admit(key, added, replaced == null && (stored == null || !stored.isLive()), origin);
+            admission.admit(key, added, stored == null || !stored.isLive(), origin);
         }
     }
 
@@ -174,15 +175,15 @@ public record ClientOperations(
     }
 
     public RequestOutcome cancel(InstanceKey key, RequestOrigin origin) {
-        LiveInstance before = state.live().present(key);
+        LiveInstance before = state.live().get(key);
         InstanceRecord stored = state.table().live(key);
         if (stored != null) {
             // A node could refute the eviction of a long lease by a request that it received hours ago.
             boolean refutable =
                     origin == RequestOrigin.EUREKA_PEER && state.longLease(key).isZero();
             writer.remove(stored, refutable ? TombstoneReason.EVICT : TombstoneReason.CANCEL);
-        } else {
-            remembered.cancel(key, origin);
+        } else if (state.hasOverrideOrValues(key)) {
+            writer.removeUnknown(key, origin == RequestOrigin.CLIENT ? TombstoneReason.CANCEL : TombstoneReason.EVICT);
         }
         // The instance is removed first. Other nodes may receive the second write much later. In the other order, they
         // would meanwhile show an instance as UP that an operator has taken out of service.
@@ -235,12 +236,8 @@ public record ClientOperations(
             return;
         }
         InstanceKey key = stored.key();
-        InstanceRecord record = state.table().live(key);
+        InstanceRecord record = state.table().requireInstance(key);
         admit(key, encoded, record, origin, admission);
-        if (record == null) {
-            remembered.restate(stored, encoded);
-            return;
-        }
         Lease lease = isRenewedByChange(stored.lease())
                 ? publisher.startLease(key, encoded, stored)
                 : publisher.continueLease(record, encoded, stored);
@@ -257,15 +254,15 @@ public record ClientOperations(
         return lease.isHome() && !lease.isUnconfirmed() && lease.dueAt() > state.now();
     }
 
-    /** Changes a live or remembered instance. */
+    /** Changes a listed or hidden instance. */
     RequestOutcome change(
             ClientChange.Kind kind, InstanceKey key, RequestOrigin origin, Consumer<LiveInstance> change) {
-        LiveInstance stored = state.live().present(key);
+        LiveInstance stored = state.live().get(key);
         if (stored == null || (isRenewedByChange(stored.lease()) && !renewals.renew(stored, origin))) {
             return RequestOutcome.NOT_FOUND;
         }
         change.accept(stored);
-        notifier.changed(kind, Objects.requireNonNull(state.live().present(key)), origin);
+        notifier.changed(kind, state.live().require(key), origin);
         return RequestOutcome.DONE;
     }
 }

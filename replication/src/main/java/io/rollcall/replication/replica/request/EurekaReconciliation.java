@@ -48,6 +48,12 @@ public record EurekaReconciliation(
         if (state.persistent().isPersistent(key)) {
             return Result.AGREED;
         }
+        LiveInstance stored = state.live().get(key);
+        if (stored != null && stored.isRemembered()) {
+            InstanceStatus claimed = theirs.registration().overriddenStatus();
+            clients.lifetimes().postpone(key, () -> replaceSavedOverride(key, claimed));
+            return Result.LACKED_HERE;
+        }
         InstanceRecord record = state.table().instance(key);
         long dirty = theirs.instance().lastDirtyTimestamp();
         if (record == null || DirtyCheck.of(dirty, record.version().dirty()) == DirtyCheck.NEWER_404) {
@@ -56,7 +62,6 @@ public record EurekaReconciliation(
         if (!record.isLive()) {
             return record.version().cancelled() ? Result.CANCELLED_HERE : Result.AGREED;
         }
-        LiveInstance stored = state.live().get(key);
         boolean same = stored != null
                 && DirtyCheck.of(dirty, stored.encoded().lastDirtyTimestamp()) == DirtyCheck.SAME
                 && stored.status() == theirs.instance().status()
@@ -64,9 +69,18 @@ public record EurekaReconciliation(
         return same ? Result.AGREED : Result.OTHER_HERE;
     }
 
+    /** A Eureka server that ran while all nodes were down knows the override better than a last list. */
+    private void replaceSavedOverride(InstanceKey key, InstanceStatus claimed) {
+        if (claimed == InstanceStatus.UNKNOWN) {
+            writer.withdrawOverride(key);
+        } else if (claimed != state.table().overrideStatus(key)) {
+            writer.writeOverride(key, claimed);
+        }
+    }
+
     /** The result of comparing an instance of a Eureka server with the replica. */
     public enum Result {
-        /** The replica has no record of it, or an older one. */
+        /** The replica has no record of it, an older one, or only a remembered one. */
         LACKED_HERE,
         /** Its client cancelled it here. */
         CANCELLED_HERE,

@@ -2,10 +2,13 @@ package io.rollcall.replication.replica.request;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.OverrideRecord;
 import io.rollcall.replication.record.Version;
 import io.rollcall.replication.replica.cluster.ClusterStatus;
-import io.rollcall.replication.replica.state.InstanceKind;
+import io.rollcall.replication.replica.state.InstancePublisher;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.LiveInstances;
 import io.rollcall.replication.replica.state.RecordWriter;
@@ -13,11 +16,15 @@ import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.replica.values.Marks;
+import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.Piece;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -33,11 +40,17 @@ public final class Lifetimes {
     private final ReplicaState state;
     private final RecordWriter writer;
     private final ValueOperations values;
-    private final RememberedInstances remembered;
+    private final InstancePublisher publisher;
     private final ClusterStatus cluster;
     private final SilentRoutes routes;
     private Map<InstanceKey, Absence> absences = Map.of();
     private long nextSweep;
+
+    /** The decisions that wait for the end of the start. Only a loaded instance with an override or values has one. */
+    private final Map<InstanceKey, Runnable> postponed = new LinkedHashMap<>();
+
+    /** Until when an override without any record of its instance may belong to an instance that an older peer remembers. */
+    private long peersRememberUntil;
 
     /** Since when an instance has been gone. Another tombstone means that it was back in between. */
     private record Absence(@Nullable InstanceRecord tombstone, long since) {
@@ -52,13 +65,13 @@ public final class Lifetimes {
             ReplicaState state,
             RecordWriter writer,
             ValueOperations values,
-            RememberedInstances remembered,
+            InstancePublisher publisher,
             ClusterStatus cluster,
             SilentRoutes routes) {
         this.state = state;
         this.writer = writer;
         this.values = values;
-        this.remembered = remembered;
+        this.publisher = publisher;
         this.cluster = cluster;
         this.routes = routes;
     }
@@ -98,8 +111,11 @@ public final class Lifetimes {
      * they stop, which must not hold for their next process. The caller publishes the instance.
      */
     boolean registers(InstanceKey key, EncodedInstance statement, RegistrationKind kind) {
-        boolean mayBeSameProcess = kind == RegistrationKind.CONNECTION && remembered.has(key);
-        long goneNanos = mayBeSameProcess ? NOT_GONE : goneNanos(key);
+        LiveInstance before = state.live().get(key);
+        boolean isRemembered = before != null && before.isRemembered();
+        // A client without renewals also registers if it has run through the restart.
+        long goneNanos =
+                isRemembered && kind != RegistrationKind.CONNECTION ? rememberedGoneNanos(key) : goneNanos(key);
         if (goneNanos < 0 || state.persistent().isPersistent(key)) {
             return false;
         }
@@ -107,11 +123,63 @@ public final class Lifetimes {
         // A cancel has ended what it had to. An override beside its tombstone was set later, beyond a partition.
         boolean wasCancelled = stored != null && !stored.isLive() && !stored.isRefutable();
         if (state.hasOverrideOrValues(key)) {
-            boolean isLate = goneNanos >= LINGER_NANOS;
-            // A Nacos instance goes with its connection, or after a lease of seconds, also while its process runs.
-            returns(key, isLate, !wasCancelled && (isLate || !Marks.isOfNacos(statement)));
+            returns(key, goneNanos, statement, wasCancelled);
         }
         return true;
+    }
+
+    private long rememberedGoneNanos(InstanceKey key) {
+        NodeId home = state.table().requireInstance(key).version().home();
+        return state.now()
+                - state.stays()
+                        .leaseEndWithDowntime(home, state.live().require(key).lease());
+    }
+
+    /**
+     * Prepares the registration of a remembered instance if this node cannot judge it yet, and returns whether that is so.
+     * A peer may still tell that only this node was down.
+     */
+    boolean postponesJudging(InstanceKey key, EncodedInstance statement, RegistrationKind kind) {
+        NodeId home = state.table().requireInstance(key).version().home();
+        Lease lease = state.live().require(key).lease();
+        long registeredAt = state.now();
+        postpone(key, () -> {
+            long goneNanos = registeredAt - state.stays().leaseEndWithDowntime(home, lease);
+            if (goneNanos >= 0 && kind != RegistrationKind.CONNECTION) {
+                returns(key, goneNanos, statement, false);
+            }
+        });
+        return state.stays().isWaiting(home);
+    }
+
+    /**
+     * Decides about the override and the values of a remembered instance at the end of the start, unless they change or
+     * another node has answered reads by then. Only the first decision for a key counts.
+     */
+    void postpone(InstanceKey key, Runnable decision) {
+        NodeId home = state.table().requireInstance(key).version().home();
+        if (!state.stays().isWaiting(home) || !state.hasOverrideOrValues(key)) {
+            return;
+        }
+        OverrideRecord override = state.table().override(key);
+        List<OperatorValue> set = state.values().all(key);
+        postponed.putIfAbsent(key, () -> {
+            if (state.stays().isWaiting(home)
+                    && !state.persistent().isPersistent(key)
+                    && Objects.equals(override, state.table().override(key))
+                    && set.equals(state.values().all(key))) {
+                decision.run();
+                publisher.overrideChanged(key);
+                publisher.valuesChanged(key);
+            }
+        });
+    }
+
+    /** Ends the start, before the stays begin. Older peers may remember instances without records for the given time. */
+    public void started(Duration peersRemember) {
+        postponed.values().forEach(Runnable::run);
+        postponed.clear();
+        peersRememberUntil = state.now() + peersRemember.toNanos();
     }
 
     /**
@@ -129,10 +197,21 @@ public final class Lifetimes {
         }
     }
 
-    private void returns(InstanceKey key, boolean isLate, boolean isNewProcess) {
+    private void returns(InstanceKey key, long goneNanos, EncodedInstance statement, boolean wasCancelled) {
+        boolean isLate = goneNanos >= LINGER_NANOS;
+        // A Nacos instance goes with its connection, or after a lease of seconds, also while its process runs.
+        boolean isNewProcess = !wasCancelled && (isLate || !Marks.isOfNacos(statement));
         if ((isNewProcess && hasOverride(key, false)) || (isLate && hasOverride(key, true))) {
             state.count(ReplicationCounter.OVERRIDE_ENDED, key);
-            writer.writeOverride(key, null);
+            if (state.stays()
+                    .has(Objects.requireNonNull(state.table().override(key))
+                            .dot()
+                            .writer())) {
+                // The override is from a last list. A node that is still down may have a later drain, which must stay.
+                writer.withdrawOverride(key);
+            } else {
+                writer.writeOverride(key, null);
+            }
         }
         values.remove(key, value -> value.lingers() ? isLate : isNewProcess);
     }
@@ -143,17 +222,14 @@ public final class Lifetimes {
 
     /** For how long an instance is known to have been gone; negative if it may be alive. */
     private long goneNanos(InstanceKey key) {
-        LiveInstance present = state.live().present(key);
+        LiveInstance present = state.live().get(key);
         if (present == null) {
             InstanceRecord tombstone = state.table().instance(key);
-            if (tombstone == null && remembered.mayBeRememberedElsewhere()) {
+            if (tombstone == null && (state.stays().arePostponed() || state.now() < peersRememberUntil)) {
                 return NOT_GONE;
             }
             Absence known = absences.get(key);
             return known != null && known.goesOnWith(tombstone) ? state.now() - known.since : 0;
-        }
-        if (present.kind() == InstanceKind.REMEMBERED) {
-            return remembered.sinceLeaseEndNanos(present);
         }
         if (present.lease().isHome()) {
             long overdue = state.now() - present.lease().dueAt();
@@ -173,7 +249,7 @@ public final class Lifetimes {
         nextSweep = now + SWEEP_INTERVAL.toNanos();
         Map<InstanceKey, Absence> absent = new HashMap<>();
         for (InstanceKey key : keysWithOverrideOrValues()) {
-            long goneNanos = remembered.has(key) ? NOT_GONE : goneNanos(key);
+            long goneNanos = goneNanos(key);
             if (goneNanos >= 0) {
                 InstanceRecord record = state.table().instance(key);
                 absent.put(key, new Absence(record == null || record.isLive() ? null : record, now - goneNanos));

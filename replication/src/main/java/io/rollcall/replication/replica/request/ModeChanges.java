@@ -37,11 +37,8 @@ public record ModeChanges(
             return false;
         }
         InstanceRecord stored = state.table().live(key);
-        LiveInstance remembered = state.live().remembered(key);
         // The tombstone comes first. Otherwise a member that lacks the entry would list the instance without its drain.
-        if (remembered != null) {
-            writer.removeRemembered(key, remembered.encoded(), TombstoneReason.MOVED);
-        } else if (stored != null) {
+        if (stored != null) {
             state.count(ReplicationCounter.SUPERSEDED);
             writer.remove(stored, TombstoneReason.MOVED);
         } else if (hasLeftovers(key)) {

@@ -1,6 +1,5 @@
 package io.rollcall.replication.replica.request;
 
-import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
@@ -16,11 +15,7 @@ import java.util.OptionalLong;
 
 /** Stores the {@link StatusState} that a request for an override leads to. */
 public record Overrides(
-        ReplicaState state,
-        RecordWriter writer,
-        InstancePublisher publisher,
-        RememberedInstances remembered,
-        ClientOperations clients) {
+        ReplicaState state, RecordWriter writer, InstancePublisher publisher, ClientOperations clients) {
 
     public RequestOutcome set(InstanceKey key, InstanceStatus value, RequestOrigin origin) {
         return clients.change(
@@ -85,14 +80,7 @@ public record Overrides(
         }
         EncodedInstance encoded =
                 isOutdated(stored, dirty, origin) ? stored.encoded() : Reports.restated(stored.encoded(), after);
-        if (!remembered.has(key)) {
-            writer.changeStatus(stored, encoded, dirty);
-        } else if (encoded.status() == before.stated()) {
-            publisher.remember(key, encoded, stored.lease(), ActionType.MODIFIED);
-        } else {
-            // Only a record brings the new statement to the other nodes.
-            remembered.restate(stored, encoded);
-        }
+        writer.changeStatus(stored, encoded, dirty);
         if (removesLast) {
             state.count(ReplicationCounter.OVERRIDE);
             writer.writeOverride(key, null);

@@ -5,6 +5,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.DirtyCheck;
 import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.cluster.NodeIdentity;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.RecordWriter;
@@ -20,7 +21,6 @@ public record Renewals(
         RecordWriter writer,
         NodeIdentity identity,
         TakeoverRules takeovers,
-        RememberedInstances remembered,
         ClientChange.Notifier notifier) {
     private static final RequestOutcome.NotReady SYNCING =
             new RequestOutcome.NotReady("this node is still learning what the others know; ask again, or ask another");
@@ -30,6 +30,7 @@ public record Renewals(
         LiveInstance stored = state.live().listed(key);
         if (stored == null
                 || !stored.lease().isHome()
+                || stored.lease().needsRegistration()
                 || stored.status() == InstanceStatus.UNKNOWN
                 || check(dirty, stored) == DirtyCheck.NEWER_404
                 || identity.fenced() != null
@@ -44,19 +45,22 @@ public record Renewals(
 
     public RequestOutcome renew(
             InstanceKey key, OptionalLong dirty, @Nullable InstanceStatus claimed, RequestOrigin origin) {
-        if (state.live().get(key) == null) {
-            if (remembered.renewed(key, dirty.isPresent())) {
-                // Only the next renewal compares the timestamps, when all nodes have the record.
-                return renew(key, OptionalLong.empty(), claimed, origin);
-            }
+        LiveInstance before = state.live().get(key);
+        if (before == null) {
             return identity.isSynced() ? RequestOutcome.NOT_FOUND : SYNCING;
         }
-        LiveInstance before = state.live().require(key);
+        if (before.isRemembered()) {
+            return renewRemembered(before, dirty, origin);
+        }
         boolean isHome = before.lease().isHome();
         if (before.status() == InstanceStatus.UNKNOWN || !renew(before, origin)) {
             return RequestOutcome.NOT_FOUND;
         }
         state.count(isHome ? ReplicationCounter.RENEWED_HOME : ReplicationCounter.RENEWED_FORWARDED);
+        if (before.lease().needsRegistration()) {
+            before.lease().setNeedsRegistration(false);
+            return RequestOutcome.NOT_FOUND;
+        }
         // The renewal may have made this node the home.
         LiveInstance stored = state.live().require(key);
         if (origin == RequestOrigin.EUREKA_PEER
@@ -66,6 +70,26 @@ public record Renewals(
             adoptOverride(stored, claimed);
         }
         return renewed(stored, dirty, origin);
+    }
+
+    /**
+     * Takes a remembered instance over. The last list may be outdated, and only a timestamp can show that it is not. So a
+     * client without one must register again.
+     */
+    private RequestOutcome renewRemembered(LiveInstance before, OptionalLong dirty, RequestOrigin origin) {
+        InstanceKey key = before.key();
+        NodeId home = state.table().requireInstance(key).version().home();
+        // After a 404, the client could register at a node that lacks this takeover, and lose its drain as a new
+        // process.
+        boolean mustSucceed = state.hasOverrideOrValues(key)
+                && state.stays().leaseEndWithDowntime(home, before.lease()) <= state.now();
+        if (!renew(before, origin) || before.status() == InstanceStatus.UNKNOWN) {
+            return RequestOutcome.NOT_FOUND;
+        }
+        state.count(ReplicationCounter.RENEWED_FORWARDED);
+        before.lease().setNeedsRegistration(mustSucceed && dirty.isEmpty());
+        RequestOutcome outcome = renewed(state.live().require(key), mustSucceed ? OptionalLong.empty() : dirty, origin);
+        return mustSucceed || dirty.isPresent() ? outcome : RequestOutcome.NOT_FOUND;
     }
 
     private static DirtyCheck check(OptionalLong dirty, LiveInstance stored) {

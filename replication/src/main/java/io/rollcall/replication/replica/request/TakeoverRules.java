@@ -61,7 +61,7 @@ public final class TakeoverRules {
         }
         if (cluster.isFormerIncarnation(home)) {
             writer.takeOver(record, lease, ReplicationCounter.TAKEOVER_FORMER_LIFE);
-        } else if (!cluster.isAlive(home)) {
+        } else if (!cluster.isAlive(home) || state.stays().has(home)) {
             writer.takeOver(record, lease, ReplicationCounter.TAKEOVER_DEAD);
         } else if (fromClient && migration.renewed(lease, state.now())) {
             writer.takeOver(record, lease, ReplicationCounter.TAKEOVER_SETTLED);

@@ -27,9 +27,6 @@ import org.jspecify.annotations.Nullable;
 public final class ValueOperations {
     private static final int MAX_AUTHOR = 100;
 
-    /** Any status makes the record of a piece live. */
-    private static final InstanceStatus LIVE = InstanceStatus.OUT_OF_SERVICE;
-
     private final ReplicaState state;
     private final RecordWriter writer;
     private final InstancePublisher publisher;
@@ -49,7 +46,7 @@ public final class ValueOperations {
      * @throws InvalidInstanceException if the instance would have too many or too large values
      */
     public boolean edit(InstanceKey key, ValueEdit edit, String author, GrowthLimits limits) {
-        LiveInstance instance = state.live().present(key);
+        LiveInstance instance = state.live().get(key);
         if (instance == null) {
             return false;
         }
@@ -62,7 +59,7 @@ public final class ValueOperations {
             admit(instance, added, limits);
         }
         // The new values come first, so that no node shows the registered weight in between.
-        added.forEach(value -> write(key, value, LIVE));
+        added.forEach(value -> write(key, value, Piece.LIVE));
         remove(key, value -> !after.contains(value));
         publisher.valuesChanged(key);
         return true;
@@ -77,7 +74,8 @@ public final class ValueOperations {
         Dot any = new Dot(state.table().self(), 1);
         long pieces = added.stream()
                 .flatMap(value -> Piece.keys(key, value).stream())
-                .mapToLong(piece -> Footprint.of(new OverrideRecord(piece, LIVE, 0, any)) + Piece.addedBytes(piece))
+                .mapToLong(
+                        piece -> Footprint.of(new OverrideRecord(piece, Piece.LIVE, 0, any)) + Piece.addedBytes(piece))
                 .sum();
         long copy = table.all(key).isEmpty() ? ShownInstances.footprint(instance) : 0;
         limits.admit(key, pieces + copy, false, RequestOrigin.CLIENT);
@@ -86,25 +84,8 @@ public final class ValueOperations {
     /** Makes these the only values of a key. The caller publishes the instance. */
     void replace(InstanceKey key, List<OperatorValue> values) {
         long now = nextTime(key);
-        values.forEach(value -> write(key, value.at(now), LIVE));
+        values.forEach(value -> write(key, value.at(now), Piece.LIVE));
         remove(key, value -> value.setAtMillis() < now);
-    }
-
-    /** Writes a value from before a restart. With its old stamp, it loses against its removal. */
-    void restore(InstanceKey key, OperatorValue value) {
-        for (InstanceKey piece : Piece.keys(key, value)) {
-            if (state.table().override(piece) == null) {
-                writer.restoreOverride(piece, LIVE, value.setAtMillis());
-            }
-        }
-    }
-
-    /** Writes a tombstone from before a restart. */
-    void restoreRemoval(InstanceKey piece) {
-        OverrideRecord stored = state.table().override(piece);
-        if (stored == null || stored.isLive()) {
-            writer.writeOverride(piece, null);
-        }
     }
 
     /** The values in force, without the mark of a lingering override that was replaced since. */

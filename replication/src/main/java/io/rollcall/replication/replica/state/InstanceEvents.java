@@ -16,6 +16,17 @@ public final class InstanceEvents implements RecordTable.Observer, ValueTable.Li
         listener = newListener;
     }
 
+    /** Runs a step without events, because its changes happened before the restart. */
+    public void muted(Runnable step) {
+        InstanceEventListener before = listener;
+        listener = null;
+        try {
+            step.run();
+        } finally {
+            listener = before;
+        }
+    }
+
     @Override
     public void replaced(@Nullable RegistryRecord before, @Nullable RegistryRecord now) {
         RegistryRecord changed = now == null ? before : now;

@@ -7,7 +7,7 @@ package io.rollcall.replication.replica.state;
 public enum InstanceKind {
     /** An instance of the replica, which renews a lease. */
     EPHEMERAL,
-    /** An ephemeral instance from this node's last list. It has no record until it registers again. */
+    /** An ephemeral instance from a last list, whose client has not returned since the restart. See {@link Stays}. */
     REMEMBERED,
     /** An entry of this cluster's Raft log. */
     PERSISTENT,

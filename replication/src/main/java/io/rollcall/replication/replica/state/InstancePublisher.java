@@ -11,6 +11,10 @@ import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.replica.status.StatusRules;
+import io.rollcall.replication.wire.HomeReport;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +35,11 @@ public record InstancePublisher(
             setOwned(lease, false);
         }
         expiry.endRetention(key);
-        LiveInstance now = instance(key, InstanceKind.EPHEMERAL, record.requireEncoded(), lease, action);
         NodeId home = record.version().home();
+        InstanceKind kind = state.stays().has(home) && !lease.isHeard(state.now())
+                ? InstanceKind.REMEMBERED
+                : InstanceKind.EPHEMERAL;
+        LiveInstance now = instance(key, kind, record.requireEncoded(), lease, action);
         if (!state.table().isHome(record) && !visibility.scheduleHiding(home, lease)) {
             visibility.hide(now, home);
             if (before == null && state.persistent().isPersistent(key)) {
@@ -42,18 +49,16 @@ public record InstancePublisher(
         }
         LiveInstance listed = state.live().listed(key);
         if (listed == null || listed.lease() != lease || !listed.isSame(now)) {
-            if (listed == null && before != null) {
+            if (listed == null
+                    && before != null
+                    && !now.isRemembered()
+                    && !state.stays().arePostponed()) {
                 state.count(ReplicationCounter.SHOWN, key);
             }
             state.live().list(now);
         } else {
             state.live().changed(key);
         }
-    }
-
-    /** Lists an instance that has no record. */
-    public void remember(InstanceKey key, EncodedInstance encoded, Lease lease, ActionType action) {
-        state.live().remember(instance(key, InstanceKind.REMEMBERED, encoded, lease, action));
     }
 
     private LiveInstance instance(
@@ -84,10 +89,6 @@ public record InstancePublisher(
         if (before != null) {
             publish(key, before.lease(), ActionType.MODIFIED);
         }
-        LiveInstance remembered = state.live().remembered(key);
-        if (remembered != null) {
-            remember(key, remembered.encoded(), remembered.lease(), ActionType.MODIFIED);
-        }
     }
 
     /** Shows an instance again. Its statement is the same, but the operator's values over it are not. */
@@ -96,15 +97,41 @@ public record InstancePublisher(
         if (listed != null) {
             state.live().list(instance(key, listed.kind(), listed.encoded(), listed.lease(), ActionType.MODIFIED));
         }
-        LiveInstance remembered = state.live().remembered(key);
-        if (remembered != null) {
-            remember(key, remembered.encoded(), remembered.lease(), ActionType.MODIFIED);
-        }
     }
 
     /** Lists the hidden instances that count as alive again, after signs of life of their homes have arrived. */
     public void listRevived() {
         visibility.revived().forEach(instance -> publish(instance.key(), instance.lease(), ActionType.ADDED));
+    }
+
+    /** Publishes the instances of homes again that have become remembered, or are no longer. */
+    public void relabel(Collection<NodeId> homes) {
+        if (homes.stream().anyMatch(home -> state.homes().of(home) > 0)) {
+            state.table()
+                    .allLive()
+                    .filter(record -> homes.contains(record.version().home()))
+                    .forEach(record -> republish(record.key()));
+        }
+    }
+
+    /** Lists or hides an instance as its home's state demands. Does nothing if the instance has gone. */
+    public void republish(InstanceKey key) {
+        LiveInstance instance = state.live().get(key);
+        if (instance != null) {
+            publish(key, instance.lease(), state.live().nextAction(key));
+        }
+    }
+
+    /** Merges a peer's stays. {@link #reviewAll} must follow. */
+    public void mergeStays(List<HomeReport.Stay> stays) {
+        List<NodeId> added = new ArrayList<>();
+        for (HomeReport.Stay stay : stays) {
+            if (state.stays().merge(stay)) {
+                added.add(stay.of().home());
+            }
+            visibility.stayChanged(stay.of().home());
+        }
+        relabel(added);
     }
 
     public void reviewAll() {
@@ -185,19 +212,6 @@ public record InstancePublisher(
             next.markUnconfirmed();
         }
         return next;
-    }
-
-    /**
-     * Returns a new lease for a remembered instance that an operator changes. The new lease expires no later than the
-     * old one.
-     */
-    public Lease restOfStay(LiveInstance remembered, EncodedInstance encoded) {
-        Lease stay = remembered.lease();
-        long renewedAt = Math.min(state.now(), stay.dueAt() - state.leases().durationNanos(encoded.lease()));
-        Lease lease =
-                newLease(remembered.key(), encoded, renewedAt, stay.registeredAtMillis(), stay.serviceUpAtMillis());
-        lease.markUnconfirmed();
-        return lease;
     }
 
     /** @param serviceUp when the instance was first UP; 0 if it never was before now */

@@ -31,12 +31,19 @@ public record LiveInstance(
         return new LiveInstance(key, kind, encoded, status, overriddenStatus, lease, nowMillis, ActionType.DELETED);
     }
 
+    public boolean isRemembered() {
+        return kind == InstanceKind.REMEMBERED;
+    }
+
     public LiveInstance withEncoded(EncodedInstance other) {
         return new LiveInstance(key, kind, other, status, overriddenStatus, lease, lastUpdatedMillis, action);
     }
 
     /** Whether the two differ at most in the time and type of their last change, and in their lease. */
     boolean isSame(LiveInstance other) {
-        return status == other.status && overriddenStatus == other.overriddenStatus && encoded.equals(other.encoded);
+        return kind == other.kind
+                && status == other.status
+                && overriddenStatus == other.overriddenStatus
+                && encoded.equals(other.encoded);
     }
 }

@@ -2,7 +2,6 @@ package io.rollcall.replication.replica.state;
 
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.record.Footprint;
 import io.rollcall.replication.record.NodeId;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -11,26 +10,23 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The live instances: those that this node lists, and those that it hides because their home is silent and no renewal
  * arrived for one lease. A hidden instance stays in the replica, and is listed again when its home vouches or its client
- * renews. A remembered instance is listed too, but has no record.
+ * renews.
  *
- * <p>Guarded by the {@code Replica}'s lock; any thread may read the listed and the remembered instances.
+ * <p>Guarded by the {@code Replica}'s lock; any thread may read the listed instances.
  */
 public final class LiveInstances {
     private final ConcurrentHashMap<InstanceKey, LiveInstance> listed = new ConcurrentHashMap<>();
     /** In the order in which they were hidden. */
     private final LinkedHashMap<InstanceKey, Hidden> hidden = new LinkedHashMap<>();
 
-    /** From the last list before a restart. No key is also listed or hidden. */
-    private final ConcurrentHashMap<InstanceKey, LiveInstance> remembered = new ConcurrentHashMap<>();
-
-    private final AtomicLong rememberedBytes = new AtomicLong();
+    private final AtomicInteger remembered = new AtomicInteger();
     private final HomeCounts hiddenByHome = new HomeCounts();
     private final ChangeListener listener;
     private final List<Consumer<InstanceKey>> followers = new CopyOnWriteArrayList<>();
@@ -70,12 +66,6 @@ public final class LiveInstances {
         return unlisted == null ? null : unlisted.instance;
     }
 
-    /** Returns the instance if it is listed, hidden or remembered. */
-    public @Nullable LiveInstance present(InstanceKey key) {
-        LiveInstance live = get(key);
-        return live != null ? live : remembered.get(key);
-    }
-
     public LiveInstance require(InstanceKey key) {
         LiveInstance instance = get(key);
         if (instance == null) {
@@ -100,40 +90,21 @@ public final class LiveInstances {
         return hiddenByHome.all();
     }
 
-    public @Nullable LiveInstance remembered(InstanceKey key) {
-        return remembered.get(key);
+    /** The number of listed instances that are remembered. */
+    public int rememberedCount() {
+        return remembered.get();
     }
 
-    public Collection<LiveInstance> allRemembered() {
-        return remembered.values();
-    }
-
-    /** The estimated heap of the remembered instances. */
-    public long rememberedBytes() {
-        return rememberedBytes.get();
-    }
-
-    /** Lists an instance that has no record, or changes its status. */
-    void remember(LiveInstance instance) {
-        if (remembered.put(instance.key(), instance) == null) {
-            rememberedBytes.addAndGet(Footprint.of(instance.key(), instance.encoded()));
+    private void countRemembered(@Nullable LiveInstance instance, int more) {
+        if (instance != null && instance.isRemembered()) {
+            remembered.addAndGet(more);
         }
-        listener.changed(instance);
-    }
-
-    private @Nullable LiveInstance takeRemembered(InstanceKey key) {
-        LiveInstance gone = remembered.remove(key);
-        if (gone != null) {
-            rememberedBytes.addAndGet(-Footprint.of(key, gone.encoded()));
-        }
-        return gone;
     }
 
     void list(LiveInstance instance) {
         removeHidden(instance.key());
-        listed.put(instance.key(), instance);
-        // In this order, so that a reader without the lock always finds one of the two.
-        takeRemembered(instance.key());
+        countRemembered(instance, 1);
+        countRemembered(listed.put(instance.key(), instance), -1);
         listener.changed(instance);
         changed(instance.key());
     }
@@ -166,9 +137,7 @@ public final class LiveInstances {
 
     private boolean removeListed(InstanceKey key, long wallMillis) {
         LiveInstance gone = listed.remove(key);
-        if (gone == null) {
-            gone = takeRemembered(key);
-        }
+        countRemembered(gone, -1);
         if (gone != null) {
             listener.changed(gone.deleted(wallMillis));
             changed(key);
@@ -177,7 +146,7 @@ public final class LiveInstances {
     }
 
     public ActionType nextAction(InstanceKey key) {
-        return listed.containsKey(key) || remembered.containsKey(key) ? ActionType.MODIFIED : ActionType.ADDED;
+        return listed.containsKey(key) ? ActionType.MODIFIED : ActionType.ADDED;
     }
 
     /** Counts a change to the listed instances that no write identifies, or whose sequence number was lost. */

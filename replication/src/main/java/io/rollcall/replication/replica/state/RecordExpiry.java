@@ -87,8 +87,7 @@ public final class RecordExpiry {
 
     /**
      * Returns the keys of overrides that had no live instance for {@link ReplicaSettings#orphanTtl}. Until then, an
-     * evicted instance may return and keeps its override. The note of a persistent key stays, and so does the
-     * override of a remembered instance.
+     * evicted instance may return and keeps its override. The note of a persistent key stays.
      */
     public List<InstanceKey> takeLeftOverrides() {
         long before = state.now() - state.settings().orphanTtl().toNanos();
@@ -101,7 +100,7 @@ public final class RecordExpiry {
             }
             oldest.remove();
             InstanceKey key = left.record.key();
-            if (state.persistent().isPersistent(key) || state.live().remembered(key) != null) {
+            if (state.persistent().isPersistent(key)) {
                 kept.add(key);
             } else if (left.record.equals(table.override(key))) {
                 due.add(key);

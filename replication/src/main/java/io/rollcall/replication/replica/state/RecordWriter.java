@@ -131,28 +131,9 @@ public final class RecordWriter {
     }
 
     /**
-     * Removes an instance that has no record, here and at the other nodes that remember it. Only a client's cancel wins
-     * against the record that a node beyond a partition may have.
-     */
-    public void removeRemembered(InstanceKey key, EncodedInstance encoded, TombstoneReason reason) {
-        boolean cancelled = reason == TombstoneReason.CANCEL;
-        long now = state.wallMillis();
-        Duration lifetime = state.leases().lifetime(encoded.lease());
-        Version version = new Version(
-                limitTimestamp(encoded.lastDirtyTimestamp(), null, false),
-                cancelled ? now : 0,
-                cancelled,
-                0,
-                true,
-                state.settings().isLong(lifetime) ? now + lifetime.toMillis() : 0,
-                table.self());
-        write(new InstanceRecord(key, version, null, reason, table.nextDot()));
-        publisher.remove(key);
-    }
-
-    /**
-     * Writes a tombstone unless the key has a record. It must precede the end of an override or a value, because another
-     * node may remember the instance, and would list it as UP. The tombstone loses against each registration.
+     * Writes a tombstone unless the key has a record. It must precede the end of an override or a value, because a node
+     * of release 9d7bd99d may remember the instance without a record, and would list it as UP.
+     * The tombstone loses against each registration.
      */
     public void removeUnknown(InstanceKey key, TombstoneReason reason) {
         if (table.instance(key) == null) {
@@ -162,11 +143,6 @@ public final class RecordWriter {
     }
 
     // Overrides and notes
-
-    /** Writes an override or its removal from before a restart. With its old stamp, it loses against all later ones. */
-    public void restoreOverride(InstanceKey key, @Nullable InstanceStatus status, long stamp) {
-        write(new OverrideRecord(key, status, stamp, table.nextDot()));
-    }
 
     /** Sets an operator's override or a note, or removes it if {@code status} is null. */
     public void writeOverride(InstanceKey key, @Nullable InstanceStatus status) {

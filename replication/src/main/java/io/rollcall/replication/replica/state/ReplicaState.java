@@ -27,6 +27,7 @@ public record ReplicaState(
         LiveInstances live,
         LeaseBook leases,
         Vouches vouches,
+        Stays stays,
         ValueTable values,
         InstanceEvents events) {
     /** Nanoseconds of running time, see {@link ActiveClock}. */

@@ -4,9 +4,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.replica.values.OperatorValue;
-import io.rollcall.replication.replica.values.Piece;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,14 +26,4 @@ public record SavedInstance(
         long serviceUpAtMillis,
         @Nullable Duration longLeaseLeft,
         List<OperatorValue> values,
-        List<InstanceKey> removedPieces) {
-
-    /** The same with the removals of its override and values. */
-    public SavedInstance ended() {
-        List<InstanceKey> removed = new ArrayList<>(removedPieces);
-        values.forEach(value -> removed.addAll(Piece.keys(key, value)));
-        long stamp = override == null ? overrideStamp : overrideStamp + 1;
-        return new SavedInstance(
-                key, encoded, null, stamp, registeredAtMillis, serviceUpAtMillis, longLeaseLeft, List.of(), removed);
-    }
-}
+        List<InstanceKey> removedPieces) {}

@@ -45,7 +45,7 @@ public final class SilentHomes {
     private static final Duration LATE_BEATS = Duration.ofSeconds(10);
 
     /** A peer that missed more of the last beats of a home than this cannot judge its end, and is ignored. */
-    private static final long SAME_BEAT = 10;
+    static final long SAME_BEAT = 10;
 
     private final ReplicaState state;
     private final Vouches vouches;
@@ -184,7 +184,7 @@ public final class SilentHomes {
 
     /** Returns until when an instance is listed if nothing changes: while it counts as alive, or its home is silent. */
     long listedUntil(NodeId home, Lease lease) {
-        return Math.max(vouches.aliveUntil(home, lease), heldUntil(home));
+        return Math.max(state.stays().aliveUntil(home, lease), heldUntil(home));
     }
 
     private long limitOf(NodeId home) {
@@ -313,7 +313,7 @@ public final class SilentHomes {
         if (instance == null || record == null || heldUntil(record.version().home()) == 0) {
             return Optional.empty();
         }
-        long aliveUntil = vouches.aliveUntil(record.version().home(), instance.lease());
+        long aliveUntil = state.stays().aliveUntil(record.version().home(), instance.lease());
         return Optional.of(Duration.ofNanos(Math.max(0, aliveUntil + 1 - state.now())));
     }
 
@@ -328,7 +328,7 @@ public final class SilentHomes {
         for (LiveInstance instance : state.live().allListed()) {
             InstanceRecord record = state.table().live(instance.key());
             NodeId home = record == null ? null : record.version().home();
-            if (home != null && held.contains(home) && vouches.aliveUntil(home, instance.lease()) < now) {
+            if (home != null && held.contains(home) && state.stays().aliveUntil(home, instance.lease()) < now) {
                 listed.computeIfAbsent(home, first -> new ArrayList<>()).add(instance.key());
             }
         }

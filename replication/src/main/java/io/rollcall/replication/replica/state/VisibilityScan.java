@@ -59,13 +59,19 @@ public final class VisibilityScan {
 
     void hide(LiveInstance instance, NodeId home) {
         if (live.hide(instance, home, state.now(), state.wallMillis())) {
-            state.count(ReplicationCounter.HIDDEN, instance.key());
+            state.count(
+                    instance.isRemembered() ? ReplicationCounter.FORGOTTEN : ReplicationCounter.HIDDEN, instance.key());
         }
     }
 
     /** Starts a scan at the next tick, because a home may have been silent for longer than known. */
     void scanSoon() {
         nextScan = Long.MIN_VALUE;
+    }
+
+    /** Makes {@link #revived} examine the hidden instances of a home, although the home has not vouched. */
+    void stayChanged(NodeId home) {
+        aliveUntil.remove(home);
     }
 
     /** The earliest time at which a tick may hide an instance, or begin or end a silence. */
@@ -106,7 +112,7 @@ public final class VisibilityScan {
             hide(instance, home);
             return;
         }
-        long aliveUntil = vouches.aliveUntil(home, instance.lease());
+        long aliveUntil = state.stays().aliveUntil(home, instance.lease());
         if (aliveUntil < now) {
             listedNevertheless.add(home);
         }
@@ -114,7 +120,8 @@ public final class VisibilityScan {
     }
 
     private boolean isSilent(NodeId home, long now) {
-        return !home.equals(table.self()) && now > vouches.aliveUntil(home);
+        return !home.equals(table.self())
+                && (now > vouches.aliveUntil(home) || state.stays().has(home));
     }
 
     private boolean anySilent(long now) {

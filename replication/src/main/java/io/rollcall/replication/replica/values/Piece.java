@@ -1,6 +1,7 @@
 package io.rollcall.replication.replica.values;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -26,6 +27,9 @@ public record Piece(String tag, int index, int count, String text) {
 
     /** No instance may have an id that begins like this. */
     public static final String PREFIX = "rollcall.value:";
+
+    /** The status of a live piece's record. Any other status would do as well. */
+    public static final InstanceStatus LIVE = InstanceStatus.OUT_OF_SERVICE;
 
     /** Leaves room for the other fields within {@link InstanceKey#MAX_LENGTH}. */
     private static final int TEXT_LENGTH = 208;

@@ -79,6 +79,7 @@ class SetBackTest {
                 List.of(silent),
                 new DigestKey(1, 2),
                 List.of(left),
+                null,
                 null);
         node.replica.peering().runLocked(parts -> parts.streams.merge(part, new Cursor(0, null), all, true));
 

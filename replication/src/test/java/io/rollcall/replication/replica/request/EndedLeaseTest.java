@@ -10,10 +10,8 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.replica.ReadStreams;
 import io.rollcall.replication.replica.TestNode;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,13 +91,7 @@ class EndedLeaseTest {
     void an_operator_request_does_not_postpone_the_expiry_of_a_remembered_instance(Request request) {
         home.register(DEAD);
         TestNode restarted = new TestNode();
-        restarted
-                .replica
-                .lastList()
-                .restore(
-                        Objects.requireNonNull(home.replica.lastList().saved(DEAD.key())),
-                        Duration.ZERO,
-                        Duration.ZERO);
+        restarted.startFrom(home);
         restarted.passSeconds(80);
 
         request.sendTo(restarted);

@@ -24,12 +24,10 @@ import io.rollcall.replication.replica.ReadStreams;
 import io.rollcall.replication.replica.TestNode;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicationCounter;
-import io.rollcall.replication.replica.state.SavedInstance;
 import io.rollcall.replication.wire.OutboxItem.Summary.Progress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -158,15 +156,14 @@ class SupersedeTest {
     @ParameterizedTest(name = "this node remembers it too: {0}")
     @ValueSource(booleans = {true, false})
     void a_peer_that_lacks_the_entry_never_shows_a_remembered_instance_without_its_drain(boolean remembers) {
-        TestNode beforeRestart = new TestNode();
+        TestNode beforeRestart = new TestNode("c");
         beforeRestart.register(up("a"));
         beforeRestart.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
-        SavedInstance saved =
-                Objects.requireNonNull(beforeRestart.replica.lastList().saved(key("a")));
+
         TestNode peer = new TestNode("b");
-        peer.replica.lastList().restore(saved, Duration.ZERO, Duration.ZERO);
+        peer.startFrom(beforeRestart);
         if (remembers) {
-            node.replica.lastList().restore(saved, Duration.ZERO, Duration.ZERO);
+            node.startFrom(beforeRestart);
         }
         node.merge(ReadStreams.all(peer));
         List<RegistryRecord> written = new ArrayList<>();

@@ -91,7 +91,7 @@ public final class Referee {
 
     /** Requires that a node shows these instances once it reports that it is ready. */
     public void knowsIfReady(NodeLife life, List<FleetClient> clients) {
-        if (life.replicator().view().replicatorReady()) {
+        if (life.answersReads() && life.replicator().view().replicatorReady()) {
             requireShown(Rule.READY_KNOWS, life, clients, true);
         }
     }
@@ -99,7 +99,7 @@ public final class Referee {
     /** Requires that every node that has completed its first sync lists these instances. */
     public void listed(List<FleetClient> clients) {
         for (NodeLife life : lives()) {
-            if (life.replica().isSynced()) {
+            if (life.answersReads()) {
                 requireShown(Rule.LISTED_WHILE_SILENT, life, clients, true);
             }
         }
@@ -158,7 +158,8 @@ public final class Referee {
                 for (NodeLife life : lives()) {
                     // A node that has just started, and received no answer yet, gives an unknown home one lease.
                     boolean settled = life.age().compareTo(FleetClient.LEASE.plusSeconds(10)) > 0;
-                    if (settled && life.replica().get(client.key()) != null) {
+                    LiveInstance shown = life.replica().get(client.key());
+                    if (settled && shown != null && !(shown.isRemembered() && mayBeInStay())) {
                         throw broken(
                                 Rule.GONE_AFTER_ITS_LEASE,
                                 client,
@@ -168,6 +169,14 @@ public final class Referee {
                 }
             }
         }
+    }
+
+    /** No node can know whether an instance of a last list died during the downtime, so each start may begin a stay. */
+    private boolean mayBeInStay() {
+        long paused =
+                cluster.machines().stream().mapToLong(Machine::stoodStillNanos).sum();
+        return lives().stream().anyMatch(life -> !life.answersReads())
+                || cluster.sinceLastSettled().minusNanos(paused).compareTo(FleetClient.LEASE.plusSeconds(10)) < 0;
     }
 
     // After the faults

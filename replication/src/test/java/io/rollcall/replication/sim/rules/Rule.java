@@ -39,6 +39,14 @@ public enum Rule {
     READY_KNOWS("-"),
     /** Of two processes with one name, the later one takes writes. The other takes writes again when it is alone. */
     ONE_OF_A_NAME("-"),
+    /** A last list equals the table and the vector at one moment. */
+    SAVED_AT_ONE_MOMENT("-"),
+    /** Nodes that have met after a restart soon list the same, in any starting order. */
+    SAME_LISTS("-"),
+    /** No restart removes a living instance that one node has saved. */
+    LIVING_STAY("-"),
+    /** An instance has the last drain and weight of its own process, through restarts and late writes. */
+    SETTINGS_LAST("-"),
     /** Production code throws no exception. */
     NO_EXCEPTION("-");
 

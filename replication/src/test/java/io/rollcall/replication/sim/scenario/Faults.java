@@ -10,6 +10,7 @@ import io.rollcall.replication.sim.Bias;
 import io.rollcall.replication.sim.CallFault;
 import io.rollcall.replication.sim.Chance;
 import io.rollcall.replication.sim.Cluster;
+import io.rollcall.replication.sim.Disk;
 import io.rollcall.replication.sim.Doors;
 import io.rollcall.replication.sim.FleetClient;
 import io.rollcall.replication.sim.Kernel;
@@ -146,6 +147,10 @@ final class Faults {
             may(4, this::loseRecord);
         }
         may(6, () -> operate(chance.oneOf(cluster.machines()), chance.oneOf(fleet)));
+        if (plan.disks()) {
+            may(1, () -> cluster.machines().forEach(this::crash));
+            may(4, this::damageDisk);
+        }
         if (plan.silentHosts()) {
             may(8, () -> losePower(chance.oneOf(cluster.machines())));
             may(
@@ -268,6 +273,17 @@ final class Faults {
                 }
             }
         });
+    }
+
+    /** An import can list a cancelled instance again, so only {@link RestartScenario} has lists that are too large. */
+    private void damageDisk() {
+        Machine machine = chance.oneOf(cluster.machines());
+        Machine other = chance.oneOf(cluster.machines());
+        Disk.Fault fault = chance.oneOf(Disk.Fault.MISSING, Disk.Fault.TORN, Disk.Fault.OLD, Disk.Fault.COPIED);
+        if (machine.life() == null) {
+            trace.line(() -> "the list of " + machine + " is " + fault);
+            machine.disk().orElseThrow().suffer(fault, other.disk().orElseThrow());
+        }
     }
 
     private void losePower(Machine machine) {

@@ -21,7 +21,11 @@ final class FirstFailure {
         Bias bias = Bias.valueOf(arguments[2]);
         for (long seed = first; seed <= last; seed++) {
             try {
-                Scenario.run(seed, bias, Trace.off());
+                if (bias == Bias.RESTARTS) {
+                    RestartScenario.run(seed, Trace.off());
+                } else {
+                    Scenario.run(seed, bias, Trace.off());
+                }
             } catch (RuleBroken broken) {
                 System.out.println("broken " + seed + " " + broken.rule() + " ("
                         + broken.rule().invariant() + ")");

@@ -22,6 +22,7 @@ import java.time.Duration;
  * @param moving number of keys whose entries move to another store while their instances are here
  * @param silentHosts whether hosts lose power and calls fail; clients then wait for silent hosts, and nodes hold the
  *     instances of those hosts
+ * @param disks whether nodes keep last lists
  */
 record Plan(
         Bias bias,
@@ -39,7 +40,8 @@ record Plan(
         int apartSeconds,
         boolean longRun,
         int moving,
-        boolean silentHosts) {
+        boolean silentHosts,
+        boolean disks) {
     /** Time after the faults: two leases, and the duration of the checks that follow. */
     static final int CALM_SECONDS = 260;
 
@@ -79,7 +81,8 @@ record Plan(
                 apartSeconds,
                 longRun,
                 moving,
-                silentHosts && !selfPreservation);
+                silentHosts && !selfPreservation,
+                bias == Bias.NONE && chance.of(0.6));
     }
 
     /** How long the instances of a silent home stay listed. */
@@ -91,7 +94,7 @@ record Plan(
         return switch (bias) {
             case APART, BURIED_APART -> chance.oneOf(300, 420, 600);
             case FORGOTTEN -> 360;
-            case NONE, NARROW, SILENT -> chance.of(0.15) ? chance.oneOf(530, 600) : 0;
+            case NONE, NARROW, SILENT, RESTARTS -> chance.of(0.15) ? chance.oneOf(530, 600) : 0;
         };
     }
 }

@@ -74,6 +74,9 @@ final class Scenario {
         for (int number = 0; number < plan.nodes(); number++) {
             cluster.add("n" + number, chance.fork());
         }
+        if (plan.disks()) {
+            cluster.machines().forEach(Machine::addDisk);
+        }
         if (plan.aliases()) {
             cluster.alias(new PeerAddress("n0-too"), cluster.machines().get(0));
         }

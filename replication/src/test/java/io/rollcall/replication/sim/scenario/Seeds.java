@@ -20,7 +20,7 @@ public final class Seeds {
     /** A seed that broke a rule. */
     record Failure(long seed, RuleBroken broken) {
         String explained() {
-            return Seeds.explained(seed, trace -> Scenario.run(seed, trace)) + "\nreplay: " + replay(seed);
+            return Seeds.explained(seed, trace -> runBoth(seed, trace)) + "\nreplay: " + replay(seed);
         }
     }
 
@@ -64,7 +64,7 @@ public final class Seeds {
                     seed < first + count && failure.get() == null;
                     seed = next.getAndIncrement()) {
                 try {
-                    Scenario.Report report = Scenario.run(seed, Trace.off());
+                    Scenario.Report report = runBoth(seed, Trace.off());
                     requireLongEnough(seed, report);
                     report.counters().forEach((name, times) -> counters.merge(name, times, Long::sum));
                     runs.incrementAndGet();
@@ -76,6 +76,11 @@ public final class Seeds {
             }
         });
         return new Outcome(runs.get(), counters, Optional.ofNullable(failure.get()));
+    }
+
+    private static Scenario.Report runBoth(long seed, Trace trace) {
+        RestartScenario.run(seed, trace);
+        return Scenario.run(seed, trace);
     }
 
     private static void requireLongEnough(long seed, Scenario.Report report) {

@@ -51,9 +51,9 @@ class SimulatorTest {
         counters.remove(ReplicationCounter.REFUSED_FULL.label());
         counters.remove(ReplicationCounter.REFUSED_NAMESPACE_FULL.label());
         counters.remove(ReplicationCounter.REFUSED_NEW_NAMESPACE.label());
-        // Only the server has connections and a last list; its AllReadersTest uses both under faults.
+        // Only the server has connections; its AllReadersTest uses them under faults.
         counters.remove(ReplicationCounter.DISCONNECTED.label());
-        counters.remove(ReplicationCounter.FORGOTTEN.label());
+
         // No client registers as OUT_OF_SERVICE in this test; one in the server's TrueCausesTest does.
         counters.remove(ReplicationCounter.STATUS_IGNORED.label());
 

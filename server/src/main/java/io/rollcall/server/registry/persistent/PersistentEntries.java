@@ -227,10 +227,7 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
     /** Whether an entry's id is also ephemeral. Removing the duplicate needs a barrier, because it reaches every node. */
     private boolean hasDuplicate(InstanceKey key) {
         Replica replica = joined().replica;
-        return isPersistent(key)
-                && (replica.has(key)
-                        || replica.lastList().remembered(key) != null
-                        || replica.entryKeys().hasLeftovers(key));
+        return isPersistent(key) && (replica.has(key) || replica.entryKeys().hasLeftovers(key));
     }
 
     // Changes from the log

@@ -4,7 +4,6 @@ import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.replication.replica.state.SavedInstance;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.registry.compose.RemoteNamespace;
@@ -15,6 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -130,9 +130,9 @@ public final class CopyKeeper {
             if (remote.copies().isEmpty() || remote.isOccupied()) {
                 Files.deleteIfExists(file.path());
             } else if (!lacksChanges.getAndSet(false) && file.takesAppends() && Files.exists(file.path())) {
-                file.append(source, keys, this::saved);
+                file.append(source, out -> write(keys, out));
             } else {
-                file.replace(source, remote.copies().keySet(), this::saved);
+                file.replace(source, out -> write(remote.copies().keySet(), out));
             }
             hasFailed = false;
         } catch (IOException failed) {
@@ -147,9 +147,15 @@ public final class CopyKeeper {
         }
     }
 
-    private @Nullable SavedInstance saved(InstanceKey key) {
-        LiveInstance copy = remote.copies().get(key);
-        return copy == null ? null : RemoteNamespace.saved(copy);
+    private void write(Collection<InstanceKey> keys, ListFormat.Output out) throws IOException {
+        for (InstanceKey key : keys) {
+            LiveInstance copy = remote.copies().get(key);
+            if (copy == null) {
+                out.writeRemoval(key);
+            } else {
+                out.write(RemoteNamespace.saved(copy));
+            }
+        }
     }
 
     /** Writes the last changes. Before {@link #start}, it leaves the file of the last run as it is. */

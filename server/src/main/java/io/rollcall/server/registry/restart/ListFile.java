@@ -1,18 +1,13 @@
 package io.rollcall.server.registry.restart;
 
-import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.replica.state.SavedInstance;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.files.DataFolder;
 import io.rollcall.server.platform.files.PrivateFile;
-import io.rollcall.server.registry.restart.ListFormat.Entry;
 import io.rollcall.server.registry.restart.ListFormat.Header;
-import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -24,17 +19,10 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
-import java.util.function.ObjIntConsumer;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 import java.util.zip.Checksum;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The file with the last list of a node. Changes are appended, so their cost does not depend on the size of the
@@ -91,46 +79,32 @@ public final class ListFile {
         return path;
     }
 
-    /**
-     * Passes on each instance of the list, with the time for which the node was down. It passes on none if the file is damaged or too old, or has another address.
-     *
-     * @throws UnusableListException in these cases
-     */
-    void read(Address address, BiConsumer<SavedInstance, Duration> action) throws IOException {
-        try (FileChannel file = FileChannel.open(path)) {
+    /** The entries of one write. The header counts all of them or none. */
+    @FunctionalInterface
+    interface Content {
+        void writeTo(ListFormat.Output out) throws IOException;
+    }
+
+    /** @throws UnusableListException if the file is damaged or too old, or has another address */
+    SavedList open(Address address) throws IOException {
+        FileChannel file = FileChannel.open(path);
+        try {
             if (file.size() == 0) {
                 throw new UnusableListException("it is damaged, or the last run could not write it");
             }
             Header header = Header.read(Channels.newInputStream(file));
-            requireIntact(file, header);
             requireCurrent(header, address);
-            Duration downtime = Duration.ofMillis(Math.max(0, wall.millis() - header.aliveAtMillis()));
-            Map<InstanceKey, Integer> lastEntries = new HashMap<>();
-            forEachEntry(file, header, (entry, number) -> {
-                if (entry.saved() == null) {
-                    lastEntries.remove(entry.key());
-                } else {
-                    lastEntries.put(entry.key(), number);
-                }
-            });
-            forEachEntry(file, header, (entry, number) -> {
-                if (lastEntries.remove(entry.key(), number)) {
-                    action.accept(Objects.requireNonNull(entry.saved()), downtime);
-                }
-            });
+            return new SavedList(file, header, Duration.ofMillis(Math.max(0, wall.millis() - header.aliveAtMillis())));
+        } catch (IOException unusable) {
+            file.close();
+            throw unusable;
         }
     }
 
-    private static void requireIntact(FileChannel file, Header header) throws IOException {
-        Checksum sum = new CRC32C();
-        ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
-        long left = header.length();
-        while (left > 0 && file.read(buffer.clear().limit((int) Math.min(left, BUFFER_BYTES))) > 0) {
-            left -= buffer.position();
-            sum.update(buffer.flip());
-        }
-        if (left > 0 || (int) sum.getValue() != header.checksum()) {
-            throw new UnusableListException("it is damaged");
+    /** Passes on each listed instance, with the time for which the node was down. Throws as {@link #open} does. */
+    void read(Address address, BiConsumer<SavedInstance, Duration> action) throws IOException {
+        try (SavedList list = open(address)) {
+            list.forEachListed(saved -> action.accept(saved, list.downtime()));
         }
     }
 
@@ -148,25 +122,6 @@ public final class ListFile {
         }
     }
 
-    private static void forEachEntry(FileChannel file, Header header, ObjIntConsumer<Entry> action) throws IOException {
-        Counted counted = new Counted(Channels.newInputStream(file.position(Header.BYTES)));
-        DataInputStream in = new DataInputStream(counted);
-        for (int number = 0; file.position() - counted.buffered() < Header.BYTES + header.length(); number++) {
-            action.accept(Entry.read(in, header.aliveAtMillis()), number);
-        }
-    }
-
-    /** Tells how far it has read ahead. */
-    private static final class Counted extends BufferedInputStream {
-        Counted(InputStream in) {
-            super(in, BUFFER_BYTES);
-        }
-
-        int buffered() {
-            return count - pos;
-        }
-    }
-
     /**
      * Tries what {@link #append} and {@link #replace} need, and leaves the list as it is. A read-only disk keeps a list
      * that the last run could neither update nor {@link #discard}.
@@ -177,8 +132,10 @@ public final class ListFile {
     void requireWritable() throws IOException {
         try {
             FileChannel.open(path, StandardOpenOption.WRITE).close();
-            Files.deleteIfExists(part);
-            Files.delete(Files.createFile(part));
+            // A running node may be writing this file, if this process was started by mistake.
+            if (!Files.isRegularFile(part)) {
+                Files.delete(Files.createFile(part));
+            }
         } catch (NoSuchFileException none) {
             throw none;
         } catch (IOException failed) {
@@ -217,9 +174,8 @@ public final class ListFile {
         return replacedLength >= 0 && length - replacedLength <= Math.max(SMALL_BYTES, replacedLength);
     }
 
-    /** Replaces the file in one step by the given instances. */
-    void replace(Address address, Iterable<InstanceKey> keys, Function<InstanceKey, @Nullable SavedInstance> saved)
-            throws IOException {
+    /** Replaces the file in one step by the given content. */
+    void replace(Address address, Content content) throws IOException {
         replacedLength = -1;
         length = 0;
         checksum.reset();
@@ -229,7 +185,7 @@ public final class ListFile {
             // Metadata can contain what only some callers may read.
             PrivateFile.create(part, new byte[0]);
             try (FileChannel file = FileChannel.open(part, StandardOpenOption.WRITE)) {
-                writeEntries(file, keys, saved);
+                writeEntries(file, content);
                 writeHeader(file, address);
                 file.force(false);
             }
@@ -240,14 +196,14 @@ public final class ListFile {
         replacedLength = length;
     }
 
-    /** Adds the present state of the given instances, and notes that the node runs. */
-    void append(Address address, Collection<InstanceKey> keys, Function<InstanceKey, @Nullable SavedInstance> saved)
-            throws IOException {
+    /** Adds entries, and notes that the node runs. */
+    void append(Address address, Content content) throws IOException {
         long replaced = replacedLength;
         replacedLength = -1;
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
-            if (!keys.isEmpty()) {
-                writeEntries(file, keys, saved);
+            long before = length;
+            writeEntries(file, content);
+            if (length > before) {
                 // After a power failure, the header must not count entries that the disk lacks.
                 file.force(false);
             }
@@ -256,16 +212,11 @@ public final class ListFile {
         replacedLength = replaced;
     }
 
-    private void writeEntries(
-            FileChannel file, Iterable<InstanceKey> keys, Function<InstanceKey, @Nullable SavedInstance> saved)
-            throws IOException {
+    private void writeEntries(FileChannel file, Content content) throws IOException {
         OutputStream end = Channels.newOutputStream(file.position(Header.BYTES + length));
         DataOutputStream out =
                 new DataOutputStream(new BufferedOutputStream(new CheckedOutputStream(end, checksum), BUFFER_BYTES));
-        long now = wall.millis();
-        for (InstanceKey key : keys) {
-            new Entry(key, saved.apply(key)).write(out, now);
-        }
+        content.writeTo(new ListFormat.Output(out, wall.millis()));
         out.flush();
         length = file.position() - Header.BYTES;
     }

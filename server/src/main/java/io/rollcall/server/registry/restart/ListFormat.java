@@ -5,6 +5,8 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.replica.restart.KeyRecords;
+import io.rollcall.replication.replica.restart.SavedKey;
 import io.rollcall.replication.replica.state.SavedInstance;
 import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.Piece;
@@ -23,12 +25,32 @@ import org.jspecify.annotations.Nullable;
 /**
  * The bytes of the last list: a {@link Header}, then entries. An entry is an instance or its removal, and the last entry
  * of a key counts. Numbers are big-endian.
+ *
+ * <p>Records and checkpoints are the ids in removals of reserved applications. Releases up to 9d7bd99d ignore these, and so
+ * still read the listed instances after a rollback. The records of a key precede its entry, and a removal follows a hidden
+ * instance. Each write ends with a checkpoint, and the last one counts.
  */
 final class ListFormat {
     private static final int MAGIC = 0x52434C4C; // RCLL
     private static final int VERSION = 1;
     private static final int NO_TEXT = -1;
     private static final long NO_END = 0;
+
+    /** No stored name of an application begins with a slash. */
+    private static final String RECORDS = "/RECORDS";
+
+    private static final String CHECKPOINT = "/CHECKPOINT";
+
+    // The first character of a reserved removal's id says what follows.
+    private static final char LISTED = 'L';
+    private static final char HIDDEN = 'H';
+    private static final char NO_INSTANCE = 'N';
+    private static final char NO_RECORD = 'G';
+    private static final char MORE = '+';
+    private static final char END = '.';
+
+    /** An id has at most 64 KiB, and a character takes up to two bytes. */
+    private static final int CHECKPOINT_PIECE = 30_000;
 
     private ListFormat() {}
 
@@ -74,47 +96,130 @@ final class ListFormat {
         }
     }
 
+    /** What a reader finds next in the file. */
+    sealed interface Item {}
+
+    record CheckpointText(String text) implements Item {}
+
     /**
-     * The removed pieces of an instance precede it as removals of their keys, which earlier releases pass over.
-     *
      * @param saved null for a removal
+     * @param records null if the key has none, or the file has none
      */
-    record Entry(InstanceKey key, @Nullable SavedInstance saved) {
-        /** Writes the end of a long lease as a time, so that it stays right while the node runs on. */
-        void write(DataOutputStream out, long nowMillis) throws IOException {
-            for (InstanceKey piece : saved == null ? List.<InstanceKey>of() : saved.removedPieces()) {
-                new Entry(piece, null).write(out, nowMillis);
+    record Entry(InstanceKey key, @Nullable SavedInstance saved, boolean isListed, @Nullable String records)
+            implements Item {}
+
+    /** Writes entries. It saves the end of a long lease as a time, so that it stays right while the node runs on. */
+    record Output(DataOutputStream out, long nowMillis) {
+        void write(SavedKey saved) throws IOException {
+            KeyRecords records = saved.records();
+            SavedInstance instance = saved.instance();
+            char withInstance = saved.isListed() ? LISTED : HIDDEN;
+            char without = records.isEmpty() ? NO_RECORD : NO_INSTANCE;
+            writeKey(RECORDS, (instance == null ? without : withInstance) + RecordFormat.encode(records), false);
+            if (instance != null) {
+                write(instance);
             }
-            out.writeUTF(key.app());
-            out.writeUTF(key.id());
-            out.writeBoolean(saved != null);
-            if (saved != null) {
-                writeStatement(out, saved.encoded());
-                InstanceStatus override = saved.override();
-                out.writeUTF(override == null ? "" : override.name());
-                out.writeLong(saved.overrideStamp());
-                out.writeLong(saved.registeredAtMillis());
-                out.writeLong(saved.serviceUpAtMillis());
-                Duration left = saved.longLeaseLeft();
-                out.writeLong(left == null ? NO_END : nowMillis + left.toMillis());
-                out.writeInt(saved.values().size());
-                for (OperatorValue value : saved.values()) {
-                    Piece.write(out, value);
-                }
+            if (!saved.isListed()) {
+                writeRemoval(records.key());
             }
         }
 
-        /** Reads an entry whose checksum was verified. The time after {@code aliveAtMillis} uses up no lease. */
-        static Entry read(DataInputStream in, long aliveAtMillis) throws IOException {
-            InstanceKey key = InstanceKey.sharing(in.readUTF(), in.readUTF());
+        void write(RecordFormat.Commit commit) throws IOException {
+            String text = RecordFormat.encode(commit);
+            for (int from = 0; from < text.length(); from += CHECKPOINT_PIECE) {
+                int to = Math.min(from + CHECKPOINT_PIECE, text.length());
+                writeKey(CHECKPOINT, (to < text.length() ? MORE : END) + text.substring(from, to), false);
+            }
+        }
+
+        /** The removed pieces of an instance precede it as removals of their keys. */
+        void write(SavedInstance saved) throws IOException {
+            for (InstanceKey piece : saved.removedPieces()) {
+                writeRemoval(piece);
+            }
+            writeKey(saved.key().app(), saved.key().id(), true);
+            writeStatement(out, saved.encoded());
+            InstanceStatus override = saved.override();
+            out.writeUTF(override == null ? "" : override.name());
+            out.writeLong(saved.overrideStamp());
+            out.writeLong(saved.registeredAtMillis());
+            out.writeLong(saved.serviceUpAtMillis());
+            Duration left = saved.longLeaseLeft();
+            out.writeLong(left == null ? NO_END : nowMillis + left.toMillis());
+            out.writeInt(saved.values().size());
+            for (OperatorValue value : saved.values()) {
+                Piece.write(out, value);
+            }
+        }
+
+        void writeRemoval(InstanceKey key) throws IOException {
+            writeKey(key.app(), key.id(), false);
+        }
+
+        private void writeKey(String app, String id, boolean hasInstance) throws IOException {
+            out.writeUTF(app);
+            out.writeUTF(id);
+            out.writeBoolean(hasInstance);
+        }
+    }
+
+    /** Reads entries whose checksum was verified. The time after {@code aliveAtMillis} uses up no lease. */
+    record Input(DataInputStream in, long aliveAtMillis) {
+        Item read() throws IOException {
+            String app = in.readUTF();
+            return switch (app) {
+                case RECORDS -> readWithRecords(readRemovedId());
+                case CHECKPOINT -> readCheckpoint();
+                default -> readEntry(app, true, null);
+            };
+        }
+
+        private String readRemovedId() throws IOException {
+            String id = in.readUTF();
+            in.readBoolean();
+            return id;
+        }
+
+        private InstanceKey readRemoval() throws IOException {
+            return InstanceKey.sharing(in.readUTF(), readRemovedId());
+        }
+
+        private CheckpointText readCheckpoint() throws IOException {
+            String piece = readRemovedId();
+            StringBuilder text = new StringBuilder(piece.substring(1));
+            while (piece.charAt(0) == MORE) {
+                piece = readRemoval().id();
+                text.append(piece, 1, piece.length());
+            }
+            return new CheckpointText(text.toString());
+        }
+
+        private Entry readWithRecords(String id) throws IOException {
+            char follows = id.charAt(0);
+            if (follows == NO_INSTANCE || follows == NO_RECORD) {
+                return new Entry(readRemoval(), null, false, follows == NO_RECORD ? null : id.substring(1));
+            }
+            Entry entry = readEntry(in.readUTF(), follows == LISTED, id.substring(1));
+            if (follows == HIDDEN) {
+                readRemoval();
+            }
+            return entry;
+        }
+
+        private Entry readEntry(String app, boolean isListed, @Nullable String records) throws IOException {
+            InstanceKey key = InstanceKey.sharing(app, in.readUTF());
             List<InstanceKey> removedPieces = new ArrayList<>();
             while (!in.readBoolean()) {
                 if (Piece.of(key) == null) {
-                    return new Entry(key, null);
+                    return new Entry(key, null, false, records);
                 }
                 removedPieces.add(key);
                 key = InstanceKey.sharing(in.readUTF(), in.readUTF());
             }
+            return new Entry(key, readInstance(key, removedPieces), isListed, records);
+        }
+
+        private SavedInstance readInstance(InstanceKey key, List<InstanceKey> removedPieces) throws IOException {
             EncodedInstance encoded = readStatement(in);
             String override = in.readUTF();
             long stamp = in.readLong();
@@ -125,18 +230,16 @@ final class ListFormat {
             for (int left = in.readInt(); left > 0; left--) {
                 values.add(Piece.readValue(in));
             }
-            return new Entry(
+            return new SavedInstance(
                     key,
-                    new SavedInstance(
-                            key,
-                            encoded,
-                            override.isEmpty() ? null : InstanceStatus.valueOf(override),
-                            stamp,
-                            registeredAt,
-                            serviceUpAt,
-                            end == NO_END ? null : Duration.ofMillis(Math.max(0, end - aliveAtMillis)),
-                            values,
-                            removedPieces));
+                    encoded,
+                    override.isEmpty() ? null : InstanceStatus.valueOf(override),
+                    stamp,
+                    registeredAt,
+                    serviceUpAt,
+                    end == NO_END ? null : Duration.ofMillis(Math.max(0, end - aliveAtMillis)),
+                    values,
+                    removedPieces);
         }
     }
 

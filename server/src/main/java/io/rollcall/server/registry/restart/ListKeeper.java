@@ -1,27 +1,21 @@
 package io.rollcall.server.registry.restart;
 
 import io.rollcall.client.loop.Loop;
-import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.record.Footprint;
 import io.rollcall.replication.replica.LastList;
-import io.rollcall.server.registry.RegistryCore;
-import io.rollcall.server.registry.view.changes.ChangeFeed;
+import io.rollcall.replication.replica.restart.KeyRecords;
+import io.rollcall.server.platform.config.Config;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.ConcurrentModificationException;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Restores the last list from its {@link ListFile}, and then keeps that file current. Writers of the registry only note
+ * Keeps the {@link ListFile} of the last list current. Writers of the registry only note
  * a key; the loop writes the file. Thread-safe.
  */
 public final class ListKeeper {
@@ -33,11 +27,6 @@ public final class ListKeeper {
 
     private static final Logger log = LoggerFactory.getLogger(ListKeeper.class);
 
-    /** Heap for the keys of unwritten changes. Beyond it, the whole list is written. */
-    private static final int MAX_CHANGED_BYTES = 2 << 20;
-
-    private static final int KEY_BYTES = 120;
-
     /** The pause after a write is this multiple of its duration, so that a slow disk is mostly free for Raft. */
     private static final int PAUSE_FACTOR = 9;
 
@@ -45,118 +34,39 @@ public final class ListKeeper {
 
     private final ListFile file;
     private final ListFile.Address address;
-    private final RegistryCore core;
+    private final List<String> peers;
     private final LastList list;
     private final RestartGrace grace;
     private final Loop loop;
 
-    /** Guards the changed keys, and is never held during I/O. */
-    private final Object noting = new Object();
-
-    private Set<InstanceKey> changed = new HashSet<>();
-    private long changedBytes;
-    private boolean isWriteDue;
     private volatile Duration delay = DELAY;
 
     /** Null unless the last write has failed. */
     private volatile @Nullable String warning;
 
     /** These two are guarded by this. */
-    private ChangeFeed.@Nullable Subscription subscription;
+    private boolean isStarted;
 
     private boolean isClosed;
 
-    public ListKeeper(ListFile file, ListFile.Address address, RegistryCore core, RestartGrace grace, Loop loop) {
+    public ListKeeper(
+            ListFile file, ListFile.Address address, Config config, LastList list, RestartGrace grace, Loop loop) {
         this.file = file;
         this.address = address;
-        this.core = core;
-        this.list = core.replica().lastList();
+        this.peers = ListRestorer.peers(config);
+        this.list = list;
         this.grace = grace;
         this.loop = loop;
-    }
-
-    /**
-     * Lists the instances of the file as remembered ones, in the namespaces that no other server has provided. Returns
-     * whether it restored a complete list, and logs why not.
-     */
-    public synchronized boolean restore(Predicate<Namespace> isMissing, Duration least) {
-        AtomicInteger leftOut = new AtomicInteger();
-        try {
-            file.requireWritable();
-            file.read(address, (saved, downtime) -> {
-                InstanceKey key = saved.key();
-                if (!isMissing.test(Namespace.of(key))) {
-                    return;
-                }
-                if (list.hasRecord(key)
-                        || Footprint.of(key, saved.encoded()) <= core.budget().roomForPeers()) {
-                    list.restore(saved, least, downtime);
-                } else {
-                    leftOut.incrementAndGet();
-                }
-            });
-        } catch (NoSuchFileException none) {
-            return false;
-        } catch (IOException unusable) {
-            String why = unusable instanceof UnusableListException
-                    ? unusable.getMessage()
-                    : "it cannot be read (" + unusable + ")";
-            log.warn("this node ignores its last list {}, because {}; clients register again", file.path(), why);
-            return false;
-        }
-        if (list.rememberedCount() > 0) {
-            log.info(
-                    "no peer has the registry, so this node serves {} instances of its last list {} until they register"
-                            + " again or their leases end",
-                    list.rememberedCount(),
-                    file.path());
-        }
-        if (leftOut.get() > 0) {
-            log.warn(
-                    "the heap has no room for {} instances of the last list; raise -Xmx in ROLLCALL_JAVA_OPTS",
-                    leftOut);
-        }
-        if (!file.isComplete()) {
-            log.info("the last list may lack instances, because the last run ended within proxies.restart-grace");
-            return false;
-        }
-        return leftOut.get() == 0;
-    }
-
-    /** Corrects a peer's copy by the file: the peer may have started from an older list, without the latest removals. */
-    public synchronized void correct() {
-        try {
-            file.read(address, (saved, downtime) -> list.correct(saved));
-        } catch (IOException unusable) {
-            log.debug(
-                    "this node keeps its peer's copy as it is, because it cannot use {}: {}",
-                    file.path(),
-                    unusable.toString());
-        }
     }
 
     /** Replaces the file by the present list, and follows its changes from now on. */
     public synchronized void start() {
         if (!isClosed) {
-            subscription = core.reader().changes().subscribe(this::changed);
+            isStarted = true;
+            list.onChange(() -> loop.after(delay, this::writeChanges));
             loop.execute(this::heartbeat);
             if (!grace.isOver()) {
                 loop.after(grace.remaining(), this::writeChanges);
-            }
-        }
-    }
-
-    private void changed(InstanceKey key) {
-        if (core.entries().isPersistent(key) || core.views().isInRemote(key)) {
-            return;
-        }
-        synchronized (noting) {
-            if (changedBytes <= MAX_CHANGED_BYTES && changed.add(key)) {
-                changedBytes += KEY_BYTES + 2L * key.id().length();
-            }
-            if (!isWriteDue) {
-                isWriteDue = true;
-                loop.after(delay, this::writeChanges);
             }
         }
     }
@@ -170,7 +80,7 @@ public final class ListKeeper {
 
     private synchronized void heartbeat() {
         loop.after(HEARTBEAT, this::heartbeat);
-        list.renewedLongLeases(HEARTBEAT.plus(LONGEST_PAUSE), this::changed);
+        list.noteRenewedLongLeases(HEARTBEAT.plus(LONGEST_PAUSE));
         write();
     }
 
@@ -179,25 +89,17 @@ public final class ListKeeper {
             return;
         }
         boolean isComplete = grace.isOver();
-        Set<InstanceKey> keys;
-        boolean hasAll;
-        synchronized (noting) {
-            keys = changed;
-            hasAll = changedBytes <= MAX_CHANGED_BYTES;
-            changed = new HashSet<>();
-            changedBytes = 0;
-            isWriteDue = false;
-        }
+        Optional<LastList.Changes> changes = list.takeChanges();
         long begin = loop.nanos();
         try {
             // In this order, a crash never leaves an incomplete list without its mark.
             if (!isComplete) {
                 file.markIncomplete();
             }
-            if (hasAll && file.takesAppends() && Files.exists(file.path())) {
-                file.append(address, keys, list::saved);
+            if (changes.isPresent() && file.takesAppends() && Files.exists(file.path())) {
+                file.append(address, out -> commit(changes.get(), out));
             } else {
-                file.replace(address, list.keys(), list::saved);
+                replace();
             }
             if (isComplete) {
                 file.markComplete();
@@ -211,6 +113,32 @@ public final class ListKeeper {
         }
         long pause = Math.min(PAUSE_FACTOR * (loop.nanos() - begin), LONGEST_PAUSE.toNanos());
         delay = Duration.ofNanos(Math.max(DELAY.toNanos(), pause));
+    }
+
+    /** Begins again if the replica has dropped changes meanwhile. That takes thousands of removed records each time. */
+    private void replace() throws IOException {
+        while (true) {
+            try {
+                file.replace(address, out -> {
+                    write(list.takeAll(), out);
+                    commit(list.takeChanges().orElseThrow(ConcurrentModificationException::new), out);
+                });
+                return;
+            } catch (ConcurrentModificationException dropped) {
+                log.debug("many records were removed while this node wrote its last list, so it writes the list again");
+            }
+        }
+    }
+
+    private void commit(LastList.Changes changes, ListFormat.Output out) throws IOException {
+        write(changes.keys(), out);
+        out.write(new RecordFormat.Commit(changes.checkpoint(), peers));
+    }
+
+    private void write(Iterable<KeyRecords> keys, ListFormat.Output out) throws IOException {
+        for (KeyRecords records : keys) {
+            out.write(list.saved(records));
+        }
     }
 
     /** Discards the list: it lacks changes, such as a drain, and a full disk needs its room. */
@@ -236,9 +164,8 @@ public final class ListKeeper {
 
     /** Writes the last changes. Before {@link #start}, it leaves the file of the last run as it is. */
     public synchronized void close() {
-        if (subscription != null && !isClosed) {
-            subscription.close();
-            list.renewedLongLeases(HEARTBEAT.plus(LONGEST_PAUSE), this::changed);
+        if (isStarted && !isClosed) {
+            list.noteRenewedLongLeases(HEARTBEAT.plus(LONGEST_PAUSE));
             write();
         }
         isClosed = true;

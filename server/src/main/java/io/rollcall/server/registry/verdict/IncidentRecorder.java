@@ -137,7 +137,7 @@ final class IncidentRecorder implements InstanceEventListener {
                     incident.survived(now);
                 }
             });
-        } else if (last != null) {
+        } else if (last != null && !last.isRemembered()) {
             expired(last);
             boolean isRequested = tombstone.dot().writer().equals(replica.self())
                     && !replica.author().isEmpty();

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.LeaseTerms;
-import io.rollcall.replication.replica.state.SavedInstance;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualTime;
@@ -31,7 +30,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -92,19 +90,6 @@ class ClusterRestartTest {
 
     private void startAndStopBoth() {
         stop(startBoth().toArray(LocalNode[]::new));
-    }
-
-    @Test
-    void a_saved_removal_of_a_drain_wins_against_a_drain_with_the_same_stamp() {
-        LocalNode a = startBoth().get(0);
-        SavedInstance drained = Objects.requireNonNull(a.replica.lastList().saved(ONE));
-
-        a.replica
-                .lastList()
-                .correct(new SavedInstance(
-                        ONE, drained.encoded(), null, drained.overrideStamp(), 0, 0, null, List.of(), List.of()));
-
-        assertThat(listed(a)).containsExactly("one UP", "two UP");
     }
 
     @Test
@@ -229,7 +214,7 @@ class ClusterRestartTest {
     }
 
     @Test
-    void the_second_renewal_asks_a_drained_client_to_replace_the_statement_of_an_older_list() {
+    void a_later_list_replaces_the_statement_that_a_client_has_renewed_at_a_node_with_an_older_list() {
         List<LocalNode> both = startBoth();
         both.get(1).put("/eureka/apps/SHOP/one/metadata?canary=true").expect(200);
         time.pass(ofSeconds(3));
@@ -238,17 +223,15 @@ class ClusterRestartTest {
         stop(both.get(1));
         time.pass(ofMinutes(2));
         LocalNode a = start("a");
-        LocalNode b = start("b");
         String renewal = "/eureka/apps/SHOP/one?lastDirtyTimestamp=" + LocalNode.START.toEpochMilli();
 
         a.put(renewal).expect(200);
-        time.pass(ofSeconds(30));
-        b.put(renewal).expect(404);
-        b.register("SHOP", "one");
+        LocalNode b = start("b");
         time.pass(ofSeconds(3));
 
         assertThat(listed(a)).isEqualTo(listed(b)).contains("one OUT_OF_SERVICE");
-        assertThat(a.stored(ONE).encoded().instance().metadata()).doesNotContainKey("canary");
+        assertThat(a.stored(ONE).encoded().instance().metadata()).containsEntry("canary", "false");
+        assertThat(b.stored(ONE).isRemembered()).isFalse();
     }
 
     @Test
@@ -274,18 +257,19 @@ class ClusterRestartTest {
     }
 
     @Test
-    void a_node_with_a_new_disk_withholds_empty_answers_and_keeps_the_drains_of_its_peer() throws IOException {
+    void a_node_with_a_new_disk_lists_the_remembered_instances_and_drains_of_its_peer() throws IOException {
         startAndStopBoth();
         PrivateFile.delete(folder.resolve("b"));
         LocalNode a = start("a");
         LocalNode b = start("b");
 
-        b.get(CATALOG).expectProblem(503, "proxies.restart-grace");
+        assertThat(listed(b)).containsExactly("one OUT_OF_SERVICE", "two UP");
+        assertThat(b.replica.lastList().rememberedCount()).isEqualTo(2);
+        b.get("/v1/health/service/other").expectProblem(503, "proxies.restart-grace");
         b.register("SHOP", "one");
         time.pass(ofSeconds(3));
 
-        assertThat(listed(a)).containsExactly("one OUT_OF_SERVICE", "two UP");
-        assertThat(listed(b)).containsExactly("one OUT_OF_SERVICE");
+        assertThat(listed(a)).isEqualTo(listed(b)).containsExactly("one OUT_OF_SERVICE", "two UP");
     }
 
     @Test

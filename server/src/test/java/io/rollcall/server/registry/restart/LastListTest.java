@@ -11,6 +11,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.logging.CapturedLog;
@@ -191,7 +192,7 @@ class LastListTest {
 
         assertThat(listed(node)).isEmpty();
         assertThat(node.registry.protection().active()).isFalse();
-        assertThat(node.replica.bytes()).isZero();
+        assertThat(node.replica.records()).hasSize(20).noneMatch(RegistryRecord::isLive);
         assertThat(node.get("/api/v1/instances/SHOP/i0/history").text()).contains("did not register again");
     }
 

@@ -57,7 +57,7 @@ class ListFileTest {
     }
 
     private byte[] write() throws IOException {
-        file().replace(ADDRESS, List.of(saved.key()), key -> saved);
+        file().replace(ADDRESS, out -> out.write(saved));
         return Files.readAllBytes(file().path());
     }
 

@@ -4,7 +4,6 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.request.RegistrationKind;
-import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.access.AuditLog;
 import io.rollcall.server.platform.access.Identity;
@@ -127,15 +126,11 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
     /** Renews the lease of the instance at an address, and returns the instance. Empty if it has to register again. */
     public Optional<LiveInstance> beat(Service service, NacosInstance nacos, Caller caller) {
         InstanceKey key = locate(service, nacos, true);
-        LiveInstance stored = registry.registered(key);
-        if (!renew(key, caller) || stored == null) {
+        if (!renew(key, caller)) {
             return Optional.empty();
         }
-        // The version 0 marks an instance that came from an import or a last list, and not from its client.
-        // A remembered instance must not register before the other nodes know that its client still runs.
-        return version(stored) == 0 && stored.kind() != InstanceKind.REMEMBERED
-                ? Optional.empty()
-                : Optional.of(stored);
+        // The version 0 marks an instance that came from an import, and not from its client.
+        return Optional.ofNullable(registry.registered(key)).filter(stored -> version(stored) != 0);
     }
 
     /** Returns false if the instance has to register again. */

@@ -1,0 +1,57 @@
+package io.rollcall.replication.wire;
+
+import io.rollcall.replication.record.Vector;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says how a node knows each home. A home that the node knows only by its name is missing.
+ *
+ * @param heard the last beat of each home that the node has heard itself, or knows from a peer that has
+ * @param stays the homes that the node knows only from last lists
+ */
+public record HomeReport(Vector heard, List<Stay> stays) {
+    /**
+     * @param least the shortest time for which the home's instances stay listed
+     * @param elapsed how much of their time has passed; null while no node that remembers the home answers reads
+     */
+    public record Stay(RememberedHome of, Duration least, @Nullable Duration elapsed) {
+        private static Stay read(MessageReader in) throws IOException {
+            RememberedHome of =
+                    new RememberedHome(in.node("home"), in.natural("beat"), duration(in), duration(in), duration(in));
+            return new Stay(of, duration(in), in.isNull("elapsed time") ? null : duration(in));
+        }
+
+        private static Duration duration(MessageReader in) throws IOException {
+            return Duration.ofNanos(in.number("nanoseconds", 0, WireLimits.COUNTED));
+        }
+
+        private void write(MessageWriter out) throws IOException {
+            out.node("home", of.home())
+                    .number("beat", of.beat())
+                    .nanos("sinceVouch", of.sinceVouch())
+                    .nanos("sinceAlive", of.sinceAlive())
+                    .nanos("endedLeases", of.endedLeases())
+                    .nanos("least", least);
+            if (elapsed == null) {
+                out.text("elapsed", null);
+            } else {
+                out.nanos("elapsed", elapsed);
+            }
+        }
+    }
+
+    public HomeReport {
+        stays = List.copyOf(stays);
+    }
+
+    static HomeReport read(MessageReader in) throws IOException {
+        return new HomeReport(in.vector("heard homes"), in.list("stays", WireLimits.NODES, Stay::read));
+    }
+
+    void write(MessageWriter out) throws IOException {
+        out.vector("heard", heard).objects("stays", stays, Stay::write);
+    }
+}

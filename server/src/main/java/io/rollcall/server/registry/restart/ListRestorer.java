@@ -1,0 +1,134 @@
+package io.rollcall.server.registry.restart;
+
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.LastList;
+import io.rollcall.replication.replica.state.SavedInstance;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.discovery.PeerSource;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings the {@link ListFile} of the last run into the replica. It <i>loads</i> the records if it can. It <i>imports</i> the
+ * listed instances instead if an earlier release wrote the file, if the node had other peers, or if the heap is too small.
+ * One thread at a time may use it.
+ */
+public final class ListRestorer {
+    private static final Logger log = LoggerFactory.getLogger(ListRestorer.class);
+
+    private final ListFile file;
+    private final ListFile.Address address;
+    private final List<String> peers;
+    private final Duration leastStay;
+    private final LastList list;
+
+    private boolean needsImport;
+    private boolean hasAll;
+
+    public ListRestorer(ListFile file, ListFile.Address address, Config config, LastList list) {
+        this.file = file;
+        this.address = address;
+        this.peers = peers(config);
+        this.leastStay = config.get(Keys.RESTART_GRACE);
+        this.list = list;
+    }
+
+    static List<String> peers(Config config) {
+        return config.get(Keys.PEERS).stream().map(PeerSource::entry).distinct().toList();
+    }
+
+    /** Call it before the node answers any request. */
+    public void load() {
+        try (SavedList saved = file.open(address)) {
+            file.requireWritable();
+            RecordFormat.Commit commit = saved.commit().orElse(null);
+            hasAll = commit != null
+                    && isOfThisCluster(commit)
+                    && list.load(commit.checkpoint(), saved::forEachKey, saved.downtime(), leastStay);
+            if (hasAll) {
+                log.info("this node has loaded its last list {}", file.path());
+            } else if (peers.isEmpty()) {
+                importAll(saved, namespace -> false);
+            } else {
+                needsImport = true;
+            }
+        } catch (NoSuchFileException none) {
+            log.debug("the last run has left no list");
+        } catch (IOException unusable) {
+            ignore(unusable);
+        }
+    }
+
+    /**
+     * The retired incarnations of another cluster would delete the records of nodes with the same names. A node that moves
+     * to another cluster may keep its own address, so one common entry counts only if it is a whole setting.
+     */
+    private boolean isOfThisCluster(RecordFormat.Commit commit) {
+        long common = commit.peers().stream().filter(peers::contains).count();
+        return commit.peers().equals(peers)
+                || common > 1
+                || (common == 1 && Math.min(peers.size(), commit.peers().size()) == 1);
+    }
+
+    /**
+     * Imports a list that could not be loaded. Call it after the first sync, so that the peers' tombstones count.
+     *
+     * @param peerKnows whether a peer has supplied a complete registry
+     * @param isProvided whether a Eureka server has supplied the instances of a namespace
+     */
+    public void importIfNeeded(boolean peerKnows, Predicate<Namespace> isProvided) {
+        if (!needsImport) {
+            return;
+        }
+        try (SavedList saved = file.open(address)) {
+            if (!peerKnows
+                    || (saved.commit().map(this::isOfThisCluster).orElse(true)
+                            && list.mayCompletePeers(saved.downtime()))) {
+                importAll(saved, isProvided);
+            }
+        } catch (IOException unusable) {
+            ignore(unusable);
+        }
+    }
+
+    private void importAll(SavedList saved, Predicate<Namespace> isProvided) throws IOException {
+        LastList.Source<SavedInstance> missing = action -> saved.forEachListed(instance -> {
+            if (!isProvided.test(Namespace.of(instance.key()))) {
+                action.accept(instance);
+            }
+        });
+        int leftOut = list.importAll(missing, saved.downtime(), leastStay);
+        hasAll = leftOut == 0;
+        log.info("this node has imported the instances of its last list {}", file.path());
+        if (!hasAll) {
+            log.warn(
+                    "the heap has no room for {} instances of the last list; raise -Xmx in ROLLCALL_JAVA_OPTS",
+                    leftOut);
+        }
+    }
+
+    private void ignore(IOException unusable) {
+        String why = unusable instanceof UnusableListException
+                ? unusable.getMessage()
+                : "it cannot be read (" + unusable + ")";
+        log.warn(
+                "this node ignores its last list {}, because {}; it copies from a peer, or clients register again",
+                file.path(),
+                why);
+    }
+
+    /** Whether the replica has got a complete list. */
+    public boolean isComplete() {
+        if (hasAll && !file.isComplete()) {
+            log.info("the last list may lack instances, because the last run ended within proxies.restart-grace");
+            return false;
+        }
+        return hasAll;
+    }
+}
