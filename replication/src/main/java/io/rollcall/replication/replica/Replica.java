@@ -1,5 +1,6 @@
 package io.rollcall.replication.replica;
 
+import io.rollcall.replication.record.OverrideRecord;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
@@ -279,6 +280,10 @@ public final class Replica {
     /** The instance if it is listed or hidden. */
     public synchronized @Nullable LiveInstance present(InstanceKey key) {
         return state.live().get(key);
+    }
+
+    public synchronized @Nullable OverrideRecord override(InstanceKey key) {
+        return state.table().override(key);
     }
 
     /** Whether there is a live instance of this key, listed or hidden. Takes no lock. */

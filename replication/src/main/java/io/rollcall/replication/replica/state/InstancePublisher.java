@@ -1,5 +1,6 @@
 package io.rollcall.replication.replica.state;
 
+import io.rollcall.replication.record.Version;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
@@ -196,7 +197,7 @@ public record InstancePublisher(
         long now = state.now();
         if (before == null) {
             // This node's own record, which it had lost and a peer returned: the instance gets one lease to renew.
-            return newLease(key, encoded, here ? now : 0, state.wallMillis(), 0);
+            return newLease(key, encoded, here ? now : 0, writtenAt(record.version()), 0);
         }
         Lease lease = before.lease();
         // Another node made this one the home: the instance gets one lease to renew here.
@@ -212,6 +213,11 @@ public record InstancePublisher(
             next.markUnconfirmed();
         }
         return next;
+    }
+
+    /** When a record was registered or last restated, in wall milliseconds. An imported record has no life. */
+    private long writtenAt(Version version) {
+        return Math.min(state.wallMillis(), version.life() > 0 ? version.life() : version.dirty());
     }
 
     /** @param serviceUp when the instance was first UP; 0 if it never was before now */
