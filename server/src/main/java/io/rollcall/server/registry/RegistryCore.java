@@ -101,9 +101,10 @@ public record RegistryCore(
                 publisher,
                 entries);
         Verdicts verdicts = new Verdicts(publisher, views, env.wall);
-        replica.onInstanceEvent(
-                new ReplicaHistory(history, sources, new LossLog(env.entryLoop), replica, entries::entry)
-                        .andThen(verdicts.follow(replica)));
+        ReplicaHistory recorder =
+                new ReplicaHistory(history, sources, new LossLog(env.entryLoop), replica, entries::entry);
+        history.readOverridesFrom(recorder::overrideEvent);
+        replica.onInstanceEvent(recorder.andThen(verdicts.follow(replica)));
         RegistryReader reader =
                 new RegistryReader(publisher, views, replica.leases()::renewedAtMillis, cacheBytes(config, budget));
         // Not the loop of the watches, which many watchers can keep busy.

@@ -40,7 +40,11 @@ record WhyReport(InstanceKey key, Explanation explanation, List<NodeFindings> no
         List<String> story = new ArrayList<>(
                 facts.isPresent()
                         ? InstanceStory.ofKnown(
-                                instance.key(), facts.get(), node.get("protection", ProtectionDocument.class), now)
+                                instance.key(),
+                                facts.get(),
+                                node.get("protection", ProtectionDocument.class),
+                                history,
+                                now)
                         : InstanceStory.ofMissing(cluster));
         story.addAll(Borrowed.story(
                 node.namespace().stored(instance.key().app()),

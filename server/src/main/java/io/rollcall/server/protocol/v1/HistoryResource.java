@@ -56,7 +56,7 @@ public record HistoryResource(Registry registry, String node) {
         List<RegistrationSource> sources =
                 showsAuthors ? registry.addresses().sources().of(key) : List.of();
         return document(
-                registry.history().of(key).stream()
+                registry.history().withOverride(key).stream()
                         .map(event -> new EventOf(key, event))
                         .toList(),
                 sources.stream().map(AddressesDocument.Source::of).toList(),

@@ -14,9 +14,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +65,7 @@ public final class InstanceHistory {
     private final RecentInstances recent;
     private final AtomicLong bytes = new AtomicLong();
     private long sweptAt;
+    private volatile Function<InstanceKey, Optional<InstanceEvent>> overrides = key -> Optional.empty();
 
     /** @param maxBytes approximate limit of the memory for all events */
     public InstanceHistory(InstantSource wall, long maxBytes) {
@@ -84,6 +88,20 @@ public final class InstanceHistory {
     public synchronized List<InstanceEvent> of(InstanceKey key) {
         NamespaceEvents events = current(Namespace.of(key));
         return events == null ? List.of() : events.of(key);
+    }
+
+    /** Sets the source of {@link #withOverride}. It is called without this object's lock. */
+    public void readOverridesFrom(Function<InstanceKey, Optional<InstanceEvent>> source) {
+        overrides = source;
+    }
+
+    /** Same as {@link #of}, with the event of the present override even if a restart has erased that event. */
+    public List<InstanceEvent> withOverride(InstanceKey key) {
+        Optional<InstanceEvent> override = overrides.apply(key);
+        List<InstanceEvent> events = of(key);
+        return events.stream().anyMatch(event -> event.type() == EventType.STATUS_SET)
+                ? events
+                : Stream.concat(override.stream(), events.stream()).toList();
     }
 
     /** An event, and the instance that it concerns. */

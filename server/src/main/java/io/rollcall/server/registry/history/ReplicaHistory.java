@@ -21,6 +21,7 @@ import io.rollcall.server.registry.history.EventDetail.Cancellation;
 import io.rollcall.server.registry.history.EventDetail.Loss;
 import io.rollcall.server.registry.history.EventDetail.Status;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,9 @@ public final class ReplicaHistory implements InstanceEventListener {
     private final Function<InstanceKey, @Nullable PersistentEntry> entries;
     /** The reason for the next write, as the replica counted it. */
     private @Nullable ReplicationCounter cause;
+
+    /** The time of the write that is being reported, if it preceded this node's start; otherwise 0. In milliseconds. */
+    private long earlierAt;
 
     public ReplicaHistory(
             InstanceHistory history,
@@ -103,13 +107,40 @@ public final class ReplicaHistory implements InstanceEventListener {
                         new Loss(address(gone)));
             }
         } else if (replica.isSynced() || isOwn(now)) {
-            // A node that starts copies everything, and cannot know when it happened.
+            // A node that starts copies everything, and these copies would displace real events.
+            // A peer that returns later also brings old writes.
+            long at = requestedAt(now);
+            earlierAt = at < history.startedAt() && (before == null || at > requestedAt(before)) ? at : 0;
             if (now instanceof InstanceRecord instance) {
                 replaced((InstanceRecord) before, instance, why);
             } else {
                 replaced((OverrideRecord) before, (OverrideRecord) now, why);
             }
+            earlierAt = 0;
         }
+    }
+
+    /** The wall time of the last request that changed a record. Evictions and changes of home keep that time. */
+    private static long requestedAt(RegistryRecord record) {
+        return record instanceof InstanceRecord instance
+                ? instance.version().life()
+                : ((OverrideRecord) record).stamp();
+    }
+
+    /** Derives the event of an ephemeral instance's override from its record. Any thread may call this. */
+    public Optional<InstanceEvent> overrideEvent(InstanceKey key) {
+        OverrideRecord record = replica.override(key);
+        if (record == null || !record.isLive() || entries.apply(key) != null || replica.registered(key) == null) {
+            return Optional.empty();
+        }
+        return Optional.of(new InstanceEvent(
+                record.stamp(),
+                EventType.STATUS_SET,
+                "was set to " + record.status(),
+                "",
+                record.dot(),
+                1,
+                new Status(record.status(), address(key))));
     }
 
     @Override
@@ -123,7 +154,8 @@ public final class ReplicaHistory implements InstanceEventListener {
             String says = counts
                     ? "got the " + what + (isWeight ? " " : "=") + Excerpt.of(value.text())
                     : "has no set " + what + " any more";
-            add(key, EventType.VALUE_SET, says, write.dot(), null);
+            long at = counts && value.setAtMillis() < history.startedAt() ? value.setAtMillis() : history.now();
+            history.add(key, new InstanceEvent(at, EventType.VALUE_SET, says, replica.author(), write.dot(), 1));
         }
     }
 
@@ -147,7 +179,10 @@ public final class ReplicaHistory implements InstanceEventListener {
 
     private void registered(InstanceRecord now) {
         InstanceStatus status = now.requireEncoded().status();
-        if (status == InstanceStatus.UP || status == InstanceStatus.STARTING) {
+        if (earlierAt > 0 || now.version().life() == 0) {
+            // The record has only the time of its last change.
+            add(now, EventType.REGISTERED, "had registered before the restart");
+        } else if (status == InstanceStatus.UP || status == InstanceStatus.STARTING) {
             add(now, EventType.REGISTERED, "registered");
         } else {
             add(now, EventType.REGISTERED, "registered as " + status, new Status(status, address(now)));
@@ -291,7 +326,9 @@ public final class ReplicaHistory implements InstanceEventListener {
 
     private void add(InstanceKey key, EventType type, String says, @Nullable Dot write, @Nullable EventDetail detail) {
         String author = type.isAutomatic() ? "" : replica.author();
-        InstanceEvent event = new InstanceEvent(history.now(), type, says, author, write, 1, detail);
+        // No record has the time of an eviction.
+        long at = earlierAt == 0 || detail instanceof Loss ? history.now() : earlierAt;
+        InstanceEvent event = new InstanceEvent(at, type, says, author, write, 1, detail);
         history.add(key, event);
         if (event.isLoss() || (type == EventType.CHECKED && event.status() == InstanceStatus.DOWN)) {
             losses.add(key, event);

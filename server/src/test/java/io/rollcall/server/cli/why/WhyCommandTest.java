@@ -176,13 +176,13 @@ class WhyCommandTest {
                 {"reason":"too many at once","silentNodes":[
                   {"reason":"node b is silent","held":[{"app":"SHOP","id":"s-1"}]}]}""");
 
-        assertThat(InstanceStory.ofKnown(new InstanceKey("SHOP", "s-1"), facts, protection, Instant.EPOCH))
+        assertThat(InstanceStory.ofKnown(new InstanceKey("SHOP", "s-1"), facts, protection, null, Instant.EPOCH))
                 .contains(
                         "It has not renewed for 5 min, and its lease has expired. It is still listed: node b is silent.");
-        assertThat(InstanceStory.ofKnown(new InstanceKey("SHOP", "s-2"), facts, protection, Instant.EPOCH))
+        assertThat(InstanceStory.ofKnown(new InstanceKey("SHOP", "s-2"), facts, protection, null, Instant.EPOCH))
                 .contains(
                         "It has not renewed for 5 min, and its lease has expired. It is still listed: too many at once.");
-        assertThat(Diagnosis.ofListed(new InstanceKey("SHOP", "s-1"), facts, List.of(), Instant.EPOCH)
+        assertThat(Diagnosis.ofListed(new InstanceKey("SHOP", "s-1"), facts, List.of(), List.of(), Instant.EPOCH)
                         .next())
                 .isEqualTo("See whether its process runs. If it does not: rollcall cancel SHOP s-1");
     }

@@ -278,7 +278,7 @@ final class LocalAnswers {
                 responses.document(instance, registry.entry(key)),
                 new InstanceReport(registry, question.showsAuthors()).of(instance));
         ProtectionDocument protection = new ProtectionResource(registry).document(question.scope());
-        List<String> story = InstanceStory.ofKnown(Namespace.shown(key), facts, protection, now);
+        List<String> story = InstanceStory.ofKnown(Namespace.shown(key), facts, protection, history, now);
         if (node.reader().list(question.scope()).isDerived()) {
             ClusterDocument cluster = new ClusterResource(node).document(null);
             Optional<Ranking> ranking = node.reader().ranking(question.scope(), Namespace.shown(key.app()));

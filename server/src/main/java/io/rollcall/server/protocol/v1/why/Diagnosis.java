@@ -40,7 +40,7 @@ public record Diagnosis(String cause, String next) {
                 .sorted(Comparator.comparing(
                                 (InstanceFacts facts) -> facts.listed().remembered())
                         .thenComparing(facts -> facts.vouchedBy().isPresent() || facts.isCheckedElsewhere()))
-                .map(facts -> ofListed(key, facts, past, now))
+                .map(facts -> ofListed(key, facts, nodes, past, now))
                 .toList();
         if (listed.isEmpty()) {
             return ofMissing(key, nodes.get(0), past, now);
@@ -64,7 +64,8 @@ public record Diagnosis(String cause, String next) {
     }
 
     /** Explains the status of an instance that a node lists. {@code past} names the author of a set status. */
-    public static Diagnosis ofListed(InstanceKey key, InstanceFacts facts, List<PastEvent> past, Instant now) {
+    public static Diagnosis ofListed(
+            InstanceKey key, InstanceFacts facts, List<NodeFindings> nodes, List<PastEvent> past, Instant now) {
         Namespace namespace = Namespace.of(key);
         String command = (namespace.isPublic() ? " " : " --namespace " + namespace + " ")
                 + Words.argument(Namespace.shown(key.app())) + " " + Words.argument(key.id());
@@ -91,10 +92,12 @@ public record Diagnosis(String cause, String next) {
         String remembered = facts.listed().remembered() ? ". It is only " + facts.whyRemembered() : "";
         if (facts.override().isPresent()) {
             Optional<PastEvent> set = last(past, Set.of("STATUS_SET"));
+            boolean isOld = nodes.stream().anyMatch(node -> facts.isOlderThan(node.history()));
             return new Diagnosis(
                     seen + ": " + set.flatMap(PastEvent::by).orElse("an operator") + " set "
                             + Words.words(facts.override().get())
-                            + set.map(event -> " " + ago(event, now)).orElse("") + ", and the instance says " + own
+                            + set.map(event -> " " + ago(event, now)).orElse(isOld ? " before the restart" : "")
+                            + ", and the instance says " + own
                             + remembered,
                     facts.override().get().equals("OUT_OF_SERVICE")
                             ? "End the drain: rollcall undrain" + command

@@ -3,12 +3,14 @@ package io.rollcall.server.protocol.v1.why;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.replication.replica.values.Marks;
 import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.registry.health.CheckState.Standing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What a node says about one instance: its own document, and its row in the list of its application. */
 public record InstanceFacts(InstanceDocument document, ListedInstance listed) {
@@ -84,6 +86,26 @@ public record InstanceFacts(InstanceDocument document, ListedInstance listed) {
     public String registeredWhen(Instant now) {
         Instant at = registeredAt();
         return at.isAfter(Instant.EPOCH) ? Words.time(Duration.between(at, now)) + " ago" : "at an unknown time";
+    }
+
+    /**
+     * Same as {@link #registeredWhen(Instant)}, but gives no time for a lease from before the node's start. A node that
+     * copies an instance learns only when it last changed.
+     */
+    String registeredWhen(@Nullable HistoryDocument history, Instant now) {
+        return listed.hasLease() && precedes(registeredAt(), history) ? "before the restart" : registeredWhen(now);
+    }
+
+    /** Whether the last change preceded the node's start. */
+    boolean isOlderThan(@Nullable HistoryDocument history) {
+        return precedes(
+                Instant.ofEpochMilli(
+                        document.instance().path("lastUpdatedTimestamp").asLong()),
+                history);
+    }
+
+    private static boolean precedes(Instant time, @Nullable HistoryDocument history) {
+        return history != null && time.isBefore(Instant.parse(history.since()));
     }
 
     private Instant registeredAt() {

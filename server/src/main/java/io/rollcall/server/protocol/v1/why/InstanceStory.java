@@ -24,9 +24,13 @@ public final class InstanceStory {
      * @param protection what self-preservation holds
      */
     public static List<String> ofKnown(
-            InstanceKey key, InstanceFacts facts, ProtectionDocument protection, Instant now) {
+            InstanceKey key,
+            InstanceFacts facts,
+            ProtectionDocument protection,
+            @Nullable HistoryDocument history,
+            Instant now) {
         List<String> story = new ArrayList<>();
-        String registered = "registered " + facts.registeredWhen(now);
+        String registered = "registered " + facts.registeredWhen(history, now);
         Optional<String> origin = Borrowed.origin(facts.listed());
         if (origin.isPresent()) {
             return List.of("It was " + registered + " in " + origin.get() + ", and can be changed only there.");

@@ -90,7 +90,8 @@ final class OutageSearch {
             } else if (each.status() == InstanceStatus.UP) {
                 living.add(each);
             } else {
-                LostInstance.notUp(each, registry.history().of(each.key())).ifPresent(lost::add);
+                LostInstance.notUp(each, registry.history().withOverride(each.key()))
+                        .ifPresent(lost::add);
             }
         }
         goneInNamespace.stream()
