@@ -33,6 +33,8 @@ public final class ReplicaHistory implements InstanceEventListener {
     /** A lease may end this much later than its duration, without self-preservation. */
     private static final Duration USUAL_DELAY = Duration.ofSeconds(5);
 
+    private static final String NOT_BACK = "expired, because it did not register again after the node had restarted";
+
     private final InstanceHistory history;
     private final RegistrationSources sources;
     private final LossLog losses;
@@ -67,13 +69,7 @@ public final class ReplicaHistory implements InstanceEventListener {
                         "was hidden, because its node is silent and it renewed at no other",
                         null,
                         new Loss(address(key)));
-            case FORGOTTEN ->
-                add(
-                        key,
-                        EventType.EXPIRED,
-                        "expired, because it did not register again after the node had restarted",
-                        null,
-                        new Loss(address(key)));
+            case FORGOTTEN -> add(key, EventType.EXPIRED, NOT_BACK, null, new Loss(address(key)));
             case SHOWN -> add(key, EventType.SHOWN, "was listed again, because it or its node is back");
             case OLDER_REGISTRATION ->
                 add(
@@ -98,7 +94,8 @@ public final class ReplicaHistory implements InstanceEventListener {
             sources.forget(ended.key());
         }
         if (now == null) {
-            if (before instanceof InstanceRecord gone && gone.isLive()) {
+            // The first sync drops the outdated part of the last list, which this run has never listed.
+            if (before instanceof InstanceRecord gone && gone.isLive() && replica.isSynced()) {
                 add(
                         gone.key(),
                         EventType.DROPPED,
@@ -235,7 +232,13 @@ public final class ReplicaHistory implements InstanceEventListener {
         InstanceAddress address = InstanceAddress.of(instance);
         TombstoneReason reason = tombstone.reason();
         boolean isRequest = isOwn(tombstone) && !replica.author().isEmpty();
-        if (reason == TombstoneReason.CANCEL) {
+        LiveInstance last = replica.present(before.key());
+        if (tombstone.isRefutable() && !isRequest && last != null && last.isRemembered()) {
+            // A hidden instance got this event when it left the list.
+            if (replica.get(before.key()) != null) {
+                add(tombstone, EventType.EXPIRED, NOT_BACK, new Loss(address));
+            }
+        } else if (reason == TombstoneReason.CANCEL) {
             add(tombstone, EventType.CANCELLED, "was cancelled", new Cancellation(address));
         } else if (reason == TombstoneReason.MOVED) {
             add(tombstone, EventType.MODE_CHANGED, "was replaced by a persistent entry");

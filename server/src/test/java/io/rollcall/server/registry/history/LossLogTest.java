@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.server.cli.why.RestartedNodes;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
@@ -21,6 +22,24 @@ class LossLogTest {
 
     @AutoClose
     private final CapturedLog log = new CapturedLog(LossLog.class.getName());
+
+    @Test
+    void an_instance_that_was_cancelled_while_the_node_was_down_is_no_loss(@TempDir Path data) {
+        try (VirtualCluster cluster =
+                new VirtualCluster(data, 2).set("remember=true").start()) {
+            InstanceKey key = cluster.node("a").register("ORDERS", "old");
+            cluster.passSecond();
+            cluster.member("b").stop();
+            cluster.node("a").cancel(key);
+            // Longer than a tombstone lasts.
+            cluster.time.pass(Duration.ofMinutes(20));
+            cluster.start();
+
+            assertThat(cluster.node("b").replica.counters().of(ReplicationCounter.DROPPED_ABSENT))
+                    .isOne();
+            assertThat(cluster.node("b").registry.history().of(key)).isEmpty();
+        }
+    }
 
     @Test
     void each_loss_is_logged_and_a_cancellation_is_not() {
