@@ -1,6 +1,5 @@
 package io.rollcall.replication.replica;
 
-import io.rollcall.replication.record.OverrideRecord;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
@@ -8,6 +7,7 @@ import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.NamespaceBytes;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.OverrideRecord;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.replica.request.ClientChange;
 import io.rollcall.replication.replica.request.RegistrationKind;

@@ -1,6 +1,5 @@
 package io.rollcall.replication.replica.state;
 
-import io.rollcall.replication.record.Version;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
@@ -11,6 +10,7 @@ import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RegistryRecord;
+import io.rollcall.replication.record.Version;
 import io.rollcall.replication.replica.status.StatusRules;
 import io.rollcall.replication.wire.HomeReport;
 import java.util.ArrayList;
@@ -203,11 +203,15 @@ public record InstancePublisher(
         // Another node made this one the home: the instance gets one lease to renew here.
         boolean restarts = here && !lease.isHome() && !lease.isHeard(now);
         boolean firstUp = lease.serviceUpAtMillis() == 0 && isUp(key, encoded);
-        if (!restarts && !firstUp && before.encoded().lease().equals(encoded.lease())) {
+        // The client has registered again since the last list was saved.
+        boolean isOutdated = before.isRemembered()
+                && encoded.lastDirtyTimestamp() != before.encoded().lastDirtyTimestamp();
+        if (!restarts && !firstUp && !isOutdated && before.encoded().lease().equals(encoded.lease())) {
             return lease;
         }
         long renewedAt = restarts ? now : lease.renewedAt();
-        Lease next = newLease(key, encoded, renewedAt, lease.registeredAtMillis(), lease.serviceUpAtMillis());
+        long registeredAt = isOutdated ? writtenAt(record.version()) : lease.registeredAtMillis();
+        Lease next = newLease(key, encoded, renewedAt, registeredAt, lease.serviceUpAtMillis());
         next.setArrival(lease.arrival());
         if (lease.isUnconfirmed() && !restarts) {
             next.markUnconfirmed();

@@ -104,6 +104,18 @@ class TimesAfterRestartTest {
     }
 
     @Test
+    void a_registration_during_the_downtime_replaces_the_saved_time() {
+        registerAndDrain();
+        b.stop();
+        a.local().cancel(ORDER.key());
+        a.local().register(ORDER.withLastDirtyTimestamp(cluster.time.millis()));
+        cluster.time.pass(Duration.ofMinutes(3));
+        cluster.start();
+
+        assertThat(CommandRun.at(b.local(), "get", "ORDERS", "o-1").out()).containsPattern("registered +3 min ago");
+    }
+
+    @Test
     void a_persistent_entry_comes_from_a_snapshot() {
         a.local().override(a.local().persist(ORDER), InstanceStatus.OUT_OF_SERVICE);
         cluster.time.pass(Duration.ofMinutes(3));
