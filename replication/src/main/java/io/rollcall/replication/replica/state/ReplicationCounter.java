@@ -99,7 +99,7 @@ public enum ReplicationCounter {
     SHOWN,
     /** An instance was removed after it had been hidden for the time of an orphan. */
     ORPHANED,
-    /** An instance of the last list was removed, because it did not register again after a restart of this node. */
+    /** A remembered instance left the list, because its client did not return after a restart. */
     FORGOTTEN,
     /** An entry that is kept elsewhere replaced an instance. */
     SUPERSEDED,

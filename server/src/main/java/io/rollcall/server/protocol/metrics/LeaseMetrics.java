@@ -29,7 +29,7 @@ record LeaseMetrics(Replica replica) implements MetricGroup {
                 .add(counters.of(ReplicationCounter.ORPHANED), "orphan");
         page.gauge(
                         "registry_instances_remembered",
-                        "Instances of the last list that have not registered again since this node restarted")
+                        "Instances of a last list that have neither renewed nor registered since the restart")
                 .add(replica.lastList().rememberedCount());
 
         Protection protection = replica.expiry().protection();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param vouchedBy the other node that keeps the lease
  * @param checkProblem why the health check that a persistent entry asks for cannot run
  * @param held whether self-preservation keeps the instance beyond its lease
- * @param remembered whether the instance comes from the node's last list, and has not registered since the node restarted.
+ * @param remembered whether the instance comes from a last list, and its client has not returned since the restart.
  *     {@code renewedSecondsAgo} then counts from the restart, and the instance goes after {@code leaseSecondsLeft}
  */
 public record ListedInstance(

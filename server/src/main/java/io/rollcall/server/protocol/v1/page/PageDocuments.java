@@ -19,7 +19,7 @@ final class PageDocuments {
      * @param commit null, like its date, if the build does not know it
      * @param lost the instances that went in the last hour without a cancellation
      * @param checkProblems entries whose health check cannot run
-     * @param remembered instances from before the restart of this node that have not registered again
+     * @param remembered instances from before a restart whose clients have not returned
      */
     record PageState(
             String node,
