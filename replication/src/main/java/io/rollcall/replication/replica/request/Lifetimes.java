@@ -229,7 +229,11 @@ public final class Lifetimes {
                 return NOT_GONE;
             }
             Absence known = absences.get(key);
-            return known != null && known.goesOnWith(tombstone) ? state.now() - known.since : 0;
+            if (known != null && known.goesOnWith(tombstone)) {
+                return state.now() - known.since;
+            }
+            // A last list does not say how old a tombstone is. A restart must not pass a drain on to a new process.
+            return tombstone != null && state.stays().has(tombstone.dot().writer()) ? LINGER_NANOS : 0;
         }
         if (present.lease().isHome()) {
             long overdue = state.now() - present.lease().dueAt();
