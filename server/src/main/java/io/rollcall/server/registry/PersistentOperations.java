@@ -55,7 +55,7 @@ final class PersistentOperations {
                     Outcome.Reason.WRONG_MODE,
                     creates ? IS_EPHEMERAL : Namespace.shown(key) + " is ephemeral; say ephemeral=true, or nothing");
         }
-        Outcome outdated = lateWrites.refusalIfOutdated(caller, entries.registered(key));
+        Outcome outdated = lateWrites.refusalIfOutdated(caller, entries.get(key));
         if (outdated != null) {
             return outdated;
         }

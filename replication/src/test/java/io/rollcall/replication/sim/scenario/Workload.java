@@ -110,8 +110,8 @@ final class Workload {
         }
     }
 
-    private RequestOutcome drain(Replica at) {
-        return at.setOverride(key, InstanceStatus.OUT_OF_SERVICE, RequestOrigin.CLIENT);
+    private void drain(Replica at) {
+        at.setOverride(key, InstanceStatus.OUT_OF_SERVICE, RequestOrigin.CLIENT);
     }
 
     private void toggleWeight(Replica at) {
@@ -133,8 +133,14 @@ final class Workload {
 
     /** A request of the previous process arrives, and must change nothing. */
     private void writeLate(Replica at) {
-        LateWrites.unlessLate(
-                at, key, dirtyOfLastProcess, () -> chance.of(0.5) ? drain(at) : at.cancel(key, RequestOrigin.CLIENT));
+        if (LateWrites.isLate(at.present(key), dirtyOfLastProcess)) {
+            return;
+        }
+        if (chance.of(0.5)) {
+            drain(at);
+        } else {
+            at.cancel(key, RequestOrigin.CLIENT);
+        }
     }
 
     /** Renews at the client's node, or else at another one. */
