@@ -10,7 +10,10 @@ import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,7 @@ public final class FleetClient {
     private final InstanceKey key;
     private final Nature nature;
     private final Chance chance;
+    private final Set<NodeLife> used = new HashSet<>();
 
     private Machine machine;
     private boolean alive = true;
@@ -186,7 +190,8 @@ public final class FleetClient {
         }
     }
 
-    private boolean isWaiting() {
+    /** Whether it waits for a silent host, and so renews nowhere. */
+    public boolean isWaiting() {
         boolean waits = waitsFor != null && waitsFor.isSilent() && kernel.now() < waitsUntil;
         waitsFor = waits ? waitsFor : null;
         return waits;
@@ -231,6 +236,7 @@ public final class FleetClient {
                 machine = each;
                 if (outcome instanceof RequestOutcome.Done) {
                     toldBy = life;
+                    used.add(life);
                     toldAt = each.leaseNanos();
                 }
                 return outcome;
@@ -271,6 +277,15 @@ public final class FleetClient {
     /** Whether it would wait for this machine if that fell silent. */
     public boolean waitsAt(Machine host) {
         return alive && nature.patient && machine == host;
+    }
+
+    /** Whether a load balancer chooses the node for each request. */
+    public boolean isBalanced() {
+        return nature.balanced;
+    }
+
+    public boolean hasUsedAllOf(List<NodeLife> lives) {
+        return used.containsAll(lives);
     }
 
     public boolean isCancelled() {

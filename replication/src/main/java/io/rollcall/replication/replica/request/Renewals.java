@@ -79,8 +79,8 @@ public record Renewals(
     private RequestOutcome renewRemembered(LiveInstance before, OptionalLong dirty, RequestOrigin origin) {
         InstanceKey key = before.key();
         NodeId home = state.table().requireInstance(key).version().home();
-        // After a 404, the client could register at a node that lacks this takeover, and lose its drain as a new
-        // process.
+        // After a 404, the client could register at a node that lacks this takeover, and count as a new process.
+        // So only its next renewal may fail.
         boolean mustSucceed = state.hasOverrideOrValues(key)
                 && state.stays().leaseEndWithDowntime(home, before.lease()) <= state.now();
         if (!renew(before, origin) || before.status() == InstanceStatus.UNKNOWN) {

@@ -22,6 +22,7 @@ import io.rollcall.replication.sim.rules.Referee;
 import io.rollcall.replication.sim.rules.WriteLog;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster in which a test causes each event explicitly, in order. */
@@ -48,9 +49,18 @@ final class Story {
     }
 
     static Story of(int nodes, SimSettings settings) {
+        return of(nodes, settings, machine -> {});
+    }
+
+    /** The same with the settings of production, and with last lists. */
+    static Story withDisks(int nodes) {
+        return of(nodes, SimSettings.PRODUCTION, Machine::addDisk);
+    }
+
+    private static Story of(int nodes, SimSettings settings, Consumer<Machine> setUp) {
         Story story = new Story(settings);
         for (int number = 0; number < nodes; number++) {
-            story.cluster.add("n" + number, story.chance.fork());
+            setUp.accept(story.cluster.add("n" + number, story.chance.fork()));
         }
         story.cluster.machines().forEach(machine -> machine.start(story.cluster));
         story.pass(5);

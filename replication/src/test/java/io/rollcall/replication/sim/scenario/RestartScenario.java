@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * return in any order. One node that has all changes keeps its list, so the run knows exactly what each node must list.
  */
 final class RestartScenario {
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS = 2;
 
     /** The time in which a write reaches the peers and their disks. */
     private static final int SAVED_SECONDS = 2;

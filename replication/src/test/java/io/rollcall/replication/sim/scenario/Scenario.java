@@ -273,7 +273,10 @@ final class Scenario {
         long began = kernel.now();
         trace.line(() -> silent + " loses power, in calm");
         silent.goDark();
+        List<FleetClient> lostTheirNode = new ArrayList<>();
         kernel.observe(host -> {
+            // No node can know that a client has moved from a crashed node to the silent host.
+            waiting.removeIf(client -> lostTheirNode.contains(client) && client.isWaiting());
             referee.after(host);
             referee.listed(waiting);
         });
@@ -285,6 +288,7 @@ final class Scenario {
                     .orElseThrow();
             List<FleetClient> dead = dieWith(another);
             waiting.removeAll(dead);
+            fleet.stream().filter(client -> client.waitsAt(another)).forEach(lostTheirNode::add);
             another.crash();
             kernel.runFor(Duration.ofSeconds(1));
             another.start(cluster);
@@ -304,6 +308,8 @@ final class Scenario {
     /** Calls between running nodes fail for two leases. At every moment, each node lists all living instances. */
     private void failCalls() {
         List<FleetClient> living = referee.shownEverywhere();
+        // A home cannot know that a client may renew at another node, if the load balancer has never sent it there.
+        living.removeIf(client -> client.isBalanced() && !client.hasUsedAllOf(referee.lives()));
         faults.failCalls();
         kernel.observe(host -> {
             referee.after(host);

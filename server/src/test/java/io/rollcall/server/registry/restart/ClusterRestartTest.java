@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.replication.record.NodeId;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualTime;
@@ -93,7 +94,7 @@ class ClusterRestartTest {
     }
 
     @Test
-    void a_peer_that_serves_its_last_list_does_not_count_and_all_nodes_follow_each_client() {
+    void all_nodes_follow_the_registration_and_the_cancel_of_remembered_instances() {
         startAndStopBoth();
         LocalNode a = start("a");
         LocalNode b = start("b");
@@ -106,6 +107,43 @@ class ClusterRestartTest {
 
         assertThat(listed(a)).isEqualTo(listed(b)).containsExactly("one OUT_OF_SERVICE");
         assertThat(a.replica.lastList().rememberedCount()).isZero();
+    }
+
+    @ParameterizedTest(name = "the lists are from an earlier release: {0}")
+    @ValueSource(booleans = {false, true})
+    void a_drain_survives_although_the_node_that_missed_it_returns_long_before_the_other(boolean isUpgrade)
+            throws IOException {
+        List<LocalNode> both = startBoth();
+        List<Integer> ports = both.stream().map(each -> each.node.port()).toList();
+        InstanceKey lasting =
+                both.get(0).register(LocalNode.instance("SHOP", "long").withLease(new LeaseTerms(30, 3_600)));
+        time.pass(ofSeconds(3));
+        stop(both.get(1));
+        both.get(0).override(lasting, OUT_OF_SERVICE);
+        stop(both.get(0));
+        if (isUpgrade) {
+            SavedLists.dropRecords(folder.resolve("a"), "a", ports.get(0), time);
+            SavedLists.dropRecords(folder.resolve("b"), "b", ports.get(1), time);
+        }
+        LocalNode b = start("b");
+        time.pass(ofSeconds(100));
+
+        LocalNode a = start("a");
+        time.pass(ofSeconds(3));
+
+        assertThat(listed(a)).isEqualTo(listed(b)).containsExactly("long OUT_OF_SERVICE");
+    }
+
+    @Test
+    void a_node_that_has_other_peers_now_imports_its_instances_without_the_vector() {
+        List<LocalNode> both = startBoth();
+        NodeId formerPeer = both.get(1).replica.self();
+        stop(both.get(0), both.get(1));
+
+        LocalNode a = start("a", "peers=");
+
+        assertThat(listed(a)).containsExactly("one OUT_OF_SERVICE", "two UP");
+        assertThat(a.replica.peering().vector().of(formerPeer)).isZero();
     }
 
     /** Starts node b. As soon as b has copied the registry of node a, its calls to a time out. */
@@ -135,7 +173,7 @@ class ClusterRestartTest {
     }
 
     @Test
-    void a_node_asks_a_silent_peer_again_before_it_uses_an_outdated_list() {
+    void the_vector_of_a_peer_removes_saved_instances_whose_tombstones_have_expired() {
         List<LocalNode> both = startBoth();
         stop(both.get(1));
         both.get(0).cancel(ONE);
@@ -302,7 +340,7 @@ class ClusterRestartTest {
     }
 
     @Test
-    void a_watcher_that_moves_from_a_remembering_node_loses_what_the_other_does_not_list() throws IOException {
+    void a_watcher_that_moves_from_a_node_with_remembered_instances_gets_a_snapshot() throws IOException {
         startAndStopBoth();
         PrivateFile.delete(folder.resolve("b"));
         LocalNode a = start("a");

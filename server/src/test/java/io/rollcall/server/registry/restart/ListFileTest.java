@@ -8,8 +8,20 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.record.DigestKey;
+import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.OverrideRecord;
+import io.rollcall.replication.record.TombstoneReason;
+import io.rollcall.replication.record.Vector;
+import io.rollcall.replication.record.Version;
+import io.rollcall.replication.replica.restart.Checkpoint;
+import io.rollcall.replication.replica.restart.KeyRecords;
+import io.rollcall.replication.replica.restart.SavedKey;
 import io.rollcall.replication.replica.state.SavedInstance;
 import io.rollcall.replication.replica.values.OperatorValue;
+import io.rollcall.replication.wire.RememberedHome;
 import io.rollcall.server.platform.config.Config;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,10 +35,14 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ListFileTest {
     private static final ListFile.Address ADDRESS = new ListFile.Address(8761, false);
@@ -86,6 +102,61 @@ class ListFileTest {
         now = now.plus(Duration.ofHours(1));
 
         assertThat(read()).singleElement().usingRecursiveComparison().isEqualTo(saved);
+    }
+
+    private List<SavedKey> savedKeys() {
+        NodeId home = new NodeId("a", 5);
+        InstanceKey gone = new InstanceKey("SHOP", "gone");
+        InstanceRecord live = new InstanceRecord(
+                saved.key(), new Version(7, 8, false, 9, false, -10, home), saved.encoded(), null, new Dot(home, 1));
+        OverrideRecord drain = new OverrideRecord(saved.key(), InstanceStatus.OUT_OF_SERVICE, 11, new Dot(home, 2));
+        InstanceRecord tombstone = new InstanceRecord(
+                gone, new Version(1, 2, true, 3, true, 4, home), null, TombstoneReason.CANCEL, new Dot(home, 3));
+        return List.of(
+                new SavedKey(new KeyRecords(saved.key(), live, drain), saved, false),
+                new SavedKey(new KeyRecords(gone, tombstone, null), null, false));
+    }
+
+    private static RecordFormat.Commit commit(int writers) {
+        TreeMap<NodeId, Long> reached = new TreeMap<>();
+        LongStream.range(0, writers).forEach(number -> reached.put(new NodeId("a", 5 + number), 3L));
+        RememberedHome home = new RememberedHome(
+                reached.firstKey(), 1, Duration.ofSeconds(2), Duration.ofSeconds(3), Duration.ofSeconds(4));
+        return new RecordFormat.Commit(
+                new Checkpoint(
+                        new Vector(reached),
+                        Vector.EMPTY,
+                        new TreeMap<>(Map.of("b", 6L)),
+                        List.of(home),
+                        new DigestKey(7, 8),
+                        9),
+                List.of("dns:rollcall:8761"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5_000})
+    void records_and_a_checkpoint_of_any_size_open_with_all_fields(int writers) throws IOException {
+        file().replace(ADDRESS, out -> {
+            for (SavedKey key : savedKeys()) {
+                out.write(key);
+            }
+            out.write(commit(writers));
+        });
+
+        try (SavedList list = file().open(ADDRESS)) {
+            List<SavedKey> keys = new ArrayList<>();
+            list.forEachKey(keys::add);
+            assertThat(keys).isEqualTo(savedKeys());
+            assertThat(list.commit()).contains(commit(writers));
+        }
+        assertThat(read()).as("the only instance is hidden").isEmpty();
+    }
+
+    @Test
+    void invalid_content_with_the_right_checksum_makes_the_file_unusable() throws IOException {
+        file().replace(ADDRESS, out -> out.writeRemoval(new InstanceKey("/CHECKPOINT", ".short")));
+
+        assertUnusable(ADDRESS, "damaged");
     }
 
     @Test

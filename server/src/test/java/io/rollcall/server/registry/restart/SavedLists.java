@@ -30,6 +30,19 @@ public final class SavedLists {
         Files.write(file, now.bytes().array(), StandardOpenOption.WRITE);
     }
 
+    /** Rewrites a list without records and checkpoint, as the releases up to 9d7bd99d write it. */
+    static void dropRecords(Path dataDirectory, String name, int port, InstantSource wall) throws IOException {
+        ListFile file = new ListFile(Config.of(Map.of("data-dir", dataDirectory.toString(), "name", name)), wall);
+        ListFile.Address address = new ListFile.Address(port, false);
+        List<SavedInstance> listed = new ArrayList<>();
+        file.read(address, (instance, downtime) -> listed.add(instance));
+        file.replace(address, out -> {
+            for (SavedInstance instance : listed) {
+                out.write(instance);
+            }
+        });
+    }
+
     /** Returns what a start would restore now; nothing while the file is missing or being written. */
     public static List<SavedInstance> read(Path dataDirectory, String name, int port) {
         Config config = Config.of(Map.of("data-dir", dataDirectory.toString(), "name", name));

@@ -1,0 +1,219 @@
+package io.rollcall.replication.sim.histories;
+
+import static io.rollcall.client.model.InstanceStatus.OUT_OF_SERVICE;
+import static io.rollcall.client.model.InstanceStatus.UP;
+import static io.rollcall.replication.InstanceFixtures.key;
+import static io.rollcall.replication.InstanceFixtures.up;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.replication.replica.request.RequestOutcome;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.ReplicationCounter;
+import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.replication.sim.CallFault;
+import io.rollcall.replication.sim.Machine;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Two nodes with last lists. A node without a peer answers reads 10 s after its start. */
+class RestartHistoriesTest {
+    private static final int ALONE_SECONDS = 11;
+    private static final int MINUTE = 60;
+
+    private final Story story = Story.withDisks(2);
+    private final Machine a = story.machine(0);
+    private final Machine b = story.machine(1);
+
+    private void crash(Machine... machines) {
+        story.pass(2);
+        Stream.of(machines).forEach(Machine::crash);
+    }
+
+    private void start(double thenSeconds, Machine... machines) {
+        Stream.of(machines).forEach(machine -> machine.start(story.cluster));
+        story.pass(thenSeconds);
+    }
+
+    private void registerDrained(Machine at, Instance instance) {
+        story.register(at, instance);
+        at.replica().setOverride(instance.key(), OUT_OF_SERVICE, RequestOrigin.CLIENT);
+    }
+
+    private static Instance longLease(String id) {
+        return up(id, 30, 10_000);
+    }
+
+    private static LiveInstance shown(Machine at, String id) {
+        return Objects.requireNonNull(at.replica().get(key(id)), () -> at + " does not list " + id);
+    }
+
+    @Test
+    void two_rolling_restarts_label_nothing_and_copy_no_whole_registry() {
+        story.register(a, longLease("x"));
+
+        for (Machine next : List.of(a, b, a, b)) {
+            crash(next);
+            start(20, next);
+
+            assertThat(List.of(shown(a, "x"), shown(b, "x"))).noneMatch(LiveInstance::isRemembered);
+            assertThat(story.count(next, ReplicationCounter.FULL_SYNC)).isZero();
+        }
+    }
+
+    @Test
+    void a_node_that_returns_late_does_not_extend_the_stay_but_lets_its_client_keep_the_drain() {
+        registerDrained(a, up("x"));
+        crash(a, b);
+        start(ALONE_SECONDS + 60, b);
+
+        start(25, a);
+        assertThat(story.shownEverywhere("x")).isTrue();
+        story.pass(10);
+        assertThat(story.shownNowhere("x")).isTrue();
+
+        assertThat(story.renew(a, "x", Story.START)).isEqualTo(RequestOutcome.DONE);
+        story.pass(1);
+        assertThat(shown(b, "x").status()).isEqualTo(OUT_OF_SERVICE);
+    }
+
+    @Test
+    void a_hidden_instance_stays_hidden_through_a_restart() {
+        story.register(a, up("dead"));
+        story.register(a, longLease("long"));
+        crash(a);
+        story.pass(100);
+        crash(b);
+
+        start(ALONE_SECONDS, b);
+
+        assertThat(story.shows(b, "dead")).isFalse();
+        assertThat(story.shows(b, "long")).isTrue();
+    }
+
+    @Test
+    void a_last_list_wins_against_a_peer_that_was_cut_off_from_the_home() {
+        story.register(a, up("x"));
+        story.pass(2);
+        story.cutOff(b);
+        story.passRenewing(11 * MINUTE, a, "x");
+        assertThat(story.shows(b, "x")).isFalse();
+        crash(a);
+        story.network.heal();
+
+        start(5, a);
+
+        assertThat(story.shownEverywhere("x")).isTrue();
+    }
+
+    @Test
+    void a_drained_client_keeps_its_drain_when_it_returns_from_beyond_a_partition() {
+        registerDrained(a, up("x"));
+        crash(a);
+        story.cutOff(a);
+        start(0, a);
+        story.passRenewing(3 * MINUTE, b, "x");
+
+        assertThat(story.renew(a, "x", Story.START)).isEqualTo(RequestOutcome.DONE);
+
+        assertThat(shown(a, "x").status()).isEqualTo(OUT_OF_SERVICE);
+    }
+
+    @Test
+    void a_drained_client_without_a_timestamp_must_register_after_its_second_renewal() {
+        registerDrained(a, up("x"));
+        crash(a, b);
+        story.pass(2 * MINUTE);
+        start(3, a, b);
+
+        assertThat(List.of(story.renew(a, "x"), story.renew(a, "x")))
+                .containsExactly(RequestOutcome.DONE, RequestOutcome.NOT_FOUND);
+        story.pass(1);
+        story.register(b, up("x"));
+
+        assertThat(shown(b, "x").status()).isEqualTo(OUT_OF_SERVICE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, UP", "true, OUT_OF_SERVICE"})
+    void a_registration_during_the_start_is_a_new_process_only_if_no_peer_ran(boolean peerRuns, InstanceStatus status) {
+        registerDrained(a, up("x"));
+        crash(a);
+        if (peerRuns) {
+            story.passRenewing(2 * MINUTE, b, "x");
+        } else {
+            crash(b);
+            story.pass(2 * MINUTE);
+        }
+
+        a.start(story.cluster);
+        story.register(a, up("x"));
+        story.pass(ALONE_SECONDS);
+
+        assertThat(shown(a, "x").status()).isEqualTo(status);
+    }
+
+    @Test
+    void an_older_registration_replaces_a_remembered_instance() {
+        story.register(a, "x", Story.START, "saved");
+        crash(a, b);
+        start(3, a, b);
+
+        story.register(b, "x", Story.START - 1_000, "after the reboot");
+        story.pass(1);
+
+        assertThat(story.said(a, "x")).isEqualTo("after the reboot");
+    }
+
+    @Test
+    void a_list_revives_nothing_after_a_peer_has_retired_its_writer() {
+        registerDrained(a, longLease("x"));
+        story.register(a, up("cancelled"));
+        crash(a);
+        story.register(b, longLease("x"));
+        b.replica().clearOverride(key("x"), RequestOrigin.CLIENT);
+        story.cancel(b, "cancelled");
+        story.pass(46 * MINUTE);
+        assertThat(story.count(b, ReplicationCounter.RETIRED)).isOne();
+        story.network.failCalls(a, b, CallFault.DROPPED_BY_FIREWALL);
+
+        start(MINUTE, a);
+        story.network.heal();
+        story.pass(10);
+
+        assertThat(story.shownNowhere("cancelled")).isTrue();
+        assertThat(List.of(shown(a, "x").status(), shown(b, "x").status())).containsOnly(UP);
+    }
+
+    @Test
+    void a_drain_that_only_one_node_has_saved_survives_that_node_s_absence_of_55_minutes() {
+        story.register(b, longLease("x"));
+        crash(b);
+        a.replica().setOverride(key("x"), OUT_OF_SERVICE, RequestOrigin.CLIENT);
+        crash(a);
+        start(55 * MINUTE, b);
+
+        start(5, a);
+
+        assertThat(List.of(shown(a, "x").status(), shown(b, "x").status())).containsOnly(OUT_OF_SERVICE);
+    }
+
+    @Test
+    void a_node_that_restarts_every_ten_minutes_collects_its_tombstones() {
+        story.register(a, up("x"));
+        story.cancel(a, "x");
+        crash(b);
+
+        for (int run = 0; run < 7; run++) {
+            crash(a);
+            start(10 * MINUTE, a);
+        }
+
+        assertThat(a.replica().records()).isEmpty();
+    }
+}
