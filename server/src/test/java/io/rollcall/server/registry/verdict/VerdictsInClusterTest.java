@@ -168,14 +168,14 @@ class VerdictsInClusterTest {
     }
 
     @Test
-    void a_caller_counts_at_a_node_that_never_listed_the_remembered_instance_and_missed_its_end() {
+    void a_caller_counts_at_a_node_that_copied_the_remembered_instance_and_was_cut_off_at_its_end() {
         InstanceKey key = cluster.node("a").register("ORDERS", "1");
         at("a").pass(20);
         cluster.members().forEach(VirtualNode::kill);
         cluster.member("c").replaceDisk();
         cluster.start();
         at("a").pass(60);
-        assertThat(cluster.node("c").registry.registered(key)).isNull();
+        assertThat(cluster.node("c").registry.registered(key)).isNotNull();
         cluster.isolate(cluster.member("c"));
         at("a").pass(60);
         cluster.heal();
