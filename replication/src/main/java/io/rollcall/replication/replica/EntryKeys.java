@@ -20,7 +20,7 @@ public final class EntryKeys {
     /** Returns all that a change of mode carries to the persistent store; null if the instance is not listed. */
     public @Nullable InstanceState stateOf(InstanceKey key) {
         synchronized (replica) {
-            LiveInstance instance = replica.registered(key);
+            LiveInstance instance = replica.get(key);
             return instance == null ? null : parts.modes.stateOf(instance);
         }
     }

@@ -259,14 +259,9 @@ public final class Replica {
         return state.live().listed(key);
     }
 
-    /** The same, or the instance that this node remembers from before its restart. Takes no lock. */
-    public @Nullable LiveInstance registered(InstanceKey key) {
-        return get(key);
-    }
-
     /** The same with the operator's values. Takes no lock. */
     public @Nullable LiveInstance own(InstanceKey key) {
-        LiveInstance stated = registered(key);
+        LiveInstance stated = get(key);
         return stated == null ? null : parts.shown.of(stated);
     }
 

@@ -129,7 +129,7 @@ record EphemeralOperations(Replica replica, LateWriteGuard lateWrites) {
     }
 
     private @Nullable Outcome check(InstanceKey key, Precondition.Registered wanted) {
-        LiveInstance stored = replica.registered(key);
+        LiveInstance stored = replica.get(key);
         if (stored == null) {
             return new Outcome.NotFound();
         }

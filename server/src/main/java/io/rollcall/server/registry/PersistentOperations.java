@@ -87,7 +87,7 @@ final class PersistentOperations {
                     ? new Outcome.Done()
                     : pending(entries.proposals().release(entry, ConsistencyRules::ephemeral, caller.author()));
         }
-        LiveInstance live = replica.registered(key);
+        LiveInstance live = replica.get(key);
         if (live == null || mode == Mode.EPHEMERAL) {
             return live == null ? new Outcome.NotFound() : new Outcome.Done();
         }

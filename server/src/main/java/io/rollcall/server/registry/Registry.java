@@ -233,7 +233,7 @@ public final class Registry {
     /** An instance of this cluster without the operator's values, also a remembered one. For writes and Eureka peers. */
     public @Nullable LiveInstance registered(InstanceKey key) {
         LiveInstance entry = entries.registered(key);
-        return entry != null ? entry : replica.registered(key);
+        return entry != null ? entry : replica.get(key);
     }
 
     /** The persistent entry of a key, as this node has applied it. */

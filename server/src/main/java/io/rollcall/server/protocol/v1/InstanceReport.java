@@ -5,7 +5,6 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.MappedList;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
@@ -59,7 +58,7 @@ public final class InstanceReport {
                                 .orElse(null)
                         : null,
                 registry.isHeld(shown.key()),
-                shown.kind() == InstanceKind.REMEMBERED,
+                shown.isRemembered(),
                 leases.isRenewedOnlyByEurekaPeers(lease),
                 instance.metadata(),
                 registry.values(shown.key()).stream()

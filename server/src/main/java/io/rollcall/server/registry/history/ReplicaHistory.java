@@ -127,7 +127,7 @@ public final class ReplicaHistory implements InstanceEventListener {
     /** Derives the event of an ephemeral instance's override from its record. Any thread may call this. */
     public Optional<InstanceEvent> overrideEvent(InstanceKey key) {
         OverrideRecord record = replica.override(key);
-        if (record == null || !record.isLive() || entries.apply(key) != null || replica.registered(key) == null) {
+        if (record == null || !record.isLive() || entries.apply(key) != null || replica.get(key) == null) {
             return Optional.empty();
         }
         return Optional.of(new InstanceEvent(
@@ -143,7 +143,7 @@ public final class ReplicaHistory implements InstanceEventListener {
     @Override
     public void valueChanged(InstanceKey key, OperatorValue value, boolean counts, RegistryRecord write) {
         // The values of an instance that has gone end without an event, so that its last event says why it went.
-        boolean isListed = replica.registered(key) != null;
+        boolean isListed = replica.get(key) != null;
         if (isListed
                 && (replica.isSynced() || (isOwn(write) && !replica.author().isEmpty()))) {
             boolean isWeight = value.name().equals(Destination.OPERATOR_WEIGHT);

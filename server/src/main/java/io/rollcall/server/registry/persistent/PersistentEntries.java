@@ -268,7 +268,7 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         Joined parts = joined();
         InstanceKey key = entry.key();
         PersistentEntry before = entry(key);
-        boolean known = before != null || parts.replica.registered(key) != null;
+        boolean known = before != null || parts.replica.get(key) != null;
         ShownEntry now = ShownEntry.of(entry, failsCheck(key), known ? ActionType.MODIFIED : ActionType.ADDED);
         entries.put(key, now);
         bytes.add(key, EntryFootprint.of(entry) - EntryFootprint.of(before));

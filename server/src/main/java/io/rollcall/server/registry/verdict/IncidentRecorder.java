@@ -66,7 +66,7 @@ final class IncidentRecorder implements InstanceEventListener {
                         application.shown(), instance.encoded().secureVips()));
                 if (isPersistent) {
                     incident.failures.forget(id);
-                } else if (instance.kind() == InstanceKind.REMEMBERED) {
+                } else if (instance.isRemembered()) {
                     incident.announce(now);
                 }
             } else {

@@ -28,7 +28,7 @@ export const isTrouble = (judged) => judged !== undefined && judged.verdict !== 
 /**
  * @typedef {object} Marks What the nodes know of instances beside their status, by the key of the instance.
  * @property {Set<string>} held listed without renewals
- * @property {Set<string>} remembered listed from before a restart, and not registered again
+ * @property {Set<string>} remembered listed from before a restart, and not confirmed by its client
  * @property {Set<string>} flapping fails and returns again and again
  * @property {Map<string, string>} checkProblems why a health check cannot run
  */

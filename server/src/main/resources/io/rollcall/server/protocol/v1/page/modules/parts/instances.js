@@ -91,7 +91,7 @@ export function statusWithMarks(instance, world) {
     flappingMark(instance, world),
     world.marks.held.has(key) && mark("warn", "held", "It has stopped renewing, but stays listed."),
     world.marks.remembered.has(key) &&
-      mark("info", "remembered", "The node lists it from before its restart. Its client has not registered again."),
+      mark("info", "remembered", "The node lists it from before its restart. Its client has not returned."),
     checkProblem !== undefined && mark("bad", "check cannot run", printable(checkProblem)),
     instance.origin !== "" && originMark(instance.origin),
     instance.mode === "persistent" && mark("plain", "persistent", "It stays until somebody removes it."));
