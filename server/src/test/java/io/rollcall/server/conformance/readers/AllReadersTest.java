@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -49,6 +50,10 @@ class AllReadersTest {
     }
 
     private static List<ClusterFault> faults(long seed) {
+        String given = System.getProperty("faults");
+        if (given != null) {
+            return Stream.of(given.split(",")).map(ClusterFault::valueOf).toList();
+        }
         List<ClusterFault> all = Arrays.asList(ClusterFault.values());
         Collections.shuffle(all, new Random(new SplittableRandom(seed / SEEDS_FOR_ALL_FAULTS).nextLong()));
         return IntStream.range(0, all.size())
@@ -65,12 +70,13 @@ class AllReadersTest {
                 scenario.run(faults(seed));
             } catch (AssertionError | RuntimeException failure) {
                 throw new AssertionError(
-                        "seed %d failed: %s\n%s\nreplay: mvn test -pl server -am -Dtest=AllReadersTest -Dseeds=1 -Dseed=%d"
+                        "seed %d failed: %s\n%s\nreplay: mvn test -pl server -am -Dtest='AllReadersTest#*fault' -Dseeds=1 -Dseed=%d -Dfaults=%s"
                                 .formatted(
                                         seed,
                                         failure.getMessage(),
                                         String.join("\n", scenario.lastEvents(PRINTED_EVENTS)),
-                                        seed),
+                                        seed,
+                                        faults(seed).stream().map(Enum::name).collect(Collectors.joining(","))),
                         failure);
             }
         }

@@ -25,6 +25,10 @@ enum ClusterFault {
     ROLLING_RESTART(run -> run.disturb(() -> roll(run))),
     STOP_OF_ALL(run -> run.disturb(() -> stopAll(run))),
     KILL_OF_ALL(run -> run.disturb(() -> killAll(run))),
+    OUTDATED_LISTS(OverlappingFaults::returnWithOutdatedLists),
+    NEW_DISK(OverlappingFaults::returnWithNewDisk),
+    RESTART_IN_SPLIT(OverlappingFaults::restartInSplit),
+    LATE_WRITES(OverlappingFaults::deliverLateWrites),
     DAMAGED_MEMBER(run -> run.disturb(() -> damage(run))),
     DIVERGED_MEMBER(ClusterFault::diverge),
     /** No node is disturbed, so all deadlines hold. */
@@ -108,7 +112,7 @@ enum ClusterFault {
         });
     }
 
-    private static void roll(FaultRun run) {
+    static void roll(FaultRun run) {
         for (VirtualNode node : run.shuffled(run.cluster.members())) {
             node.stop();
             run.act(InstanceAction.REPLACE);
@@ -137,7 +141,7 @@ enum ClusterFault {
 
     /** The first node starts alone. The others follow while it looks for them, or after it has given up. */
     private static void restartAll(FaultRun run, Consumer<VirtualNode> end) {
-        run.truth.allRestart();
+        run.truth.lastListsAreUsed();
         run.shuffled(run.cluster.members()).forEach(end);
         for (VirtualNode node : run.shuffled(run.cluster.members())) {
             run.pass(1, 16);
@@ -190,8 +194,7 @@ enum ClusterFault {
             run.truth.diedWithMany(writer);
         }
         run.passQuietly(45);
-        run.cluster.note("the operator evicts what is held");
-        run.cluster.members().forEach(each -> each.send("DELETE /api/v1/protection"));
+        run.evictHeld();
         many.forEach(writer -> run.truth.died(writer, 0));
         run.suspendCrashes();
     }

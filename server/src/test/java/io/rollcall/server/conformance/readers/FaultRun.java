@@ -99,7 +99,7 @@ final class FaultRun implements AutoCloseable {
         passUntilReady();
         note("the fault has ended");
         passQuietly(SOON);
-        truth.faultIsOver();
+        truth.faultIsOver(cluster.members().stream().filter(VirtualNode::isDown).toList());
         calmSince = cluster.second();
         note("all lists must be true again");
     }
@@ -123,7 +123,7 @@ final class FaultRun implements AutoCloseable {
     }
 
     void passUntilReady() {
-        for (int waited = 0; !cluster.members().stream().allMatch(FaultRun::isReady); waited++) {
+        for (int waited = 0; !runningNodes().stream().allMatch(FaultRun::isReady); waited++) {
             assertThat(waited).as("seconds until all nodes are ready").isLessThan(LONGEST_START_SECONDS);
             passQuietly(1);
         }
@@ -186,17 +186,23 @@ final class FaultRun implements AutoCloseable {
         readersAreOffline = false;
     }
 
+    void evictHeld() {
+        note("the operator evicts what is held");
+        cluster.members().forEach(node -> node.send("DELETE /api/v1/protection"));
+    }
+
     void act(InstanceAction action) {
         action.run(this, any(writers));
     }
 
     InstanceWriter start(InstanceWriter.Kind kind, VirtualNode node) {
         addresses++;
-        InstanceWriter writer = kind.create(
-                "10.0." + addresses / 256 + "." + addresses % 256,
-                cluster,
-                cluster.members().indexOf(node),
-                new Random(random.nextLong()));
+        return start(kind, node, "10.0." + addresses / 256 + "." + addresses % 256);
+    }
+
+    InstanceWriter start(InstanceWriter.Kind kind, VirtualNode node, String address) {
+        InstanceWriter writer =
+                kind.create(address, cluster, cluster.members().indexOf(node), new Random(random.nextLong()));
         writers.add(writer);
         truth.started(writer);
         writer.register();
@@ -226,6 +232,10 @@ final class FaultRun implements AutoCloseable {
     /** The living instances. */
     List<InstanceWriter> writers() {
         return List.copyOf(writers);
+    }
+
+    List<VirtualNode> runningNodes() {
+        return cluster.members().stream().filter(VirtualNode::isRunning).toList();
     }
 
     VirtualNode anyNode() {

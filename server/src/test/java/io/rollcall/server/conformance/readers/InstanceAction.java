@@ -10,13 +10,20 @@ enum InstanceAction {
     REPLACE {
         @Override
         void run(FaultRun run, InstanceWriter writer) {
-            run.remove(writer, "cancels");
-            if (writer.cancel()) {
-                run.truth.cancelled(writer);
-            } else {
-                run.truth.died(writer, writer.staysSeconds());
-            }
+            cancel(run, writer);
             run.start(writer.kind, run.anyNode());
+        }
+    },
+
+    /** The instance cancels, and a new process takes its id. If the old drain may survive, the process takes a new id. */
+    RESTART {
+        @Override
+        void run(FaultRun run, InstanceWriter writer) {
+            if (cancel(run, writer) && run.truth.isAnyDrainKnown(writer, run.runningNodes())) {
+                run.start(writer.kind, run.anyNode(), writer.address);
+            } else {
+                run.start(writer.kind, run.anyNode());
+            }
         }
     },
 
@@ -59,6 +66,18 @@ enum InstanceAction {
     };
 
     abstract void run(FaultRun run, InstanceWriter writer);
+
+    /** Returns whether a node has confirmed the cancel. */
+    private static boolean cancel(FaultRun run, InstanceWriter writer) {
+        run.remove(writer, "cancels");
+        boolean isConfirmed = writer.cancel();
+        if (isConfirmed) {
+            run.truth.cancelled(writer, run.runningNodes());
+        } else {
+            run.truth.died(writer, writer.staysSeconds());
+        }
+        return isConfirmed;
+    }
 
     /**
      * Takes an instance out of service at any node, by an override or by the weight 0. The route of a drain would also

@@ -4,6 +4,8 @@ import io.rollcall.server.conformance.readers.clients.InstanceWriter;
 import io.rollcall.server.conformance.readers.clients.ListReader;
 import io.rollcall.server.node.VirtualNode;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * What the writers and the operator did, and the lists that follow from it. It never asks a node.
  *
  * <p>Each change has a deadline. Until then, a reader may have the state before or after it. A fault postpones the
- * deadlines that have not passed, and none that have.
+ * deadlines that have not passed, and none that have. A node that was down may lack the changes of that time, until it meets
+ * a peer that has them.
  */
 final class Truth {
     /** Seconds in which a change reaches every reader while there is no fault. A reader looks once a second. */
@@ -31,8 +34,13 @@ final class Truth {
     private final LongSupplier second;
     private final Map<String, Facts> byAddress = new LinkedHashMap<>();
     private final List<Deadline> deadlines = new ArrayList<>();
+
+    /** For each outdated node, the second up to which the deadlines bind it. */
+    private final Map<VirtualNode, Long> currentUntil = new HashMap<>();
+
+    private final Set<VirtualNode> restartedCutOff = new HashSet<>();
     private boolean isDisturbed;
-    private boolean allHaveRestarted;
+    private boolean mayRemember;
     private long lastFaultAt = -1;
 
     /** The history of one instance. */
@@ -67,6 +75,10 @@ final class Truth {
         boolean hasPassed() {
             return second.getAsLong() >= at;
         }
+
+        boolean binds(VirtualNode node) {
+            return hasPassed() && at <= currentUntil.getOrDefault(node, OPEN);
+        }
     }
 
     Truth(LongSupplier second) {
@@ -78,7 +90,12 @@ final class Truth {
     }
 
     void started(InstanceWriter writer) {
-        byAddress.put(writer.address, new Facts(writer, new Deadline(LAG, 0)));
+        Deadline listed = new Deadline(LAG, 0);
+        if (writer.kind == InstanceWriter.Kind.NATIVE && currentUntil.size() > 1) {
+            // With two nodes down, a persistent entry has to wait for a majority.
+            listed.at = OPEN;
+        }
+        byAddress.put(writer.address, new Facts(writer, listed));
     }
 
     /**
@@ -97,9 +114,15 @@ final class Truth {
         return of(writer).drain != null;
     }
 
-    /** A node has confirmed the cancel. In a fault, that node may not have received a new instance yet. */
-    void cancelled(InstanceWriter writer) {
-        int afterFault = of(writer).listed.hasPassed() ? 0 : writer.staysSeconds();
+    /** Whether the instance has no drain that one of these nodes may lack. */
+    boolean isAnyDrainKnown(InstanceWriter writer, List<VirtualNode> nodes) {
+        Drain drain = of(writer).drain;
+        return drain == null || nodes.stream().allMatch(drain.everywhere::binds);
+    }
+
+    /** One of these nodes has confirmed the cancel. In a fault, that node may not have received a new instance yet. */
+    void cancelled(InstanceWriter writer, List<VirtualNode> nodes) {
+        int afterFault = nodes.stream().allMatch(of(writer).listed::binds) ? 0 : writer.staysSeconds();
         of(writer).end = new End(ListRule.TRUE_LIST_SOON, new Deadline(LAG, afterFault), false);
     }
 
@@ -121,15 +144,33 @@ final class Truth {
         deadlines.stream().filter(deadline -> !deadline.hasPassed()).forEach(deadline -> deadline.at = OPEN);
     }
 
-    /** Nodes may now remember instances that have ended lately, for a lease and at least for the restart grace. */
-    void allRestart() {
-        allHaveRestarted = true;
+    /** Nodes may now remember instances that have died lately, for a lease and at least for the restart grace. */
+    void lastListsAreUsed() {
+        mayRemember = true;
     }
 
-    /** The fault has ended, and clients have had their time to recover. */
-    void faultIsOver() {
+    void lostDisk(VirtualNode node) {
+        currentUntil.put(node, -1L);
+    }
+
+    /** Until the split ends, the node cannot tell whether the instances of the other side have outlived their leases. */
+    void restartsCutOff(VirtualNode node) {
+        restartedCutOff.add(node);
+    }
+
+    /** The node must now have each change that one of the peers has. */
+    void merged(VirtualNode node, List<VirtualNode> peers) {
+        peers.forEach(peer -> currentUntil.computeIfPresent(
+                node, (same, own) -> Math.max(own, currentUntil.getOrDefault(peer, OPEN))));
+    }
+
+    /** The fault has ended, except at the nodes that stay down. Clients have had their time to recover. */
+    void faultIsOver(List<VirtualNode> down) {
+        currentUntil.keySet().retainAll(down);
+        down.forEach(node -> currentUntil.putIfAbsent(node, lastFaultAt));
+        restartedCutOff.clear();
         for (Facts facts : byAddress.values()) {
-            if (allHaveRestarted && facts.end != null) {
+            if (mayRemember && facts.end != null && facts.end.gone.secondsAfterFault > 0) {
                 facts.end.gone.secondsAfterFault =
                         Math.max(facts.writer.staysSeconds(), FaultRun.RESTART_GRACE_SECONDS);
             }
@@ -138,7 +179,7 @@ final class Truth {
                 .filter(deadline -> deadline.at == OPEN)
                 .forEach(deadline -> deadline.at = second.getAsLong() + deadline.secondsAfterFault);
         isDisturbed = false;
-        allHaveRestarted = false;
+        mayRemember = false;
     }
 
     /**
@@ -147,13 +188,18 @@ final class Truth {
      * @param isNew whether the list has arrived in this second
      */
     void check(ListReader reader, ListReader.Listing list, boolean isNew) {
+        if (isDisturbed && !isNew) {
+            // The list was checked when it arrived, and its node may have caught up since.
+            return;
+        }
         Set<String> usable = list.addresses();
         if (!byAddress.keySet().containsAll(usable)) {
             throw ListRule.TRUE_LIST_SOON.broken(describe(reader, list, isNew) + " with an unknown address");
         }
         for (Facts facts : byAddress.values()) {
             boolean isListed = usable.contains(facts.writer.address);
-            Optional<ListRule> broken = isListed ? forbids(facts, reader, list.node(), isNew) : demands(facts);
+            Optional<ListRule> broken =
+                    isListed ? forbids(facts, reader, list.node(), isNew) : demands(facts, list.node());
             if (broken.isPresent()) {
                 throw broken.get()
                         .broken(describe(reader, list, isNew) + (isListed ? " with " : " without ") + facts.writer);
@@ -161,8 +207,11 @@ final class Truth {
         }
     }
 
-    private Optional<ListRule> demands(Facts facts) {
-        if (facts.end != null || facts.drain != null || !facts.listed.hasPassed()) {
+    private Optional<ListRule> demands(Facts facts, VirtualNode node) {
+        boolean mayHaveExpired = restartedCutOff.contains(node)
+                && second.getAsLong() > lastFaultAt + facts.writer.staysSeconds()
+                && facts.writer.node().filter(node::equals).isEmpty();
+        if (facts.end != null || facts.drain != null || !facts.listed.binds(node) || mayHaveExpired) {
             return Optional.empty();
         }
         return Optional.of(facts.listed.at <= lastFaultAt ? ListRule.LIVING_STAY : ListRule.TRUE_LIST_SOON);
@@ -170,7 +219,7 @@ final class Truth {
 
     private Optional<ListRule> forbids(Facts facts, ListReader reader, VirtualNode node, boolean isNew) {
         End end = facts.end;
-        if (end != null && end.gone.hasPassed() && !(end.isHeld && !reader.isNacos())) {
+        if (end != null && end.gone.binds(node) && !(end.isHeld && !reader.isNacos())) {
             return Optional.of(end.rule);
         }
         Drain drain = facts.drain;
@@ -179,8 +228,9 @@ final class Truth {
             return Optional.empty();
         }
         // A push or a long poll that arrives in the next second may be older than the drain.
-        boolean nodeHasIt = isNew && node.equals(drain.node) && second.getAsLong() > drain.at + 1;
-        if (nodeHasIt || drain.everywhere.hasPassed()) {
+        boolean nodeHasIt =
+                isNew && node.equals(drain.node) && second.getAsLong() > drain.at + 1 && !drain.everywhere.hasPassed();
+        if (nodeHasIt || drain.everywhere.binds(node)) {
             return Optional.of(isNew ? ListRule.DRAINED_AND_DEAD_GO : ListRule.TRUE_LIST_SOON);
         }
         return Optional.empty();

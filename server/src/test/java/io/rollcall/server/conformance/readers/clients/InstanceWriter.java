@@ -3,9 +3,12 @@ package io.rollcall.server.conformance.readers.clients;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.testkit.InstanceBody;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** One instance of the service {@code orders}, with the client that registers it. */
 public abstract class InstanceWriter {
@@ -139,6 +142,16 @@ public abstract class InstanceWriter {
     }
 
     abstract boolean deregister();
+
+    /** Returns the override and the cancel of a Java client that shuts down. Both name its newest registration. */
+    public List<byte[]> shutdownRequests() {
+        String rest = " HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\nRollcall-Registration: "
+                + lastDirtyTimestamp + "\r\n\r\n";
+        String eureka = "/eureka/apps/ORDERS/" + id();
+        return Stream.of("PUT " + eureka + "/status?value=OUT_OF_SERVICE", "DELETE " + eureka)
+                .map(line -> (line + rest).getBytes(StandardCharsets.US_ASCII))
+                .toList();
+    }
 
     /** Ends the client without a cancel. Returns the documented seconds for which the instance stays without a fault. */
     public int crash() {

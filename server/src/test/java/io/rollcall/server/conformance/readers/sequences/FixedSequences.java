@@ -71,6 +71,19 @@ public final class FixedSequences {
                 restart-all order=bac gap=13; wait seconds=10
                 """);
         all.put(
+                "a node misses a drain and a weight, and runs alone for longer than the restart grace",
+                "2 public; register 2; register 3; stop at=b; drain 2; set 3 weight=4; restart-all order=ba gap=45");
+        all.put(
+                "a node misses a rollout of clients that never renew",
+                "2 public; register 2 by=LONG_LEASE; stop at=b; cancel 2; register 3 by=LONG_LEASE; restart-all");
+        all.put(
+                "a node with a new disk gets a long lease from its peer, and gives it back",
+                """
+                2 public
+                register 2 by=LONG_LEASE; set 2 weight=4; restart-all order=ba new-disk
+                wait seconds=30; stop at=a; start new-disk
+                """);
+        all.put(
                 "a short poll has the token of writes that a restart has lost",
                 "1 public; register 1; restart-all seconds=5; register 2");
         for (int seconds : new int[] {45, 120}) {

@@ -36,21 +36,14 @@ final class InstanceModel implements InstanceWriter.Listener {
     private Moment verdict = Moment.LONG_AGO;
     private boolean hasRenewedFirst;
 
-    /** Whether a restart or a hold has made the reported status or the settings undefined, until {@link #cleared}. */
+    /** Whether a hold has made the reported status undefined, until {@link #cleared}. */
     private boolean isOpen;
-
-    /** Whether the last list of a stopped node may lack the last registration, or its end. */
-    private boolean isMissedByStoppedNode;
-
-    private boolean stoppedNodeHasSettings;
-
-    /** Until when the nodes may remember different registrations. */
-    private long differsUntil;
 
     /** Until when a node that has renewed the lease for an operator may refute the end of a connection. */
     private long refutedUntil;
 
     private boolean isSplit;
+    private boolean areAllStopped;
 
     enum Presence {
         ABSENT,
@@ -73,7 +66,7 @@ final class InstanceModel implements InstanceWriter.Listener {
      * allowed. Empty if the docs do not define the answer.
      */
     Set<Answer> answers() {
-        if (now() < differsUntil || (isOpen && isListed())) {
+        if (isOpen && isListed()) {
             return Set.of();
         }
         Set<Answer> answers = new LinkedHashSet<>();
@@ -91,7 +84,7 @@ final class InstanceModel implements InstanceWriter.Listener {
 
     /** Whether the model would have a definite answer again after {@link #cleared}. */
     boolean needsClearing() {
-        return isOpen && now() >= differsUntil;
+        return isOpen;
     }
 
     /** Records that no node has a status setting any more. The next registration sets the reported status. */
@@ -123,7 +116,7 @@ final class InstanceModel implements InstanceWriter.Listener {
 
     /** Whether the docs leave open what callers see now. */
     boolean isVague() {
-        return isOpen || now() < differsUntil || (isListed() && (!unlisted().isAhead(now()) || verdict.isNear(now())));
+        return isOpen || (isListed() && (!unlisted().isAhead(now()) || verdict.isNear(now())));
     }
 
     private boolean isMinuteEnding(InstanceWriter.Kind client) {
@@ -150,9 +143,8 @@ final class InstanceModel implements InstanceWriter.Listener {
     void tick() {
         if (isListed() && !isSplit && unlisted().hasPassed(now())) {
             presence = Presence.ABSENT;
-            isMissedByStoppedNode = true;
         }
-        if (!isListed() && nacosUpdateEnds.hasPassed(now())) {
+        if (!isListed() && !areAllStopped && nacosUpdateEnds.hasPassed(now())) {
             status.endSettings(true);
         }
         if (!isListed() && gone.plus(HALF_HOUR).hasPassed(now())) {
@@ -185,8 +177,8 @@ final class InstanceModel implements InstanceWriter.Listener {
         }
         boolean setsReport = status.isPersistent || kind.isNacos() || kind == InstanceWriter.Kind.NATIVE;
         awaitVerdict();
-        boolean resists = isListed() && !setsReport && status.resists(claim);
-        isOpen |= resists && (isRemembered() ? !isNewProcess : isHeld());
+        boolean resists = isListed() && !isRemembered() && !setsReport && status.resists(claim);
+        isOpen |= resists && isHeld();
         status.register(claim, resists && !isNewProcess);
         leaseBegins();
     }
@@ -195,8 +187,6 @@ final class InstanceModel implements InstanceWriter.Listener {
         presence = Presence.REGISTERED;
         goesAt(Moment.at(now() + lease));
         hasRenewedFirst = false;
-        isMissedByStoppedNode = true;
-        differsUntil = 0;
         awaitVerdict();
     }
 
@@ -205,10 +195,7 @@ final class InstanceModel implements InstanceWriter.Listener {
         hasRenewedFirst = !isAccepted;
         if (isAccepted) {
             if (isRemembered()) {
-                // Only the registration after the next renewal corrects an outdated last list.
-                boolean mayStayOutdated = now() < differsUntil;
                 leaseBegins();
-                differsUntil = mayStayOutdated ? now() + lease + 5 : 0;
             }
             goesAt(Moment.at(now() + lease));
             if (kind == InstanceWriter.Kind.NACOS_HTTP) {
@@ -225,7 +212,6 @@ final class InstanceModel implements InstanceWriter.Listener {
         status.isPersistent = false;
         goesAt(gone.isAhead(now()) ? Moment.at(now()) : new Moment(gone.first(), now()));
         presence = Presence.ABSENT;
-        isMissedByStoppedNode = true;
     }
 
     void connectionClosed(int staysSeconds) {
@@ -250,7 +236,6 @@ final class InstanceModel implements InstanceWriter.Listener {
      * It never postpones the end of a held or remembered instance.
      */
     void operatorChanged() {
-        isMissedByStoppedNode = true;
         if (isRemembered()) {
             long end = Math.min(now() + lease, dropped.last());
             gone = gone.or(end);
@@ -307,26 +292,8 @@ final class InstanceModel implements InstanceWriter.Listener {
         }
     }
 
-    void oneNodeStops() {
-        stoppedNodeHasSettings = status.hasSettings();
-        homeMayChange();
-        isMissedByStoppedNode = now() < differsUntil;
-    }
-
-    /** @param mayUseOwnList whether the peers have restarted so lately that they are no source */
-    void oneNodeStarted(int grace, boolean mayUseOwnList) {
-        homeMayChange();
-        long forgotten = now() + Math.max(lease, grace);
-        if (isRemembered()) {
-            remember(dropped.or(forgotten));
-        }
-        if (mayUseOwnList && isMissedByStoppedNode && presence != Presence.REGISTERED) {
-            differsUntil = forgotten + 5;
-        }
-    }
-
     /** The other nodes do not know the last renewal, so they count a whole lease. */
-    private void homeMayChange() {
+    void homeMayChange() {
         awaitVerdict();
         if (presence == Presence.REGISTERED) {
             goesAt(gone.or(now() + lease));
@@ -334,34 +301,26 @@ final class InstanceModel implements InstanceWriter.Listener {
     }
 
     /** After a kill, a node overestimates its downtime by up to a minute. */
-    void allNodesStop(long firstStop, boolean isKill, boolean hasOlderList) {
-        if (status.isPersistent) {
-            return;
-        }
-        if (!isListed() && !isVague() && !hasOlderList) {
-            cleared();
-        } else if (!isListed() || isVague()) {
-            isOpen |= status.hasSettings() || (hasOlderList && stoppedNodeHasSettings);
-        }
-        if (isVague() || (hasOlderList && isMissedByStoppedNode)) {
-            differsUntil = Long.MAX_VALUE;
-        }
-        if (isListed()) {
+    void allNodesStop(long firstStop, boolean isKill) {
+        areAllStopped = true;
+        if (isListed() && !status.isPersistent) {
+            Moment earliest = unlisted().isAhead(now()) ? Moment.NEVER : Moment.NEVER.or(now());
             presence = Presence.REMEMBERED;
             gone = gone.or(now() + lease).or(firstStop + lease - (isKill ? MINUTE : 0));
-            remember(Moment.NEVER);
+            remember(earliest);
         }
     }
 
     /** @param hasClient whether a client may have tried to renew at a node that was not ready */
     void allNodesStarted(Moment start, int grace, boolean hasClient) {
+        areAllStopped = false;
         Moment forgotten = start.plus(Math.max(lease, grace));
         if (isRemembered()) {
-            remember(forgotten);
+            remember(forgotten.or(Math.min(dropped.first(), forgotten.first())));
             gone = hasClient ? gone.or(now() + lease) : gone;
-        }
-        if (differsUntil == Long.MAX_VALUE) {
-            differsUntil = forgotten.last() + 5;
+        } else if (!isListed()) {
+            // The last list does not say since when an instance has been gone.
+            nacosUpdateEnds = nacosUpdateEnds.or(start.first()).or(start.last() + MINUTE);
         }
         awaitVerdict();
     }

@@ -61,7 +61,7 @@ final class RandomSteps {
                 take(run, "stop" + at() + maybe(2, "kill"));
                 rounds(run, 2);
                 take(run, "wait seconds=" + any("0", "0", "10", "40"));
-                take(run, any("start", restartAll()));
+                take(run, any("start" + maybe(3, "new-disk"), restartAll(), restartAll()));
             }
             case 6, 7 -> {
                 take(run, "split" + at());
@@ -83,7 +83,8 @@ final class RandomSteps {
 
     private String restartAll() {
         return "restart-all seconds=" + any("1", "5", "45", "120") + " order="
-                + any("abc", "acb", "bac", "bca", "cab", "cba") + maybe(3, "kill") + maybe(3, "gap=" + any("3", "13"));
+                + any("abc", "acb", "bac", "bca", "cab", "cba") + maybe(3, "kill")
+                + maybe(2, "gap=" + any("3", "13", "45")) + maybe(4, "new-disk");
     }
 
     private void endSome(SequenceRun run) {

@@ -55,7 +55,6 @@ final class SequenceRun implements Run {
     private final List<Long> deaths = new ArrayList<>();
     private @Nullable Stop stop;
     private boolean isHolding;
-    private boolean haveAllRestarted;
     private long lastNewId = Integer.MIN_VALUE;
     private long reconnectedBy;
     private long lastStart;
@@ -107,7 +106,7 @@ final class SequenceRun implements Run {
         switch (step.verb()) {
             case WAIT -> pass(step.number("seconds", 1));
             case STOP -> stopOne(node(step), step.has("kill"));
-            case START -> startOne();
+            case START -> startOne(step);
             case RESTART_ALL -> restartAll(step);
             case SPLIT -> split(node(step));
             case REJOIN -> rejoin();
@@ -128,7 +127,7 @@ final class SequenceRun implements Run {
         boolean isCalm = stop == null && !isHolding && split == null;
         return switch (step.verb()) {
             case WAIT -> step.number("seconds", 1) > 0;
-            case SPLIT -> isCalm && cluster.members().size() > 2 && models().noneMatch(InstanceModel::isRemembered);
+            case SPLIT -> isCalm && cluster.members().size() > 2;
             case REJOIN -> split != null;
             case STOP -> isCalm && cluster.members().size() > 1;
             case START -> stop != null;
@@ -232,16 +231,20 @@ final class SequenceRun implements Run {
     private void stopOne(VirtualNode node, boolean isKill) {
         end(List.of(node), isKill);
         stop = new Stop(node, cluster.second(), isKill);
-        models().forEach(InstanceModel::oneNodeStops);
+        models().forEach(InstanceModel::homeMayChange);
         reconnectedBy = cluster.second() + RECONNECTION;
     }
 
-    private void startOne() {
-        Objects.requireNonNull(stop).node.start();
+    private void startOne(Step step) {
+        VirtualNode node = Objects.requireNonNull(stop).node;
+        if (step.has("new-disk")) {
+            node.replaceDisk();
+        }
+        node.start();
         stop = null;
         passUntilReady();
         lastStart = cluster.second();
-        models().forEach(model -> model.oneNodeStarted(GRACE, haveAllRestarted));
+        models().forEach(InstanceModel::homeMayChange);
     }
 
     private void restartAll(Step step) {
@@ -249,9 +252,11 @@ final class SequenceRun implements Run {
         order.sort(Comparator.comparing(node -> step.text("order", "abc").indexOf(node.toString())));
         end(order.stream().filter(VirtualNode::isRunning).toList(), step.has("kill"));
         Stop first = Objects.requireNonNullElse(stop, new Stop(order.get(0), cluster.second(), false));
-        models().forEach(model -> model.allNodesStop(first.second, first.isKill || step.has("kill"), stop != null));
+        models().forEach(model -> model.allNodesStop(first.second, first.isKill || step.has("kill")));
+        if (step.has("new-disk") && order.size() > 1) {
+            first.node.replaceDisk();
+        }
         stop = null;
-        haveAllRestarted = true;
         deaths.clear();
         pass(step.number("seconds", 1));
         long begin = cluster.second();

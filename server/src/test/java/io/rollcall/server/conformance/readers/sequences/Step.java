@@ -42,8 +42,12 @@ record Step(Verb verb, int instance, Map<String, String> arguments) {
         EVICT_HELD,
         /** Stops one node, or kills it with {@code kill}. */
         STOP,
+        /** Starts the stopped node, with an empty data directory if the step has {@code new-disk}. */
         START,
-        /** Stops all nodes for {@code seconds}, and starts them in {@code order}, with a {@code gap} after the first. */
+        /**
+         * Stops all nodes for {@code seconds}, and starts them in {@code order}, with a {@code gap} after the first.
+         * With {@code new-disk}, the node that stopped first loses its files, unless it has no peer.
+         */
         RESTART_ALL,
         /** Only with regions: restarts one node, with {@code kill} or {@code new-disk}. */
         RESTART,

@@ -7,8 +7,7 @@ import java.util.Set;
  * because the model allowed everything.
  */
 final class Tally {
-    /** See docs/testing.md for the measured shares. */
-    private static final int MOST_SKIPPED_PERCENT = 35;
+    private static final int MOST_SKIPPED_PERCENT = 10;
 
     private int all;
     private int several;
