@@ -4,6 +4,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.TombstoneReason;
 import io.rollcall.replication.replica.cluster.ClusterStatus;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.LiveInstances;
 import io.rollcall.replication.replica.state.RecordWriter;
 import io.rollcall.replication.replica.state.ReplicaState;
@@ -25,6 +26,9 @@ public final class StayEnds {
 
     private long nextRound;
 
+    /** When a round last found a peer missing. */
+    private long splitAt;
+
     public StayEnds(ReplicaState state, RecordWriter writer, ClusterStatus cluster) {
         this.state = state;
         this.writer = writer;
@@ -34,17 +38,20 @@ public final class StayEnds {
     public void tick() {
         if (state.now() >= nextRound && state.live().hiddenHomes().stream().anyMatch(this::isEarlierRun)) {
             nextRound = state.now() + INTERVAL_NANOS;
-            // A client that returns from beyond a partition would register after an eviction, and so lose its drain.
-            boolean mayBeSplit = cluster.mayBeSplit();
-            evict(
-                    hidden -> isEarlierRun(hidden.home())
-                            && !(mayBeSplit
-                                    && state.hasOverrideOrValues(
-                                            hidden.instance().key()))
-                            && state.stays()
-                                    .isOverHere(hidden.home(), hidden.instance().lease()),
-                    MAX_PER_TICK);
+            splitAt = cluster.mayBeSplit() ? state.now() : splitAt;
+            evict(this::isDue, MAX_PER_TICK);
         }
+    }
+
+    /** A client that returns from beyond a partition would register after an eviction, and so lose its drain or weight. */
+    private boolean isDue(LiveInstances.Hidden hidden) {
+        LiveInstance instance = hidden.instance();
+        return isEarlierRun(hidden.home())
+                && state.stays()
+                        .isOverHere(
+                                hidden.home(),
+                                instance.lease(),
+                                state.hasOverrideOrValues(instance.key()) ? splitAt : 0);
     }
 
     private boolean isEarlierRun(NodeId home) {

@@ -235,10 +235,13 @@ public final class Stays {
         return Math.max(lease.dueAt(), isListed ? end(home, stay, stay.beganAt, lease) : 0);
     }
 
-    /** Whether a remembered instance has had a whole stay to return to this node. Its client may know no other node. */
-    public boolean isOverHere(NodeId home, Lease lease) {
+    /**
+     * Whether a remembered instance has had a whole stay to return to this node, after {@code since}. Its client may know no
+     * other node.
+     */
+    public boolean isOverHere(NodeId home, Lease lease, long since) {
         Stay stay = stays.get(home);
-        return stay != null && !arePostponed() && clock.now() > end(home, stay, readyAt, lease);
+        return stay != null && !arePostponed() && clock.now() > end(home, stay, Math.max(readyAt, since), lease);
     }
 
     private long end(NodeId home, Stay stay, long begin, Lease lease) {
