@@ -139,11 +139,11 @@ public final class ReplicaParts {
         publisher = new InstancePublisher(state, visibility, expiry, new CutLeases(settings.longestLease()));
         writer = new RecordWriter(state, publisher);
 
-        values = new ValueOperations(state, writer, publisher);
         shortfall = new Shortfall(table, () -> admission);
         coverage = new Coverage(state, writer);
         identity = new NodeIdentity(state, publisher, writer, coverage);
         cluster = new ClusterStatus(state, silentHomes, coverage, identity);
+        values = new ValueOperations(state, writer, publisher, cluster);
         loader = new ListLoader(state, publisher, writer, coverage, shortfall);
         stayEnds = new StayEnds(state, writer, cluster);
         SilentRoutes routes = new SilentRoutes(state, silentHomes);

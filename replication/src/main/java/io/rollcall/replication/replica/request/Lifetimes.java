@@ -93,6 +93,16 @@ public final class Lifetimes {
         }
     }
 
+    /**
+     * Gives a repeated override a new stamp if the cluster may be partitioned. Otherwise an earlier removal that this node
+     * has missed would end it.
+     */
+    void confirmOverride(InstanceKey key, RequestOrigin origin) {
+        if (origin == RequestOrigin.CLIENT && hasOverride(key, false) && cluster.mayBeSplit()) {
+            writer.writeOverride(key, state.table().overrideStatus(key));
+        }
+    }
+
     /** An operator has set the override, perhaps to the status that it had. Returns whether it lingered. */
     boolean overrideStopsLingering(InstanceKey key) {
         boolean lingered = values.statusLingers(key);

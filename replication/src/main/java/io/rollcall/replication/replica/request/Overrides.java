@@ -12,6 +12,7 @@ import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.replica.status.StatusState;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** Stores the {@link StatusState} that a request for an override leads to. */
 public record Overrides(
@@ -37,7 +38,8 @@ public record Overrides(
             InstanceKey key, InstanceStatus value, OptionalLong dirty, RequestOrigin origin) {
         return clients.change(ClientChange.Kind.STATUS_SET, key, origin, stored -> statusOf(stored)
                 .overriddenAsAtEureka(value, stored.status())
-                .ifPresent(after -> storeNew(stored, after, dirty, origin)));
+                .ifPresentOrElse(
+                        after -> storeNew(stored, after, dirty, origin), () -> confirm(stored, value, origin)));
     }
 
     public RequestOutcome clearAsAtEureka(
@@ -59,7 +61,16 @@ public record Overrides(
             // The status may stay the same, but the last list must learn the new lifetime.
             publisher.valuesChanged(stored.key());
         }
+        confirm(stored, after.override(), origin);
         store(stored, after, dirty, origin);
+    }
+
+    /** A lost report needs the old stamp, because {@link Reports} would trust a statement that is older than the override. */
+    private void confirm(LiveInstance stored, @Nullable InstanceStatus wanted, RequestOrigin origin) {
+        StatusState present = statusOf(stored);
+        if (present.override() == wanted && present.reported() != InstanceStatus.UNKNOWN) {
+            clients.lifetimes().confirmOverride(stored.key(), origin);
+        }
     }
 
     private void store(LiveInstance stored, StatusState after, OptionalLong dirty, RequestOrigin origin) {

@@ -6,6 +6,7 @@ import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.Footprint;
 import io.rollcall.replication.record.OverrideRecord;
+import io.rollcall.replication.replica.cluster.ClusterStatus;
 import io.rollcall.replication.replica.state.GrowthLimits;
 import io.rollcall.replication.replica.state.InstancePublisher;
 import io.rollcall.replication.replica.state.LiveInstance;
@@ -30,10 +31,13 @@ public final class ValueOperations {
     private final ReplicaState state;
     private final RecordWriter writer;
     private final InstancePublisher publisher;
+    private final ClusterStatus cluster;
     private final ValueTable table;
     private Map<ValueTable.Assembly, Long> fragmentsSince = Map.of();
 
-    public ValueOperations(ReplicaState state, RecordWriter writer, InstancePublisher publisher) {
+    public ValueOperations(
+            ReplicaState state, RecordWriter writer, InstancePublisher publisher, ClusterStatus cluster) {
+        this.cluster = cluster;
         this.state = state;
         this.writer = writer;
         this.publisher = publisher;
@@ -50,7 +54,12 @@ public final class ValueOperations {
         if (instance == null) {
             return false;
         }
-        List<OperatorValue> before = current(key);
+        // In a partition, a repeated value needs a new time. Otherwise an earlier change that this node has missed
+        // would win.
+        boolean mayBeSplit = cluster.mayBeSplit();
+        List<OperatorValue> before = current(key).stream()
+                .filter(value -> !(mayBeSplit && edit.set().containsKey(value.name())))
+                .toList();
         String by = author.substring(0, Math.min(author.length(), MAX_AUTHOR));
         List<OperatorValue> after = edit.applyTo(before, by, nextTime(key));
         List<OperatorValue> added =
