@@ -193,7 +193,11 @@ public final class Synchronizer {
         replica.peering().synced(true);
         endedAt = loop.nanos();
         lastPullEndedAt = endedAt;
-        log.info("the registry can be read here: {} instances, {}", replica.size(), how);
+        // The instances of a last list are still hidden.
+        int instances = replica.peering()
+                .callLocked(
+                        parts -> replica.size() + parts.state.live().allHidden().size());
+        log.info("the registry can be read here: {} instances, {}", instances, how);
     }
 
     /**

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record HomeReport(Vector heard, List<Stay> stays) {
     /**
+     * The stay of one home.
+     *
      * @param least the shortest time for which the home's instances stay listed
      * @param elapsed how much of their time has passed; null while no node that remembers the home answers reads
      */

@@ -29,7 +29,7 @@ public final class Disk {
     private @Nullable ListCopy backup;
     private boolean isTooLarge;
 
-    /** What can happen to a list while its node is down. */
+    /** The faults of a list while its node is down. */
     public enum Fault {
         MISSING,
         TORN,

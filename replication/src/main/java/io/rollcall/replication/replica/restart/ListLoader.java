@@ -13,6 +13,7 @@ import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.Version;
 import io.rollcall.replication.replica.cluster.Coverage;
 import io.rollcall.replication.replica.state.InstancePublisher;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.RecordWriter;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.SavedInstance;
@@ -139,14 +140,20 @@ public record ListLoader(
         }
     }
 
-    /** Imports an instance unless its key has a record. Returns false if the heap has no room for it. */
+    /** Imports an instance if its key has no record, or an older remembered one. Returns false if the heap has no room. */
     public boolean importInstance(NodeId author, SavedInstance saved) {
         InstanceKey key = saved.key();
-        if (state.table().instance(key) != null || state.persistent().isPersistent(key)) {
-            return true;
-        }
         EncodedInstance encoded = saved.encoded();
         long dirty = writer.limitTimestamp(encoded.lastDirtyTimestamp(), null, false);
+        LiveInstance known = state.live().get(key);
+        boolean isLater = known != null
+                && known.isRemembered()
+                && state.table().requireInstance(key).version().dirty() < dirty;
+        if ((state.table().instance(key) != null && !isLater)
+                || state.persistent().isPersistent(key)) {
+            return true;
+        }
+
         // With the life 0, the record loses against each registration and removal that has the same timestamp.
         Version version = new Version(dirty, 0, false, 0, false, encoded.contentHash(), author);
         boolean fits = write(new InstanceRecord(key, version, encoded, null, nextDot(author)));

@@ -24,7 +24,7 @@ public final class UnsavedChanges implements RecordTable.Observer {
 
     private final RecordTable table;
 
-    /** Null if nobody saves, and after too many removals. */
+    /** Null at a node without a last list, and after too many removals. */
     private @Nullable Map<InstanceKey, KeyRecords> changed;
 
     private long removedBytes;

@@ -6,20 +6,28 @@ import static io.rollcall.replication.InstanceFixtures.key;
 import static io.rollcall.replication.InstanceFixtures.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.replication.replica.values.OperatorValue;
+import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.replication.sim.CallFault;
+import io.rollcall.replication.sim.Disk;
 import io.rollcall.replication.sim.Machine;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two nodes with last lists. A node without a peer answers reads 10 s after its start. */
 class RestartHistoriesTest {
@@ -156,6 +164,57 @@ class RestartHistoriesTest {
         story.pass(ALONE_SECONDS);
 
         assertThat(shown(a, "x").status()).isEqualTo(status);
+    }
+
+    @ParameterizedTest(name = "by Eureka's route: {0}")
+    @ValueSource(booleans = {false, true})
+    void a_drain_and_a_weight_that_are_repeated_at_an_outdated_node_win_against_their_earlier_removal(
+            boolean asAtEureka) {
+        ValueEdit weight = new ValueEdit(Map.of(Destination.OPERATOR_WEIGHT, "5"), Set.of(), false);
+        registerDrained(a, longLease("x"));
+        a.replica().editValues(key("x"), weight);
+        crash(b);
+        a.replica().clearOverride(key("x"), RequestOrigin.CLIENT);
+        a.replica().editValues(key("x"), weight.removing(Set.of(Destination.OPERATOR_WEIGHT)));
+        crash(a);
+        start(ALONE_SECONDS, b);
+
+        if (asAtEureka) {
+            b.replica().setStatus(key("x"), OUT_OF_SERVICE, OptionalLong.empty(), RequestOrigin.CLIENT);
+        } else {
+            b.replica().setOverride(key("x"), OUT_OF_SERVICE, RequestOrigin.CLIENT);
+        }
+        b.replica().editValues(key("x"), weight);
+        start(5, a);
+
+        assertThat(shown(a, "x").status()).isEqualTo(OUT_OF_SERVICE);
+        assertThat(a.replica().values(key("x"))).extracting(OperatorValue::text).containsExactly("5");
+    }
+
+    @Test
+    void a_drained_client_has_a_whole_stay_to_return_after_the_last_node_has() {
+        registerDrained(a, up("x"));
+        crash(a, b);
+        start(3 * MINUTE, a);
+        start(MINUTE, b);
+
+        assertThat(story.renew(b, "x", Story.START)).isEqualTo(RequestOutcome.DONE);
+
+        assertThat(shown(b, "x").status()).isEqualTo(OUT_OF_SERVICE);
+    }
+
+    @Test
+    void an_imported_instance_replaces_an_older_one_that_a_peer_remembers() {
+        story.register(a, "x", Story.START, "old");
+        crash(b);
+        story.register(a, "x", Story.START + 1, "new");
+        crash(a);
+        a.disk().orElseThrow().suffer(Disk.Fault.TOO_LARGE, b.disk().orElseThrow());
+        start(ALONE_SECONDS, b);
+
+        start(5, a);
+
+        assertThat(story.said(b, "x")).isEqualTo("new");
     }
 
     @Test

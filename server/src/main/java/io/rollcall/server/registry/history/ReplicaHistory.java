@@ -206,17 +206,19 @@ public final class ReplicaHistory implements InstanceEventListener {
     }
 
     private static boolean hasMoved(InstanceRecord before, InstanceRecord now) {
-        return !before.version().home().equals(now.version().home());
+        // Two nodes may have imported the same instance from their last lists.
+boolean isImport = now.version().life() == 0 && now.version().epoch() == 0;
+return !isImport && !before.version().home().equals(now.version().home());
     }
 
     private static String move(InstanceRecord before, InstanceRecord now, @Nullable ReplicationCounter why) {
-        return "moved to node " + now.version().home().name() + ": " + reason(why, before);
+        return "moved to node " + now.version().home().name() + ": " + reason(why, before, now);
     }
 
-    private static String reason(@Nullable ReplicationCounter why, InstanceRecord before) {
+    private static String reason(@Nullable ReplicationCounter why, InstanceRecord before, InstanceRecord now) {
         String old = "node " + before.version().home().name();
         if (why == null || why == ReplicationCounter.TAKEOVER_REGISTERED) {
-            return "it registered there";
+            return now.version().life() == before.version().life() ? "it renews there" : "it registered there";
         }
         return switch (why) {
             case TAKEOVER_DEAD -> old + " is silent";

@@ -105,7 +105,8 @@ public final class ListRestorer {
         });
         int leftOut = list.importAll(missing, saved.downtime(), leastStay);
         hasAll = leftOut == 0;
-        log.info("this node has imported the instances of its last list {}", file.path());
+        String why = saved.commit().map(commit -> isOfThisCluster(commit) ? "the heap is too small for all of it" : "the node had other peers then").orElse("an earlier release wrote it");
+        log.info("this node takes only the listed instances from its last list {}, because {}", file.path(), why);
         if (!hasAll) {
             log.warn(
                     "the heap has no room for {} instances of the last list; raise -Xmx in ROLLCALL_JAVA_OPTS",

@@ -319,8 +319,8 @@ final class InstanceModel implements InstanceWriter.Listener {
             remember(forgotten.or(Math.min(dropped.first(), forgotten.first())));
             gone = hasClient ? gone.or(now() + lease) : gone;
         } else if (!isListed()) {
-            // The last list does not say since when an instance has been gone.
-            nacosUpdateEnds = nacosUpdateEnds.or(start.first()).or(start.last() + MINUTE);
+            // The last list does not say since when an instance has been gone, so the minute may end early.
+nacosUpdateEnds = nacosUpdateEnds.hasPassed(start.first()) ? nacosUpdateEnds : nacosUpdateEnds.or(start.first()).or(start.last() + MINUTE);
         }
         awaitVerdict();
     }
