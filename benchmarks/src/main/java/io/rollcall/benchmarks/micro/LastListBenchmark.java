@@ -1,19 +1,18 @@
 package io.rollcall.benchmarks.micro;
 
-import io.rollcall.replication.replica.LastList;
-import io.rollcall.server.registry.restart.ListRestorer;
-import java.util.Optional;
 import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.InProcess;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
+import io.rollcall.replication.replica.LastList;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.files.PrivateFile;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.restart.ListFile;
 import io.rollcall.server.registry.restart.ListKeeper;
+import io.rollcall.server.registry.restart.ListRestorer;
 import io.rollcall.server.registry.restart.RestartGrace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Fork;
@@ -37,7 +37,8 @@ import org.openjdk.jmh.annotations.TearDown;
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 @Fork(value = 1, jvmArgsAppend = "-Xmx2g")
 public class LastListBenchmark extends MicroBenchmark {
-    private static final int PER_APPLICATION = 100; private static final ListFile.Address ADDRESS = new ListFile.Address(8761, false);
+    private static final int PER_APPLICATION = 100;
+    private static final ListFile.Address ADDRESS = new ListFile.Address(8761, false);
 
     @Param({"1000", "100000"})
     int instances = PER_APPLICATION;
@@ -83,12 +84,17 @@ public class LastListBenchmark extends MicroBenchmark {
         PrivateFile.delete(folder);
     }
 
-    private Config config() { return Config.of(Map.of("data-dir", folder.toString())); }
+    private Config config() {
+        return Config.of(Map.of("data-dir", folder.toString()));
+    }
 
-    private ListFile file() { return new ListFile(config(), InstantSource.system()); }
+    private ListFile file() {
+        return new ListFile(config(), InstantSource.system());
+    }
 
     private ListKeeper keeper(InProcess of) {
-        return new ListKeeper(file(), ADDRESS, config(), of.replica().lastList(), new RestartGrace(config(), loop::nanos), loop);
+        return new ListKeeper(
+                file(), ADDRESS, config(), of.replica().lastList(), new RestartGrace(config(), loop::nanos), loop);
     }
 
     /** Includes forcing the change to the disk. */
@@ -103,7 +109,9 @@ public class LastListBenchmark extends MicroBenchmark {
     /** The only step of a write that holds the replica's lock. */
     @Benchmark
     @OutputTimeUnit(TimeUnit.MICROSECONDS)
-    public Optional<LastList.Changes> takeChanges() { return node.replica().lastList().takeChanges(); }
+    public Optional<LastList.Changes> takeChanges() {
+        return node.replica().lastList().takeChanges();
+    }
 
     @Benchmark
     public void writeAll() {

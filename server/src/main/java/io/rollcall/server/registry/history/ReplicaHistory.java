@@ -207,8 +207,8 @@ public final class ReplicaHistory implements InstanceEventListener {
 
     private static boolean hasMoved(InstanceRecord before, InstanceRecord now) {
         // Two nodes may have imported the same instance from their last lists.
-boolean isImport = now.version().life() == 0 && now.version().epoch() == 0;
-return !isImport && !before.version().home().equals(now.version().home());
+        boolean isImport = now.version().life() == 0 && now.version().epoch() == 0;
+        return !isImport && !before.version().home().equals(now.version().home());
     }
 
     private static String move(InstanceRecord before, InstanceRecord now, @Nullable ReplicationCounter why) {

@@ -105,7 +105,11 @@ public final class ListRestorer {
         });
         int leftOut = list.importAll(missing, saved.downtime(), leastStay);
         hasAll = leftOut == 0;
-        String why = saved.commit().map(commit -> isOfThisCluster(commit) ? "the heap is too small for all of it" : "the node had other peers then").orElse("an earlier release wrote it");
+        String why = saved.commit()
+                .map(commit -> isOfThisCluster(commit)
+                        ? "the heap is too small for all of it"
+                        : "the node had other peers then")
+                .orElse("an earlier release wrote it");
         log.info("this node takes only the listed instances from its last list {}, because {}", file.path(), why);
         if (!hasAll) {
             log.warn(

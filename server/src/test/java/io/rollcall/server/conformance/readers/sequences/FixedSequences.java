@@ -73,7 +73,10 @@ public final class FixedSequences {
         all.put(
                 "a node misses a drain and a weight, and runs alone for longer than the restart grace",
                 "2 public; register 2; register 3; stop at=b; drain 2; set 3 weight=4; restart-all order=ba gap=45");
-        all.put("a drained Nacos instance dies long before a restart", "1 public; register 2 by=NACOS_HTTP; drain 2; crash 2; wait seconds=100; restart-all seconds=120; register 2");all.put(
+        all.put(
+                "a drained Nacos instance dies long before a restart",
+                "1 public; register 2 by=NACOS_HTTP; drain 2; crash 2; wait seconds=100; restart-all seconds=120; register 2");
+        all.put(
                 "a node misses a rollout of clients that never renew",
                 "2 public; register 2 by=LONG_LEASE; stop at=b; cancel 2; register 3 by=LONG_LEASE; restart-all");
         all.put(

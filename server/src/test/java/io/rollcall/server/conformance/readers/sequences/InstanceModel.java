@@ -320,7 +320,9 @@ final class InstanceModel implements InstanceWriter.Listener {
             gone = hasClient ? gone.or(now() + lease) : gone;
         } else if (!isListed()) {
             // The last list does not say since when an instance has been gone, so the minute may end early.
-nacosUpdateEnds = nacosUpdateEnds.hasPassed(start.first()) ? nacosUpdateEnds : nacosUpdateEnds.or(start.first()).or(start.last() + MINUTE);
+            nacosUpdateEnds = nacosUpdateEnds.hasPassed(start.first())
+                    ? nacosUpdateEnds
+                    : nacosUpdateEnds.or(start.first()).or(start.last() + MINUTE);
         }
         awaitVerdict();
     }
