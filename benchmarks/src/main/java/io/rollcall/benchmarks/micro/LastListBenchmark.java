@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Fork;
@@ -126,7 +127,7 @@ public class LastListBenchmark extends MicroBenchmark {
         LastList list = restarted.replica().lastList();
         list.expect();
         new ListRestorer(file(), ADDRESS, config(), list).load();
-        list.settle(namespace -> false, Duration.ZERO);
+        list.settle(Set.of(), Duration.ZERO);
         if (list.rememberedCount() != instances) {
             throw new IllegalStateException("the list was not restored");
         }

@@ -24,7 +24,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -216,14 +215,14 @@ public final class LastList {
     /**
      * Ends the start, and lists the remembered instances.
      *
-     * @param isProvided whether a Eureka server has provided the instances of a namespace, which replace the remembered ones
+     * @param provided the namespaces in which the copy of a Eureka server replaces the remembered instances
      * @param peersRemember how long peers of earlier releases may remember instances without records
      */
-    public void settle(Predicate<Namespace> isProvided, Duration peersRemember) {
+    public void settle(Set<Namespace> provided, Duration peersRemember) {
         List<InstanceKey> hidden;
         synchronized (replica) {
             parts.lifetimes.started(peersRemember);
-            parts.stayEnds.evictReplaced(isProvided);
+            provided.forEach(parts.stayEnds::evictReplaced);
             state.stays().begin();
             hidden = List.copyOf(state.live().allHidden().keySet());
         }

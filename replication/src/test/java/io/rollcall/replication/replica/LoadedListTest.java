@@ -16,6 +16,7 @@ import io.rollcall.replication.sim.ListCopy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class LoadedListTest {
@@ -42,7 +43,7 @@ class LoadedListTest {
 
         node.pass(Duration.ofMinutes(40));
         assertThat(node.changes).isEmpty();
-        list.settle(namespace -> false, Duration.ZERO);
+        list.settle(Set.of(), Duration.ZERO);
 
         assertThat(node.shown("a").isRemembered()).isTrue();
     }
@@ -59,7 +60,7 @@ class LoadedListTest {
             assertThat(node.replica.peering().compare(theirs)).isEqualTo(EurekaReconciliation.Result.LACKED_HERE);
             node.replica.register(theirs, RequestOrigin.EUREKA_PEER);
         }
-        list.settle(Namespace::isPublic, Duration.ZERO);
+        list.settle(Set.of(Namespace.PUBLIC), Duration.ZERO);
 
         assertThat(node.status("undrained")).isEqualTo(InstanceStatus.UP);
         assertThat(node.status("drained")).isEqualTo(InstanceStatus.OUT_OF_SERVICE);

@@ -28,6 +28,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** A replica whose time is moved by hand, ticked as a node ticks it. */
 public final class TestNode {
@@ -87,7 +88,7 @@ public final class TestNode {
         LastList list = replica.lastList();
         list.expect();
         ListCopy.of(other.replica, other.time.millis()).loadInto(list, time.millis(), Duration.ZERO);
-        list.settle(namespace -> false, Duration.ZERO);
+        list.settle(Set.of(), Duration.ZERO);
     }
 
     /** Merges records as if they came from a peer. */

@@ -8,6 +8,7 @@ import io.rollcall.replication.replica.state.GrowthLimits;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +92,7 @@ public final class Disk {
             file.importInto(list, machine.millis(), LEAST_STAY);
         }
         isTooLarge = false;
-        list.settle(namespace -> false, Duration.ZERO);
+        list.settle(Set.of(), Duration.ZERO);
         life.settled();
         replace(life, list.takeAll().iterator(), new TreeMap<>());
     }

@@ -171,6 +171,7 @@ public final class Node implements NodeContext, AutoCloseable {
         drainPeers.answerWith(deliveries);
         receipts.answerPeers();
         restart = new Restart(this, parts, this::hasCopiedAll);
+        restart.loadSoon();
         referral = new Referral(this, persistence, clockLoop);
         readiness = new Readiness(parts, persistence, restart, referral, holds, shortage, environment.wall());
         core.registry().lateWrites().refuseWhile(this::mayLackRegistrations);

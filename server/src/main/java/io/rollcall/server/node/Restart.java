@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -96,9 +97,16 @@ final class Restart {
         return isOver ? Knowledge.KNOWS : knowledge;
     }
 
-    /** Loads the last list. Call it before the node listens, because records can be loaded only into an empty replica. */
-    void load() {
-        if (file != null) {
+    /** Begins {@link #load} on another thread. A large list takes about as long as the set-up of the HTTP routes. */
+    void loadSoon() {
+        if (file != null && knowledge == Knowledge.RESTARTED) {
+            loop.execute(this::load);
+        }
+    }
+
+    /** Loads the last list once. Call it before the node listens, because only an empty replica can load records. */
+    synchronized void load() {
+        if (file != null && restorer == null) {
             ListRestorer opened = new ListRestorer(file, address(node.config().get(Keys.PORT)), node.config(), list);
             opened.load();
             restorer = opened;
@@ -201,7 +209,9 @@ final class Restart {
         if (knowledge != Knowledge.NEW) {
             assumeEarlierClients();
         }
-        list.settle(this::isProvided, knowledge == Knowledge.RESTARTED ? graceTime : Duration.ZERO);
+        list.settle(
+                isProvided(Namespace.PUBLIC) ? Set.of(Namespace.PUBLIC) : Set.of(),
+                knowledge == Knowledge.RESTARTED ? graceTime : Duration.ZERO);
         if (list.rememberedCount() > 0) {
             log.info(
                     "this node lists {} remembered instances until their clients return or their leases end",

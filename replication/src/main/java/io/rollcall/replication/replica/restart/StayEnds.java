@@ -58,11 +58,11 @@ public final class StayEnds {
         return home.name().equals(state.table().self().name()) && state.stays().has(home);
     }
 
-    /** Evicts the instances that wait for their stay, in the namespaces whose complete list another registry has provided. */
-    public void evictReplaced(Predicate<Namespace> isProvided) {
+    /** Evicts the instances that wait for their stay, in a namespace whose complete list another registry has provided. */
+    public void evictReplaced(Namespace provided) {
         evict(
                 hidden -> state.stays().isWaiting(hidden.home())
-                        && isProvided.test(Namespace.of(hidden.instance().key())),
+                        && provided.contains(hidden.instance().key()),
                 Integer.MAX_VALUE);
     }
 

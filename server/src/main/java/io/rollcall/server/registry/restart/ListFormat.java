@@ -102,7 +102,7 @@ final class ListFormat {
     record CheckpointText(String text) implements Item {}
 
     /**
-     * @param saved null for a removal
+     * @param saved null for a removal, and if the reader skips instances
      * @param records null if the key has none, or the file has none
      */
     record Entry(InstanceKey key, @Nullable SavedInstance saved, boolean isListed, @Nullable String records)
@@ -163,12 +163,16 @@ final class ListFormat {
         }
     }
 
-    /** Reads entries whose checksum was verified. The time after {@code aliveAtMillis} uses up no lease. */
-    record Input(DataInputStream in, long aliveAtMillis) {
+    /**
+     * Reads entries whose checksum was verified. The time after {@code aliveAtMillis} uses up no lease.
+     *
+     * @param onlyKeys whether to skip the instances and the text of the records, which is several times faster
+     */
+    record Input(DataInputStream in, long aliveAtMillis, boolean onlyKeys) {
         Item read() throws IOException {
             String app = in.readUTF();
             return switch (app) {
-                case RECORDS -> readWithRecords(readRemovedId());
+                case RECORDS -> readWithRecords(onlyKeys ? readFirstCharacter() : readRemovedId());
                 case CHECKPOINT -> readCheckpoint();
                 default -> readEntry(app, true, null);
             };
@@ -178,6 +182,14 @@ final class ListFormat {
             String id = in.readUTF();
             in.readBoolean();
             return id;
+        }
+
+        private String readFirstCharacter() throws IOException {
+            int length = in.readUnsignedShort();
+            char first = (char) in.readByte();
+            // The rest of the id, and the removal's flag.
+            in.skipNBytes(length);
+            return String.valueOf(first);
         }
 
         private InstanceKey readRemoval() throws IOException {
@@ -207,7 +219,7 @@ final class ListFormat {
         }
 
         private Entry readEntry(String app, boolean isListed, @Nullable String records) throws IOException {
-            InstanceKey key = InstanceKey.sharing(app, in.readUTF());
+            InstanceKey key = onlyKeys ? new InstanceKey(app, in.readUTF()) : InstanceKey.sharing(app, in.readUTF());
             List<InstanceKey> removedPieces = new ArrayList<>();
             while (!in.readBoolean()) {
                 if (Piece.of(key) == null) {
@@ -216,7 +228,23 @@ final class ListFormat {
                 removedPieces.add(key);
                 key = InstanceKey.sharing(in.readUTF(), in.readUTF());
             }
+            if (onlyKeys) {
+                skipInstance();
+                return new Entry(key, null, isListed, records);
+            }
             return new Entry(key, readInstance(key, removedPieces), isListed, records);
+        }
+
+        /** Skips the fields of {@link #readInstance}. */
+        private void skipInstance() throws IOException {
+            in.skipNBytes(in.readInt());
+            in.skipNBytes(in.readUnsignedShort() + 2L * Integer.BYTES);
+            in.skipNBytes(Math.max(0, in.readInt()));
+            in.skipNBytes(Math.max(0L, in.readInt()) + Long.BYTES);
+            in.skipNBytes(in.readUnsignedShort() + 4L * Long.BYTES);
+            for (int left = in.readInt(); left > 0; left--) {
+                Piece.readValue(in);
+            }
         }
 
         private SavedInstance readInstance(InstanceKey key, List<InstanceKey> removedPieces) throws IOException {

@@ -43,13 +43,12 @@ final class SavedList implements Closeable {
         this.downtime = downtime;
         requireIntact();
         Map<InstanceKey, Integer> lastEntries = new HashMap<>();
-        forEachItem((item, number) -> {
+        forEachItem(true, (item, number) -> {
             if (item instanceof ListFormat.CheckpointText checkpoint) {
                 commit = format.decodeCommit(checkpoint.text());
             } else if (item instanceof ListFormat.Entry entry) {
                 lastEntries.compute(
-                        entry.key(),
-                        (key, earlier) -> entry.saved() == null && entry.records() == null ? null : number);
+                        entry.key(), (key, earlier) -> entry.isListed() || entry.records() != null ? number : null);
             }
         });
         lastEntries.values().forEach(current::set);
@@ -97,16 +96,16 @@ final class SavedList implements Closeable {
     }
 
     private void forEachCurrent(Consumer<ListFormat.Entry> action) throws IOException {
-        forEachItem((item, number) -> {
+        forEachItem(false, (item, number) -> {
             if (current.get(number)) {
                 action.accept((ListFormat.Entry) item);
             }
         });
     }
 
-    private void forEachItem(ObjIntConsumer<ListFormat.Item> action) throws IOException {
+    private void forEachItem(boolean onlyKeys, ObjIntConsumer<ListFormat.Item> action) throws IOException {
         Entries entries = new Entries();
-        ListFormat.Input in = new ListFormat.Input(new DataInputStream(entries), header.aliveAtMillis());
+        ListFormat.Input in = new ListFormat.Input(new DataInputStream(entries), header.aliveAtMillis(), onlyKeys);
         try {
             for (int number = 0; entries.hasMore(); number++) {
                 action.accept(in.read(), number);
@@ -135,6 +134,13 @@ final class SavedList implements Closeable {
                 buffered += buffer.flip().remaining();
             }
             return buffer.hasRemaining();
+        }
+
+        @Override
+        public long skip(long most) {
+            int count = (int) Math.min(most, buffer.remaining());
+            buffer.position(buffer.position() + count);
+            return count;
         }
 
         @Override
