@@ -1,6 +1,7 @@
 package io.rollcall.replication.sim.scenario;
 
 import io.rollcall.client.settings.Settings;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.sim.Bias;
 import io.rollcall.replication.sim.Chance;
 import io.rollcall.replication.sim.Cluster;
@@ -233,9 +234,17 @@ final class RestartScenario {
     }
 
     private void requireDeadGone(Workload workload, NodeLife life) {
-        if (workload.state() == Workload.State.DEAD
-                && workload.shown(life.replica()).isPresent()
-                && !life.replica().expiry().isHeld(workload.key())) {
+        LiveInstance listed = life.replica().get(workload.key());
+        if (workload.state() != Workload.State.DEAD
+                || listed == null
+                || life.replica().expiry().isHeld(workload.key())) {
+            return;
+        }
+        if (!listed.isRemembered() && !life.replica().expiry().silences().isEmpty()) {
+            // The home spares the lease, because its client may wait for a node that crashed while it was cut off.
+            pass((int) SimSettings.SILENT_HOME.toSeconds());
+        }
+        if (workload.shown(life.replica()).isPresent()) {
             throw broken(Rule.GONE_AFTER_ITS_LEASE, workload, life);
         }
     }
