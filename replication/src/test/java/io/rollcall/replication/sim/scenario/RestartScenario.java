@@ -222,12 +222,10 @@ final class RestartScenario {
         if (workload.state() == Workload.State.CANCELLED && shown.isPresent()) {
             throw broken(Rule.CANCELLED_STAYS_GONE, workload, life);
         }
-        boolean isRightlyHidden = hasStartedApart
-                && workload.renews()
-                && shown.isEmpty()
-                && life.replica().has(workload.key());
+        boolean renewsApart =
+                hasStartedApart && workload.renews() && shown.isEmpty() && life.record(workload.key()) != null;
         if (workload.state() == Workload.State.RUNNING
-                && !isRightlyHidden
+                && !renewsApart
                 && !shown.equals(Optional.of(workload.expected()))) {
             throw broken(shown.isEmpty() ? Rule.LIVING_STAY : Rule.SETTINGS_LAST, workload, life);
         }
