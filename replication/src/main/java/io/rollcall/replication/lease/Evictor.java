@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Decides at each tick which leases end. Each namespace has its own {@link NamespaceEvictor}, so that the instances that
@@ -35,6 +36,11 @@ public final class Evictor {
     private long lastLook;
     private volatile SortedMap<Namespace, Protection> active = new TreeMap<>();
     private volatile Protection all = Protection.NONE;
+
+    /** The sets from which {@link #expired} was last joined. */
+    private List<HeldKeys> expiredParts = List.of();
+
+    private volatile HeldKeys expired = HeldKeys.NONE;
 
     /** Finds leases that must not end, because their renewals may go to a silent node. */
     public interface Sparing {
@@ -83,12 +89,12 @@ public final class Evictor {
         namespaces.values().forEach(each -> each.setAside(sparing));
         boolean isAnyOverdue = namespaces.values().stream().anyMatch(NamespaceEvictor::hasOverdue);
         lastLook = isAnyOverdue ? now : lastLook;
-        boolean needsMissing =
-                namespaces.entrySet().stream().anyMatch(each -> each.getValue().needsMissing(book.size(each.getKey())));
+        boolean needsMissing = namespaces.entrySet().stream()
+                .anyMatch(each -> each.getValue().needsMissing(book.undrained(each.getKey())));
         Map<Namespace, Integer> missing = needsMissing ? book.missingRenewals(now, NamespaceEvictor.WINDOW) : Map.of();
 
-        namespaces.forEach((namespace, each) ->
-                evicted.addAll(each.decide(book.size(namespace), missing.getOrDefault(namespace, 0), now, wallMillis)));
+        namespaces.forEach((namespace, each) -> evicted.addAll(
+                each.decide(book.undrained(namespace), missing.getOrDefault(namespace, 0), now, wallMillis)));
         namespaces.values().removeIf(NamespaceEvictor::isIdle);
         report();
         return evicted;
@@ -111,6 +117,13 @@ public final class Evictor {
             all = now.isEmpty() ? Protection.NONE : joined(now);
         }
         active = now;
+        List<HeldKeys> parts = Stream.concat(
+                        Stream.of(all.held()), namespaces.values().stream().map(NamespaceEvictor::spared))
+                .toList();
+        if (!parts.equals(expiredParts)) {
+            expired = HeldKeys.joined(parts);
+        }
+        expiredParts = parts;
     }
 
     /** Gives the reason of the namespace that has been protected longest. */
@@ -131,6 +144,11 @@ public final class Evictor {
         if (evictor != null) {
             evictor.release();
         }
+    }
+
+    /** The instances that stay although their lease has expired: the protected ones and the spared ones. */
+    public HeldKeys expired() {
+        return expired;
     }
 
     /** The protection of all namespaces together. */

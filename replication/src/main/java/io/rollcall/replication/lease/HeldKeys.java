@@ -1,6 +1,7 @@
 package io.rollcall.replication.lease;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import java.util.AbstractSet;
 import java.util.Collection;
 import java.util.Collections;
@@ -37,10 +38,15 @@ public final class HeldKeys extends AbstractSet<InstanceKey> {
                 : NONE.with(keys.stream().collect(Collectors.groupingBy(InstanceKey::app)));
     }
 
-    /** Merges several sets of keys, which must have no application in common. */
+    /** Returns the union of several sets, which must have no key in common. */
     static HeldKeys joined(List<HeldKeys> parts) {
         SortedMap<String, List<InstanceKey>> all = new TreeMap<>();
-        parts.forEach(part -> all.putAll(part.byApplication));
+        for (HeldKeys part : parts) {
+            part.byApplication.forEach((application, keys) ->
+                    all.merge(application, keys, (some, more) -> Stream.concat(some.stream(), more.stream())
+                            .sorted()
+                            .toList()));
+        }
         return new HeldKeys(all);
     }
 
@@ -58,6 +64,12 @@ public final class HeldKeys extends AbstractSet<InstanceKey> {
             }
         });
         return new HeldKeys(next);
+    }
+
+    public HeldKeys in(Namespace namespace) {
+        SortedMap<String, List<InstanceKey>> some = new TreeMap<>(byApplication);
+        some.values().removeIf(keys -> !namespace.contains(keys.get(0)));
+        return new HeldKeys(some);
     }
 
     /** The names of the applications, with their namespaces, in sorted order. */

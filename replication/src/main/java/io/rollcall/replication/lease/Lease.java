@@ -56,6 +56,9 @@ public final class Lease {
 
     private int place;
 
+    /** Whether the instance is out of service, so that its end is expected. Accessed only by the owner of the book. */
+    private boolean drained;
+
     /** Null if this node did not see the first registration of the instance. Accessed only by the owner of the book. */
     private @Nullable Arrival arrival;
 
@@ -107,6 +110,14 @@ public final class Lease {
 
     void setHome(boolean isHome) {
         home = isHome;
+    }
+
+    boolean isDrained() {
+        return drained;
+    }
+
+    void setDrained(boolean isDrained) {
+        drained = isDrained;
     }
 
     public void markUnconfirmed() {
@@ -308,7 +319,7 @@ public final class Lease {
     }
 
     boolean isRenewalMissing(long now) {
-        return !unconfirmed && now - renewedAt() > renewalWithinNanos();
+        return !unconfirmed && !drained && now - renewedAt() > renewalWithinNanos();
     }
 
     /** Longest time between two renewals of a live instance: one and a half intervals, at most the lease duration. */

@@ -35,7 +35,7 @@ public final class LeaseBook {
 
     private final ConcurrentHashMap<InstanceKey, Lease> leases = new ConcurrentHashMap<>();
     private final TreeMap<Long, Slot> wheel = new TreeMap<>();
-    private final Map<Namespace, Integer> sizes = new HashMap<>();
+    private final Map<Namespace, Integer> undrained = new HashMap<>();
 
     /**
      * The overdue leases that have since been renewed or removed. A tick examines only these, instead of all overdue
@@ -63,12 +63,16 @@ public final class LeaseBook {
         return leases.size();
     }
 
-    int size(Namespace namespace) {
-        return sizes.getOrDefault(namespace, 0);
+    /** The number of leases in a namespace, without the drained ones. */
+    int undrained(Namespace namespace) {
+        return undrained.getOrDefault(namespace, 0);
     }
 
     private void count(Lease lease, int more) {
-        sizes.merge(Namespace.of(lease.key()), more, (before, added) -> before + added == 0 ? null : before + added);
+        if (!lease.isDrained()) {
+            undrained.merge(
+                    Namespace.of(lease.key()), more, (before, added) -> before + added == 0 ? null : before + added);
+        }
     }
 
     private void removed(Lease lease) {
@@ -132,16 +136,25 @@ public final class LeaseBook {
     /** Adds a lease to this book: this node has become the home of its instance. */
     public void adopt(Lease lease) {
         Lease replaced = leases.put(lease.key(), lease);
-        if (replaced == null) {
+        if (replaced != lease) {
             count(lease, 1);
-        } else if (replaced != lease) {
+        }
+        if (replaced != null && replaced != lease) {
             // Another thread may still hold the replaced lease; its renewal must fail instead of reporting success.
             replaced.end();
-            takeOut(replaced);
-            noteIfOverdue(replaced);
+            removed(replaced);
         }
         lease.setHome(true);
         file(lease);
+    }
+
+    /** Records whether the instance is out of service. The lease must be in this book. */
+    public void setDrained(Lease lease, boolean isDrained) {
+        if (lease.isDrained() != isDrained) {
+            count(lease, -1);
+            lease.setDrained(isDrained);
+            count(lease, 1);
+        }
     }
 
     public void release(Lease lease) {

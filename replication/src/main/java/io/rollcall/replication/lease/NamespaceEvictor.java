@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -17,6 +16,9 @@ import java.util.Set;
  * than a missing one. Up to {@code ALWAYS} leases may always end, so that self-preservation cannot block a small
  * fleet. When the number falls below the limit again, the remaining overdue leases get the time of one more renewal,
  * because clients reconnect one after another.
+ *
+ * <p>Drained leases count in no sum, because operators drain a host before they switch it off. They are still held with
+ * the others, because a registration after an eviction ends a drain.
  */
 public final class NamespaceEvictor {
 
@@ -33,7 +35,7 @@ public final class NamespaceEvictor {
 
     private final OverdueLeases overdue = new OverdueLeases();
     /** Expired leases whose renewals may go to a silent node. */
-    private final Set<Lease> waiting = new LinkedHashSet<>();
+    private final OverdueLeases waiting = new OverdueLeases();
 
     /** Overdue leases that stay although they are few, see {@link #keepRemaining}. */
     private final Set<Lease> kept = new HashSet<>();
@@ -94,6 +96,10 @@ public final class NamespaceEvictor {
         }
     }
 
+    HeldKeys spared() {
+        return waiting.keys();
+    }
+
     boolean hasOverdue() {
         return !overdue.isEmpty();
     }
@@ -111,7 +117,7 @@ public final class NamespaceEvictor {
                 && hasOverdue()
                 && (hasNewOverdue
                         || missing > 0
-                        || !isTooMany(overdue.size() + evictedAt.size(), leases + evictedAt.size()));
+                        || !isTooMany(overdue.undrained() + evictedAt.size(), leases + evictedAt.size()));
     }
 
     /** Whether nothing is left to remember. */
@@ -122,7 +128,7 @@ public final class NamespaceEvictor {
     /**
      * Ends the expired leases, unless there are too many, and returns their instances.
      *
-     * @param leases the number of the namespace's leases in the book
+     * @param leases the number of the namespace's leases in the book, without the drained ones
      * @param missingNow how many of them end within {@link #WINDOW} and have missed a renewal
      */
     List<InstanceKey> decide(int leases, int missingNow, long now, long wallMillis) {
@@ -132,8 +138,8 @@ public final class NamespaceEvictor {
             released = false;
             return List.of();
         }
-        int vouched = leases + evictedAt.size();
-        int going = overdue.size() + evictedAt.size() + missing;
+        int going = overdue.undrained() + evictedAt.size() + missing;
+        int vouched = Math.max(going, leases + evictedAt.size());
         if (selfPreservation && !released) {
             boolean tooMany = isTooMany(going, vouched);
             lastTooMany = tooMany ? now : lastTooMany;
@@ -213,7 +219,7 @@ public final class NamespaceEvictor {
             overdue.remove(lease);
             if (book.expire(lease, now)) {
                 evicted.add(lease.key());
-                if (!released) {
+                if (!released && !lease.isDrained()) {
                     evictedAt.add(now);
                 }
             } else {

@@ -18,6 +18,9 @@ final class OverdueLeases {
     /** The applications for which {@link #keys} is outdated. */
     private final Set<String> changed = new HashSet<>();
 
+    /** The leases that were drained when they expired. A later drain must not end a hold, or the drain would end with it. */
+    private final Set<Lease> drained = new HashSet<>();
+
     private HeldKeys keys = HeldKeys.NONE;
     private int size;
 
@@ -26,6 +29,9 @@ final class OverdueLeases {
                 .computeIfAbsent(lease.key().app(), first -> new LinkedHashSet<>())
                 .add(lease)) {
             size++;
+            if (lease.isDrained()) {
+                drained.add(lease);
+            }
             changed.add(lease.key().app());
         }
     }
@@ -35,6 +41,7 @@ final class OverdueLeases {
         Set<Lease> leases = byApplication.get(application);
         if (leases != null && leases.remove(lease)) {
             size--;
+            drained.remove(lease);
             changed.add(application);
             if (leases.isEmpty()) {
                 byApplication.remove(application);
@@ -42,8 +49,12 @@ final class OverdueLeases {
         }
     }
 
-    int size() {
-        return size;
+    int undrained() {
+        return size - drained.size();
+    }
+
+    boolean contains(Lease lease) {
+        return byApplication.getOrDefault(lease.key().app(), Set.of()).contains(lease);
     }
 
     boolean isEmpty() {

@@ -10,7 +10,8 @@ import java.util.List;
  * @param active whether evictions are held back
  * @param sinceMillis when this began, milliseconds since the epoch; 0 if not active
  * @param reason an explanation for the operator; empty if not active
- * @param held the instances that are kept although their lease has expired
+ * @param held the instances that are kept although their lease has expired. While {@code active} is false, these are
+ *     the ones whose renewals may go to a silent node
  * @param silentHomes silent nodes whose instances stay listed; may be present while {@code active} is false
  */
 public record Protection(boolean active, long sinceMillis, String reason, HeldKeys held, List<SilentHome> silentHomes) {
@@ -20,8 +21,8 @@ public record Protection(boolean active, long sinceMillis, String reason, HeldKe
         silentHomes = List.copyOf(silentHomes);
     }
 
-    public Protection and(List<SilentHome> homes) {
-        return homes.isEmpty() ? this : new Protection(active, sinceMillis, reason, held, homes);
+    public Protection with(HeldKeys allHeld, List<SilentHome> homes) {
+        return new Protection(active, sinceMillis, reason, allHeld, homes);
     }
 
     /** A silent node that is not known to be dead. Its {@code held} instances are hidden at {@code until}. */

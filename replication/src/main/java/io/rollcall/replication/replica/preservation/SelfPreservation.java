@@ -104,31 +104,35 @@ public final class SelfPreservation {
 
     /** The held instances whose leases this node keeps. Any thread may call this. */
     public HeldKeys heldHere() {
-        return evictor.protection().held();
+        return evictor.expired();
     }
 
     public Protection report() {
-        return evictor.protection().and(silentHomes.report());
+        return evictor.protection().with(heldHere(), silentHomes.report());
     }
 
     public Protection report(Namespace namespace) {
         return evictor.protection(namespace)
-                .and(silentHomes.report().stream()
-                        .map(home -> new Protection.SilentHome(
-                                home.node(),
-                                home.since(),
-                                home.until(),
-                                home.reason(),
-                                home.held().stream().filter(namespace::contains).toList()))
-                        .filter(home -> !home.held().isEmpty())
-                        .toList());
+                .with(
+                        heldHere().in(namespace),
+                        silentHomes.report().stream()
+                                .map(home -> new Protection.SilentHome(
+                                        home.node(),
+                                        home.since(),
+                                        home.until(),
+                                        home.reason(),
+                                        home.held().stream()
+                                                .filter(namespace::contains)
+                                                .toList()))
+                                .filter(home -> !home.held().isEmpty())
+                                .toList());
     }
 
     /** Homes whose instances this node holds. */
     public Set<NodeId> homes() {
         TreeSet<NodeId> homes = new TreeSet<>(preserved);
         homes.addAll(silentHomes.held());
-        if (evictor.protection().active()) {
+        if (!heldHere().isEmpty()) {
             homes.add(table.self());
         }
         return homes;

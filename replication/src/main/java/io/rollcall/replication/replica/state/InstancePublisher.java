@@ -41,7 +41,9 @@ public record InstancePublisher(
                 ? InstanceKind.REMEMBERED
                 : InstanceKind.EPHEMERAL;
         LiveInstance now = instance(key, kind, record.requireEncoded(), lease, action);
-        if (!state.table().isHome(record) && !visibility.scheduleHiding(home, lease)) {
+        if (state.table().isHome(record)) {
+            state.leases().setDrained(lease, now.isDrained());
+        } else if (!visibility.scheduleHiding(home, lease)) {
             visibility.hide(now, home);
             if (before == null && state.persistent().isPersistent(key)) {
                 state.persistent().duplicateHidden(key);

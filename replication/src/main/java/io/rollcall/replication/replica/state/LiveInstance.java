@@ -31,6 +31,11 @@ public record LiveInstance(
         return new LiveInstance(key, kind, encoded, status, overriddenStatus, lease, nowMillis, ActionType.DELETED);
     }
 
+    /** Whether the instance is out of service. A drained instance that shuts down may have the status DOWN. */
+    public boolean isDrained() {
+        return status == InstanceStatus.OUT_OF_SERVICE || overriddenStatus == InstanceStatus.OUT_OF_SERVICE;
+    }
+
     public boolean isRemembered() {
         return kind == InstanceKind.REMEMBERED;
     }

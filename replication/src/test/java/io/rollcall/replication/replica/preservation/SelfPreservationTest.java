@@ -5,12 +5,16 @@ import static io.rollcall.replication.InstanceFixtures.key;
 import static io.rollcall.replication.InstanceFixtures.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.InstanceFixtures;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.replica.TestNode;
 import io.rollcall.replication.replica.request.RequestOutcome;
+import io.rollcall.replication.replica.state.ReplicationCounter;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +64,44 @@ class SelfPreservationTest {
         assertThat(node.replica.expiry().protection().held())
                 .containsExactlyInAnyOrderElementsOf(
                         IntStream.range(0, silent).mapToObj(i -> key("i" + i)).toList());
+    }
+
+    private void drain(int count) {
+        for (int i = 0; i < count; i++) {
+            node.replica.setStatus(
+                    key("i" + i), InstanceStatus.OUT_OF_SERVICE, OptionalLong.empty(), RequestOrigin.CLIENT);
+        }
+    }
+
+    @Test
+    void drained_instances_that_stop_together_start_no_hold_and_keep_no_other_instance() {
+        start(24);
+        drain(8);
+        live(24, 8, INTERVAL);
+        live(24, 9, 95);
+
+        assertThat(node.replica.size()).isEqualTo(15);
+        assertThat(node.replica.counters().byLabel()).containsEntry(ReplicationCounter.SELF_PRESERVATION.label(), 0L);
+    }
+
+    @Test
+    void drained_instances_are_held_with_the_others_but_not_counted() {
+        start(24);
+        drain(8);
+        live(24, 24, 300);
+
+        assertThat(node.replica.expiry().protection().held()).hasSize(24);
+        assertThat(node.replica.expiry().protection().reason()).startsWith("16 of 16 ");
+    }
+
+    @Test
+    void a_drain_of_held_instances_does_not_evict_them() {
+        start(24);
+        live(24, 8, 120);
+        drain(8);
+        live(24, 8, 300);
+
+        assertThat(node.replica.expiry().protection().held()).hasSize(8);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static io.rollcall.replication.InstanceFixtures.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.replica.MissedChanges;
 import io.rollcall.replication.replica.ReaderPosition;
@@ -144,6 +145,9 @@ class SilentHomeHistoriesTest {
 
         passListed(180, "k");
         assertThat(story.shownNowhere("dead")).isTrue();
+        assertThat(one.replica().expiry().heldHere()).containsExactly(key("k"));
+        assertThat(one.replica().expiry().protection(Namespace.PUBLIC).held()).containsExactly(key("k"));
+        assertThat(one.replica().expiry().protection().active()).isFalse();
         assertThat(story.renew(one, "k")).isEqualTo(RequestOutcome.DONE);
         story.pass(LEASE - 3);
         assertThat(story.shownEverywhere("k")).isTrue();

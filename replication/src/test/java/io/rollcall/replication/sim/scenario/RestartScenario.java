@@ -1,7 +1,6 @@
 package io.rollcall.replication.sim.scenario;
 
 import io.rollcall.client.settings.Settings;
-import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.sim.Bias;
 import io.rollcall.replication.sim.Chance;
 import io.rollcall.replication.sim.Cluster;
@@ -231,18 +230,11 @@ final class RestartScenario {
         }
     }
 
+    /** A dead instance may stay only as held: it sends the same as one whose client waits for a silent node. */
     private void requireDeadGone(Workload workload, NodeLife life) {
-        LiveInstance listed = life.replica().get(workload.key());
-        if (workload.state() != Workload.State.DEAD
-                || listed == null
-                || life.replica().expiry().isHeld(workload.key())) {
-            return;
-        }
-        if (!listed.isRemembered() && !life.replica().expiry().silences().isEmpty()) {
-            // The home spares the lease, because its client may wait for a node that crashed while it was cut off.
-            pass((int) SimSettings.SILENT_HOME.toSeconds());
-        }
-        if (workload.shown(life.replica()).isPresent()) {
+        if (workload.state() == Workload.State.DEAD
+                && workload.shown(life.replica()).isPresent()
+                && running().noneMatch(machine -> machine.replica().expiry().isHeld(workload.key()))) {
             throw broken(Rule.GONE_AFTER_ITS_LEASE, workload, life);
         }
     }
