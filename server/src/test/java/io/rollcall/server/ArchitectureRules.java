@@ -156,7 +156,7 @@ final class ArchitectureRules {
             List.of("", "cli", "node", "protocol", "remotes", "feature", "cluster", "registry", "platform");
 
     /** The folders of the registry that a list passes, in that order. */
-    static final List<String> LIST_FOLDERS = List.of("view", "compose", "read");
+    static final List<String> LIST_FOLDERS = List.of("view", "holds", "compose", "read");
 
     /** None of these packages below a root imports a later one. */
     static ArchRule importsOnlyEarlier(String root, List<String> packages) {

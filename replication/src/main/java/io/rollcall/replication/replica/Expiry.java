@@ -111,12 +111,6 @@ public final class Expiry {
         return parts.preservation.heldHere();
     }
 
-    /** Whether the instance stays listed although its lease has expired, as in {@link #protection()}. Takes no lock. */
-    public boolean isHeld(InstanceKey key) {
-        return heldHere().contains(key)
-                || untilHeldForSilence(key).filter(Duration::isZero).isPresent();
-    }
-
     /**
      * If the node that keeps an instance's lease is silent, returns the time until the instance counts as held because
      * of that silence. Otherwise returns empty. Takes no lock.

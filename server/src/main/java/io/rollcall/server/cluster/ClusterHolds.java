@@ -2,7 +2,6 @@ package io.rollcall.server.cluster;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.lease.HeldKeys;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.cluster.KnownNode;
@@ -11,6 +10,7 @@ import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.registry.RegistryCore;
+import io.rollcall.server.registry.holds.Skipping;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,9 +24,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the held instances of the whole cluster to listeners, called followers, once a second. The loop sleeps while
- * no instance is held, nothing changes, and no follower has work. After {@link #start}, this class is confined to that
- * loop, except for {@link #isHeld}, {@link #mayBeRead} and {@link #wake}.
+ * Passes the held instances of the whole cluster to the registry once a second, and then calls the followers. The loop
+ * sleeps while no instance is held, nothing changes, and no follower has work. After {@link #start}, this class is confined
+ * to that loop, except for {@link #mayBeRead} and {@link #wake}.
  */
 public final class ClusterHolds {
     private static final Duration TICK = Duration.ofSeconds(1);
@@ -39,27 +39,11 @@ public final class ClusterHolds {
     private static final PeerQuestion<PeerQuestion.None, HeldReport> QUESTION =
             PeerQuestion.withoutParameters("held-anywhere", HeldReport.CODEC);
 
-    /**
-     * The ids of held instances, by application. Followers must not change them.
-     *
-     * @param byHomes the instances that their home holds, because it has missed their renewals
-     * @param all those of {@code byHomes}, plus the instances that stay listed only because their home is silent
-     * @param isComplete false if a home holds more instances than it can report
-     * @param changed the applications whose holds, instances or homes have changed since the last call, and maybe more
-     */
-    public record Held(
-            Map<StoredName, Set<String>> byHomes,
-            Map<StoredName, Set<String>> all,
-            boolean isComplete,
-            Set<StoredName> changed) {
-        static final Held NONE = new Held(Map.of(), Map.of(), true, Set.of());
-    }
-
     private final RegistryCore core;
-    private final boolean hasFallbacks;
-    private final boolean hasPeers;
-    private final List<Consumer<Held>> followers = new ArrayList<>();
-    private volatile Held last = Held.NONE;
+    private final boolean skipsHeld;
+    private final BooleanSupplier isCutOff;
+    private final List<Consumer<Set<StoredName>>> followers = new ArrayList<>();
+
     private volatile boolean isKnown;
     private final List<BooleanSupplier> followersHaveWork = new ArrayList<>();
 
@@ -68,29 +52,18 @@ public final class ClusterHolds {
 
     private record Sleep(HoldTracker tracker, Loop loop) {}
 
-    public ClusterHolds(RegistryCore core, Config config) {
+    public ClusterHolds(RegistryCore core, Config config, BooleanSupplier isCutOff) {
         this.core = core;
-        hasPeers = !config.get(Keys.PEERS).isEmpty();
-        hasFallbacks = !config.get(Keys.FALLBACK).isEmpty();
-        if (hasFallbacks) {
-            follow(held -> {
-                if (!held.all().equals(last.all())) {
-                    core.reader().setHeld(held.all());
-                }
-            });
-        }
-    }
-
-    /** Adds a follower. Call this before {@link #start}. */
-    public void follow(Consumer<Held> follower) {
-        follow(follower, () -> true);
+        this.isCutOff = isCutOff;
+        skipsHeld = config.get(Keys.SKIP_HELD);
+        isKnown = config.get(Keys.PEERS).isEmpty();
     }
 
     /**
-     * Adds a follower that needs to be called only after a change, or while {@code hasWork} returns true. That supplier
-     * must be thread-safe.
+     * Adds a follower before {@link #start}. It gets the applications whose holds, instances or homes have changed, and maybe
+     * more. It is called only after a change, or while {@code hasWork} returns true. That supplier must be thread-safe.
      */
-    void follow(Consumer<Held> follower, BooleanSupplier hasWork) {
+    void follow(Consumer<Set<StoredName>> follower, BooleanSupplier hasWork) {
         followers.add(follower);
         followersHaveWork.add(hasWork);
     }
@@ -133,10 +106,10 @@ public final class ClusterHolds {
         core.replica().expiry().onChange(tracker::note);
         core.reader().changes().subscribe(tracker::note);
         peers.questions().answer(HeldReports.QUESTION, reports::answer);
-        peers.questions().answer(QUESTION, none -> Optional.of(heldByHomes())
+        peers.questions().answer(QUESTION, none -> Optional.of(tracker.heldByHomes())
                 .filter(held -> !held.isEmpty())
                 .map(held -> HeldReport.of("", held, any -> false)));
-        isKnown = !hasPeers;
+
         loop.execute(() -> askWhenSynced(peers, reports, tracker, loop));
     }
 
@@ -159,25 +132,19 @@ public final class ClusterHolds {
         }
     }
 
-    /** Whether any node holds an instance. Thread-safe. */
-    public boolean isHeld(InstanceKey key) {
-        return core.registry().isHeld(key)
-                || last.all().getOrDefault(StoredName.of(key), Set.of()).contains(key.id());
-    }
-
     /**
-     * Whether clients may read this node's lists. A starting node with fallbacks must first learn which instances are
+     * Whether clients may read this node's lists. A starting node must first learn which instances are
      * held, or it would treat them as living.
      */
     public boolean mayBeRead() {
-        return isKnown || !hasFallbacks;
+        return isKnown;
     }
 
     private void tick(HoldTracker tracker, Loop loop) {
         Loop.Timer next = loop.after(TICK, () -> tick(tracker, loop));
-        Held now = tracker.update(loop.nanos());
-        followers.forEach(follower -> follower.accept(now));
-        last = now;
+        Set<StoredName> changed = tracker.update(loop.nanos());
+        core.reader().updateHolds(tracker.evidence(), skipping());
+        followers.forEach(follower -> follower.accept(changed));
         isKnown = true;
         if (!hasWork(tracker)) {
             next.cancel();
@@ -185,10 +152,11 @@ public final class ClusterHolds {
         }
     }
 
-    private HeldKeys heldByHomes() {
-        return HeldKeys.copyOf(last.byHomes().entrySet().stream()
-                .flatMap(each -> each.getValue().stream()
-                        .map(id -> new InstanceKey(each.getKey().text(), id)))
-                .toList());
+    /** A node that is cut off skips nothing, because the held instances probably renew at the other nodes. */
+    private Skipping skipping() {
+        if (!skipsHeld || isCutOff.getAsBoolean()) {
+            return Skipping.NEVER;
+        }
+        return isKnown ? Skipping.AFTER_WAIT : Skipping.AT_ONCE;
     }
 }

@@ -1,11 +1,13 @@
 package io.rollcall.server.cluster;
 
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.registry.verdict.OutageNews;
 import io.rollcall.server.registry.verdict.VerdictUpdates;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
@@ -45,11 +47,11 @@ public final class ClusterVerdicts {
         holds.follow(this::update, () -> updates.isDue() || !answers.isEmpty());
     }
 
-    private void update(ClusterHolds.Held held) {
+    private void update(Set<StoredName> changed) {
         for (OutageNews answer = answers.poll(); answer != null; answer = answers.poll()) {
             updates.hear(answer);
         }
-        OutageNews news = updates.update(held.all(), held.changed());
+        OutageNews news = updates.update(changed);
         if (hasPeers && !hasAsked && updates.isReady()) {
             hasAsked = true;
             questions.ask(

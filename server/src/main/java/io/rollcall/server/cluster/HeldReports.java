@@ -36,12 +36,31 @@ final class HeldReports {
     static final PeerQuestion<String, HeldReport> QUESTION =
             new PeerQuestion<>("nacos-held", TextCodec.of(stamps -> stamps, Optional::of), HeldReport.CODEC);
 
+    /** A home that has been silent for this long says nothing about its instances. Leases last 15 s or more by default. */
+    private static final Duration SILENT_AFTER = Duration.ofSeconds(8);
+
+    /** A report is outdated after this many updates without an answer. A question to a hung peer ends sooner. */
+    private static final int OUTDATED_AFTER = 10;
+
+    /** What this node can tell about the leases of a home. */
+    enum Contact {
+        /** Each lease that the home does not report is running. */
+        CURRENT,
+        /** The home runs and holds instances, but its report is outdated or incomplete. */
+        UNREPORTED,
+        SILENT
+    }
+
     private final Peers peers;
     private final Loop loop;
 
     /** The report of a home that is silent or has ended stays while this node lists its instances. */
     private final Map<NodeId, HeldReport> others = new HashMap<>();
 
+    /** For each other node that announces held instances, the update at which it began to, or last answered. */
+    private final Map<NodeId, Long> answeredAt = new HashMap<>();
+
+    private Map<NodeId, Contact> contacts = Map.of();
     private volatile HeldReport own = HeldReport.NONE;
     private long reports;
     private long updates;
@@ -74,20 +93,41 @@ final class HeldReports {
                     .findFirst();
             return !home.map(KnownNode::preserved).orElseGet(() -> isInUse.test(known.getKey(), known.getValue()));
         });
-        if (!isAsking
-                && view.nodes().stream()
-                        .anyMatch(node -> node.preserved()
-                                && !node.id().name().equals(view.self().name()))) {
+        List<NodeId> holding = view.nodes().stream()
+                .filter(node ->
+                        node.preserved() && !node.id().name().equals(view.self().name()))
+                .map(KnownNode::id)
+                .toList();
+        answeredAt.keySet().retainAll(holding);
+        holding.forEach(node -> answeredAt.putIfAbsent(node, updates));
+        if (!isAsking && !holding.isEmpty()) {
             ask();
         }
         Map<NodeId, HeldReport> all = new HashMap<>(others);
         all.put(view.self(), own);
+        contacts = view.nodes().stream()
+                .collect(Collectors.toMap(
+                        KnownNode::id, node -> contact(node, all.getOrDefault(node.id(), HeldReport.NONE))));
         return all;
+    }
+
+    /** As of the last update. A node without an entry has ended. */
+    Map<NodeId, Contact> contacts() {
+        return contacts;
+    }
+
+    private Contact contact(KnownNode node, HeldReport report) {
+        if (node.sinceVouched().orElse(SILENT_AFTER).compareTo(SILENT_AFTER) >= 0) {
+            return Contact.SILENT;
+        }
+        return report.isTooLong() || updates - answeredAt.getOrDefault(node.id(), updates) > OUTDATED_AFTER
+                ? Contact.UNREPORTED
+                : Contact.CURRENT;
     }
 
     /** Whether updates are needed even if no peer's summary announces held instances. */
     boolean hasWork() {
-        return updates <= FIRST_UPDATES || isAsking || !others.isEmpty();
+        return updates <= FIRST_UPDATES || isAsking || !others.isEmpty() || !answeredAt.isEmpty();
     }
 
     private boolean isHeard(KnownNode node) {
@@ -112,6 +152,7 @@ final class HeldReports {
 
     private void received(PeerAnswers<HeldReport> answers) {
         isAsking = false;
+        answeredAt.replaceAll((node, at) -> answers.byNode().containsKey(node.name()) ? updates : at);
         List<KnownNode> nodes = peers.view().nodes();
         for (HeldReport report : answers.byNode().values()) {
             nodes.stream()
@@ -126,8 +167,6 @@ final class HeldReports {
      * this.
      */
     Optional<HeldReport> answer(String knownStamps) {
-        return Optional.of(own)
-                .filter(report -> !report.stamp().isEmpty())
-                .map(report -> knownStamps.contains(report.stamp()) ? HeldReport.NONE : report);
+        return Optional.of(own).map(report -> knownStamps.contains(report.stamp()) ? HeldReport.NONE : report);
     }
 }

@@ -10,6 +10,7 @@ import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.RegistryCore;
+import io.rollcall.server.registry.holds.HoldEvidence;
 import io.rollcall.server.registry.read.OwnInstances;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 /**
  * Computes which instances are held: those that their home reports as held, and those that stay listed only because
  * their home is silent. An update examines only the applications for which something has changed. Confined to the loop
- * of {@link ClusterHolds}, except for {@link #note} and {@link #hasWork}.
+ * of {@link ClusterHolds}, except for {@link #note}, {@link #heldByHomes} and {@link #hasWork}.
  */
 final class HoldTracker {
     /** Limits {@link #noted} to a few MiB. If more applications change, the next update examines all applications. */
@@ -47,10 +48,10 @@ final class HoldTracker {
     /** For each application, when its next instance becomes held because of a silent home, by the loop's clock. */
     private final Map<StoredName, Long> dueAt = new HashMap<>();
 
+    private final Map<StoredName, HoldEvidence> evidence = new HashMap<>();
     private HeldKeys here = HeldKeys.NONE;
-    private Map<NodeId, HeldReport> byHome = Map.of();
+    private volatile Map<NodeId, HeldReport> byHome = Map.of();
     private Map<NodeId, Long> silences = Map.of();
-    private ClusterHolds.Held held = ClusterHolds.Held.NONE;
 
     HoldTracker(RegistryCore core, HeldReports reports) {
         this.core = core;
@@ -72,13 +73,15 @@ final class HoldTracker {
         return !noted.isEmpty()
                 || lacksNotes.get()
                 || !here.isEmpty()
+                || !evidence.isEmpty()
                 || !expiry.heldHere().isEmpty()
                 || !silences.isEmpty()
                 || !expiry.silences().isEmpty()
                 || reports.hasWork();
     }
 
-    ClusterHolds.Held update(long nanos) {
+    /** Returns the applications that it has examined. */
+    Set<StoredName> update(long nanos) {
         Set<StoredName> changed = new HashSet<>(noted);
         changed.forEach(noted::remove);
         Map<NodeId, Long> silencesBefore = silences;
@@ -94,26 +97,44 @@ final class HoldTracker {
         updateOwnReport(changed);
         updateReports(changed);
 
-        Map<StoredName, Set<String>> byHomes = new HashMap<>();
-        Map<StoredName, Set<String>> all = new HashMap<>();
         for (StoredName application : changed) {
             dueAt.remove(application);
             List<LiveInstance> instances =
                     mayBeHeld(application) ? core.reader().own().instances(application) : List.of();
             Set<String> reported = ids(instances, this::isReported);
-            byHomes.put(application, reported);
-            all.put(application, silences.isEmpty() ? reported : withSilentHomes(reported, instances, nanos));
+            Set<String> held = silences.isEmpty() ? reported : withSilentHomes(reported, instances, nanos);
+            HoldEvidence now = new HoldEvidence(
+                    held, held.isEmpty() ? Set.of() : ids(instances, each -> isUncertain(each.key(), held)));
+            // Unchanged sets stay the same objects, so that comparing them is free.
+            evidence.compute(application, (same, old) -> held.isEmpty() ? null : now.equals(old) ? old : now);
         }
-        held = new ClusterHolds.Held(
-                replaced(held.byHomes(), byHomes),
-                replaced(held.all(), all),
-                byHome.values().stream().noneMatch(HeldReport::isTooLong),
-                changed);
-        return held;
+        return changed;
+    }
+
+    /** Has an entry for each application with held instances. The next update changes this map. */
+    Map<StoredName, HoldEvidence> evidence() {
+        return evidence;
+    }
+
+    /** The instances that their present home reports as held. */
+    HeldKeys heldByHomes() {
+        return HeldKeys.copyOf(byHome.entrySet().stream()
+                .flatMap(home -> keysAt(home.getKey(), home.getValue()))
+                .toList());
+    }
+
+    private boolean isUncertain(InstanceKey key, Set<String> held) {
+        return home(key)
+                .map(home -> switch (reports.contacts().getOrDefault(home, HeldReports.Contact.SILENT)) {
+                    case CURRENT -> false;
+                    case UNREPORTED -> true;
+                    case SILENT -> !held.contains(key.id());
+                })
+                .orElse(false);
     }
 
     private void addAllApplications(Set<StoredName> changed) {
-        changed.addAll(held.all().keySet());
+        changed.addAll(evidence.keySet());
         OwnInstances own = core.reader().own();
         for (Namespace namespace : own.namespaces().keySet()) {
             own.applications(namespace).forEach(name -> changed.add(StoredName.of(namespace, name)));
@@ -146,7 +167,11 @@ final class HoldTracker {
     /** Refreshes the reports of all homes, and adds each application whose holds have changed to {@code changed}. */
     private void updateReports(Set<StoredName> changed) {
         Map<NodeId, HeldReport> before = byHome;
-        byHome = reports.update(this::isInUse);
+        Map<NodeId, HeldReports.Contact> contacts = reports.contacts();
+        byHome = reports.update((home, report) -> keysAt(home, report).findAny().isPresent());
+        if (!contacts.equals(reports.contacts())) {
+            changed.addAll(evidence.keySet());
+        }
         Stream.concat(before.keySet().stream(), byHome.keySet().stream())
                 .distinct()
                 .flatMap(home -> byHome.getOrDefault(home, HeldReport.NONE)
@@ -154,10 +179,10 @@ final class HoldTracker {
                 .forEach(changed::add);
     }
 
-    private boolean isInUse(NodeId home, HeldReport report) {
+    private Stream<InstanceKey> keysAt(NodeId home, HeldReport report) {
         return Stream.concat(
                         report.keys().stream(), report.applications().stream().flatMap(this::upInstances))
-                .anyMatch(key -> isAt(key, home));
+                .filter(key -> isAt(key, home));
     }
 
     private boolean mayBeHeld(StoredName application) {
@@ -221,17 +246,5 @@ final class HoldTracker {
                 .filter(wanted)
                 .map(instance -> instance.key().id())
                 .collect(Collectors.toSet());
-    }
-
-    /** Applies the changes and reuses unchanged sets, so that followers can compare them by identity. */
-    private static Map<StoredName, Set<String>> replaced(
-            Map<StoredName, Set<String>> before, Map<StoredName, Set<String>> found) {
-        found.entrySet().removeIf(each -> each.getValue().equals(before.getOrDefault(each.getKey(), Set.of())));
-        if (found.isEmpty()) {
-            return before;
-        }
-        Map<StoredName, Set<String>> next = new HashMap<>(before);
-        found.forEach((application, ids) -> next.compute(application, (same, old) -> ids.isEmpty() ? null : ids));
-        return next;
     }
 }

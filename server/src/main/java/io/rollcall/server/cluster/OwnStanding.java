@@ -47,6 +47,10 @@ public final class OwnStanding {
         return Collections.max(results);
     }
 
+    public boolean mayBeCutOff() {
+        return offered() == Standing.CUT_OFF;
+    }
+
     /**
      * Must be called once a second while the node is synchronized.
      *

@@ -162,7 +162,7 @@ public final class Node implements NodeContext, AutoCloseable {
         }
 
         grace = new RestartGrace(config, environment::nanos);
-        holds = new ClusterHolds(core, config);
+        holds = new ClusterHolds(core, config, standing::mayBeCutOff);
         parts = this.features.stream().map(feature -> feature.open(this)).toList();
         peers = parts.stream()
                 .flatMap(part -> part.peers().stream())
@@ -213,11 +213,7 @@ public final class Node implements NodeContext, AutoCloseable {
 
     private void startVerdicts() {
         VerdictUpdates updates = core.verdicts()
-                .start(
-                        core.reader(),
-                        core.watches().callers(),
-                        this::isSynchronized,
-                        () -> standing.offered() == Standing.CUT_OFF);
+                .start(core.reader(), core.watches().callers(), this::isSynchronized, standing::mayBeCutOff);
         new ClusterVerdicts(updates, peers.questions(), config).follow(holds);
     }
 

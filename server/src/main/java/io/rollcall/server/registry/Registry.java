@@ -274,11 +274,6 @@ public final class Registry {
         return replica.expiry().protection();
     }
 
-    /** Whether the instance stays listed although its lease has expired, as in {@link #protection()}. */
-    public boolean isHeld(InstanceKey key) {
-        return replica.expiry().isHeld(key);
-    }
-
     public Protection protection(Namespace namespace) {
         return replica.expiry().protection(namespace);
     }

@@ -124,6 +124,7 @@ public record RegistryCore(
                 new AddressGuard(config.get(Keys.ADDRESSES_ALLOW), replica, history, sources),
                 budget);
         registry.replicatesToEureka(!config.get(Keys.EUREKA_PEERS).isEmpty());
+        views.replicatesToEureka(!config.get(Keys.EUREKA_PEERS).isEmpty());
         registry.permissions().protectCopies(views::isInRemote);
         WatchSource source = new WatchSource(publisher, reader, replica, entries, mayBeRead);
         CallerTable callers = new CallerTable(env.nanos, budget);

@@ -62,7 +62,7 @@ final class Mirror {
         copy = new Copy(
                 loop,
                 limits.heapBytes(),
-                () -> node.core().views().needs(remote.name()),
+                () -> node.core().views().needs(remote.name(), node.verdicts().absent()),
                 updates -> updates.forEach(this::show));
         link = new RemoteLink(access, limits, node.environment(), loop, copy, namespace);
         peers = new PeerCopies(node, namespace, link, copy, loop);

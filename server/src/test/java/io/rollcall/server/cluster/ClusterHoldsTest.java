@@ -9,11 +9,13 @@ import io.rollcall.server.feature.Feature;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.protocol.v1.SilentPeer;
+import io.rollcall.server.registry.holds.Holds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -24,12 +26,12 @@ class ClusterHoldsTest {
     private static final StoredName CART = new StoredName("CART");
     private static final StoredName AWAY = new StoredName("AWAY");
 
-    private final List<ClusterHolds.Held> calls = new CopyOnWriteArrayList<>();
+    private final List<Set<StoredName>> calls = new CopyOnWriteArrayList<>();
 
     @AutoClose
     private final LocalNode node = LocalNode.with("limits.instances=10000")
             .feature(context -> {
-                context.holds().follow(calls::add);
+                context.holds().follow(calls::add, () -> true);
                 return Feature.Part.of(List.of());
             })
             .start();
@@ -39,25 +41,33 @@ class ClusterHoldsTest {
             node.register("ORDERS", "i" + i);
             node.register("CART", "i" + i);
         }
-        assertThat(after(100).all()).containsOnlyKeys(ORDERS, CART);
+        assertThat(after(100)).containsOnlyKeys(ORDERS, CART);
     }
 
-    private ClusterHolds.Held after(int seconds) {
+    private Holds holds() {
+        return node.node.reader().holds();
+    }
+
+    private Map<StoredName, Set<String>> after(int seconds) {
         calls.clear();
         node.pass(Duration.ofSeconds(seconds));
-        return calls.get(calls.size() - 1);
+        return holds().byApplication().entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, each -> each.getValue().all()));
     }
 
     private Stream<StoredName> examined() {
-        return calls.stream().flatMap(held -> held.changed().stream());
+        return calls.stream().flatMap(Set::stream);
     }
 
     @Test
     void no_application_is_examined_while_the_held_instances_do_not_change() {
         holdOrdersAndCart();
-        ClusterHolds.Held before = after(1);
+        Holds before = holds();
 
-        assertThat(after(5).all()).isSameAs(before.all());
+        after(5);
+
+        assertThat(holds()).isSameAs(before);
         assertThat(examined()).isEmpty();
     }
 
@@ -67,24 +77,22 @@ class ClusterHoldsTest {
 
         node.renew(new InstanceKey("CART", "i0"));
 
-        assertThat(after(2).all().get(CART)).hasSize(9).doesNotContain("i0");
+        assertThat(after(2).get(CART)).hasSize(9).doesNotContain("i0");
         assertThat(examined()).containsOnly(CART);
     }
 
     @Test
     void an_instance_of_a_silent_home_is_held_from_the_end_of_its_lease_until_it_moves() {
         SilentPeer.fallSilent(node, Duration.ofSeconds(80), "a", "b");
-        assertThat(after(2).all()).isEmpty();
+        assertThat(after(2)).isEmpty();
         assertThat(examined()).isEmpty();
 
-        assertThat(after(15).all()).isEqualTo(Map.of(AWAY, Set.of("a", "b")));
-        assertThat(after(2).byHomes()).isEmpty();
+        assertThat(after(15)).isEqualTo(Map.of(AWAY, Set.of("a", "b")));
+        after(2);
         assertThat(examined()).isEmpty();
 
         node.renew(new InstanceKey("AWAY", "a"));
-        assertThat(after(2).all()).isEqualTo(Map.of(AWAY, Set.of("b")));
-        assertThat(node.registry.isHeld(new InstanceKey("AWAY", "a"))).isFalse();
-        assertThat(node.registry.isHeld(new InstanceKey("AWAY", "b"))).isTrue();
+        assertThat(after(2)).isEqualTo(Map.of(AWAY, Set.of("b")));
     }
 
     @Test
@@ -94,7 +102,7 @@ class ClusterHoldsTest {
 
         node.renew(new InstanceKey("AWAY", "a"));
 
-        assertThat(after(2).all()).isEmpty();
+        assertThat(after(2)).isEmpty();
     }
 
     @Test
@@ -103,13 +111,12 @@ class ClusterHoldsTest {
                 .forEach(number -> node.register(
                         Instance.of("ORDERS", "x".repeat(200) + number, "host", "10.0.0.1", new Port(80, true))));
         holdOrdersAndCart();
-        assertThat(after(1).isComplete()).isFalse();
 
         InstanceKey living = node.register("CART", "new");
-        assertThat(after(2).all()).containsOnlyKeys(ORDERS);
+        assertThat(after(2)).containsOnlyKeys(ORDERS);
         assertThat(examined()).containsOnly(CART);
 
         node.cancel(living);
-        assertThat(after(2).all()).containsOnlyKeys(ORDERS, CART);
+        assertThat(after(2)).containsOnlyKeys(ORDERS, CART);
     }
 }

@@ -9,6 +9,8 @@ public enum InstanceKind {
     EPHEMERAL,
     /** An ephemeral instance from a last list, whose client has not returned since the restart. See {@link Stays}. */
     REMEMBERED,
+    /** A held ephemeral instance that gets no calls. Only the lists of callers have this kind, with the status UNKNOWN. */
+    SKIPPED,
     /** An entry of this cluster's Raft log. */
     PERSISTENT,
     /** The copy of a remote's ephemeral instance. */
@@ -23,6 +25,6 @@ public enum InstanceKind {
 
     /** Whether the instance's lease can end in this cluster. */
     public boolean expires() {
-        return this == EPHEMERAL || this == REMEMBERED;
+        return this == EPHEMERAL || this == REMEMBERED || this == SKIPPED;
     }
 }

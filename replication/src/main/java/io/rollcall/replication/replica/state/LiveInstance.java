@@ -36,6 +36,28 @@ public record LiveInstance(
         return status == InstanceStatus.OUT_OF_SERVICE || overriddenStatus == InstanceStatus.OUT_OF_SERVICE;
     }
 
+    public LiveInstance modified() {
+        return new LiveInstance(
+                key, kind, encoded, status, overriddenStatus, lease, lastUpdatedMillis, ActionType.MODIFIED);
+    }
+
+    /** Not DOWN, because Spring's health endpoint shows the listed status, and probes would restart a living process. */
+    public LiveInstance skipped() {
+        return new LiveInstance(
+                key,
+                InstanceKind.SKIPPED,
+                encoded,
+                InstanceStatus.UNKNOWN,
+                overriddenStatus,
+                lease,
+                lastUpdatedMillis,
+                action);
+    }
+
+    public boolean isSkipped() {
+        return kind == InstanceKind.SKIPPED;
+    }
+
     public boolean isRemembered() {
         return kind == InstanceKind.REMEMBERED;
     }

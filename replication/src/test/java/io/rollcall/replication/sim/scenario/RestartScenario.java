@@ -1,6 +1,8 @@
 package io.rollcall.replication.sim.scenario;
 
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.settings.Settings;
+import io.rollcall.replication.replica.Expiry;
 import io.rollcall.replication.sim.Bias;
 import io.rollcall.replication.sim.Chance;
 import io.rollcall.replication.sim.Cluster;
@@ -234,9 +236,14 @@ final class RestartScenario {
     private void requireDeadGone(Workload workload, NodeLife life) {
         if (workload.state() == Workload.State.DEAD
                 && workload.shown(life.replica()).isPresent()
-                && running().noneMatch(machine -> machine.replica().expiry().isHeld(workload.key()))) {
+                && running().noneMatch(machine -> isHeld(machine.replica().expiry(), workload.key()))) {
             throw broken(Rule.GONE_AFTER_ITS_LEASE, workload, life);
         }
+    }
+
+    private static boolean isHeld(Expiry expiry, InstanceKey key) {
+        return expiry.heldHere().contains(key)
+                || expiry.untilHeldForSilence(key).equals(Optional.of(Duration.ZERO));
     }
 
     private static RuleBroken broken(Rule rule, Workload workload, NodeLife life) {

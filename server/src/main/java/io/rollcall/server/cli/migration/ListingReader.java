@@ -5,6 +5,7 @@ import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
@@ -96,7 +97,7 @@ public record ListingReader(RegistryHttp http) {
                 .with("Accept-Encoding", "gzip");
     }
 
-    /** A Rollcall that lists borrowed instances is read again, because they may hide some of its own. */
+    /** A Rollcall is read again if borrowed instances may hide its own, or if it may show held ones as UNKNOWN. */
     private Listing snapshot(RegistryAddress address, URI base, RegistryHttp.Answer answer) throws IOException {
         List<UnusableInstance> unusable = new ArrayList<>();
         Applications listed = parse(base, answer, unusable);
@@ -104,7 +105,8 @@ public record ListingReader(RegistryHttp http) {
                 .map(RegisteredInstance::instance)
                 .filter(Origin::isMarked)
                 .toList();
-        if (!borrowed.isEmpty()) {
+        if (!borrowed.isEmpty()
+                || listed.instances().anyMatch(each -> each.instance().status() == InstanceStatus.UNKNOWN)) {
             RegistryHttp.Answer own =
                     http.send(address, request(address, base.resolve("apps?own=true")), RegistryHttp.MAX_BYTES);
             if (own.status() != 200) {

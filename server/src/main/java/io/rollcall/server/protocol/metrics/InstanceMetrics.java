@@ -10,10 +10,8 @@ import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.read.RegistryReader;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** The size of the registry by status and application. */
 record InstanceMetrics(PersistentEntries entries, RegistryReader reader) implements MetricGroup {
@@ -40,7 +38,7 @@ record InstanceMetrics(PersistentEntries entries, RegistryReader reader) impleme
                         .mapToInt(reader.own()::applicationCount)
                         .sum());
         addNamespaces(page, namespaces);
-        addFailovers(page);
+
         page.gauge("registry_view_version", "Version of the list, which rises with each change")
                 .add(reader.list(Namespace.PUBLIC).revision());
         page.counter("registry_renderings_total", "Eureka answers that were rendered, because none was cached")
@@ -59,18 +57,6 @@ record InstanceMetrics(PersistentEntries entries, RegistryReader reader) impleme
         if (reader.own().applicationCount(Namespace.PUBLIC) <= MOST_APPLICATIONS) {
             reader.own().counts().forEach((name, counts) -> addStatuses(byApplication, name, counts));
         }
-    }
-
-    private void addFailovers(MetricPage page) {
-        Metric metric = page.gauge(
-                "registry_failover_applications",
-                "Applications that a fallback serves, although the namespace has or had instances of them",
-                "namespace",
-                "origin");
-        reader.failovers().stream()
-                .collect(Collectors.groupingBy(
-                        each -> List.of(each.namespace(), each.origin()), LinkedHashMap::new, Collectors.counting()))
-                .forEach((labels, count) -> metric.add(count, labels.get(0), labels.get(1)));
     }
 
     private static void addNamespaces(MetricPage page, Map<Namespace, StatusCounts> namespaces) {

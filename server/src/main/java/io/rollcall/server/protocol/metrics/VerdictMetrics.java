@@ -8,12 +8,15 @@ import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.verdict.ApplicationVerdict;
 import io.rollcall.server.registry.verdict.Verdicts;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
 
 /**
  * Exports the verdicts of the applications. The label for the namespace is {@code registry_namespace}, because
@@ -36,6 +39,11 @@ record VerdictMetrics(Verdicts verdicts, RegistryReader reader) implements Metri
         Metric held = page.gauge(
                 "registry_application_held_instances",
                 "Instances that are UP and held, for the applications that have some",
+                NAMESPACE,
+                APPLICATION);
+        Metric skipped = page.gauge(
+                "registry_application_skipped_instances",
+                "Instances that are held and get no calls, for the applications that have some",
                 NAMESPACE,
                 APPLICATION);
         Metric trouble = page.gauge(
@@ -71,6 +79,9 @@ record VerdictMetrics(Verdicts verdicts, RegistryReader reader) implements Metri
             if (each.held() > 0) {
                 held.add(each.held(), namespace, name);
             }
+            if (each.skipped() > 0) {
+                skipped.add(each.skipped(), namespace, name);
+            }
             if (each.verdict().isTrouble()) {
                 trouble.add(1, namespace, name, each.verdict().name().toLowerCase(Locale.ROOT));
             }
@@ -91,5 +102,18 @@ record VerdictMetrics(Verdicts verdicts, RegistryReader reader) implements Metri
                         "registry_applications_forgotten_total",
                         "Stopped or troubled applications whose past was dropped for lack of memory")
                 .add(verdicts.forgotten());
+        addFailovers(page);
+    }
+
+    private void addFailovers(MetricPage page) {
+        Metric metric = page.gauge(
+                "registry_failover_applications",
+                "Applications that a fallback serves, although the namespace has or had instances of them",
+                "namespace",
+                "origin");
+        verdicts.failovers().stream()
+                .collect(Collectors.groupingBy(
+                        each -> List.of(each.namespace(), each.origin()), LinkedHashMap::new, Collectors.counting()))
+                .forEach((labels, count) -> metric.add(count, labels.get(0), labels.get(1)));
     }
 }

@@ -34,7 +34,6 @@ import io.rollcall.server.protocol.nacos.http.UdpPush;
 import io.rollcall.server.protocol.nacos.http.UnhealthyResource;
 import io.rollcall.server.protocol.nacos.http.UnservedResource;
 import io.rollcall.server.protocol.nacos.lease.ConnectionLeases;
-import io.rollcall.server.protocol.nacos.lease.UnhealthyInstances;
 import io.rollcall.server.protocol.nacos.naming.ClientMemory;
 import io.rollcall.server.protocol.nacos.naming.InstanceUpdates;
 import io.rollcall.server.protocol.nacos.naming.Logins;
@@ -69,7 +68,7 @@ public final class NacosPart implements Feature.Part {
     /** Apart from the pushes, so that no renewal waits for one. */
     private final Loop leaseLoop;
 
-    private final UnhealthyInstances unhealthy;
+    private final UnhealthyResource unhealthy;
     private final PushHub hub;
     private final ConnectionLeases leases;
     private final GrpcSessions sessions;
@@ -98,12 +97,11 @@ public final class NacosPart implements Feature.Part {
         ClientMemory memory = new ClientMemory(node.budget());
         Naming naming =
                 new Naming(node.registry(), node.reader(), environment.wall(), access == null ? null : access.audit());
-        unhealthy = new UnhealthyInstances(node.registry(), node.reader());
-        ServiceListings listings =
-                new ServiceListings(node.reader(), environment.wall(), node.budget(), node.grace(), unhealthy::of);
+        unhealthy = new UnhealthyResource(node.reader());
+        ServiceListings listings = new ServiceListings(node.reader(), environment.wall(), node.budget(), node.grace());
         Logins logins = new Logins(config, access);
         hub = new PushHub(config, listings, memory, node.core().watches(), node::mayBeRead, pushLoop);
-        node.holds().follow(held -> unhealthy.update(held, hub::changed));
+
         leases = new ConnectionLeases(naming, memory, leaseLoop);
         sessions = new GrpcSessions(
                 config,
@@ -144,7 +142,7 @@ public final class NacosPart implements Feature.Part {
 
     @Override
     public List<?> routes() {
-        return List.of(new UnhealthyResource(unhealthy));
+        return List.of(unhealthy);
     }
 
     @Override

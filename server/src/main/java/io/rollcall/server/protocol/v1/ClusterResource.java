@@ -94,7 +94,7 @@ public record ClusterResource(NodeContext node) {
                 unresolvedHosts(),
                 showsCallers ? report.configClients() : List.of(),
                 report.remotes(),
-                node.reader().failovers().stream()
+                node.verdicts().failovers().stream()
                         .filter(each -> mayRead.test(new Namespace(each.namespace())))
                         .toList(),
                 risks.unknown(),

@@ -10,6 +10,8 @@ import io.rollcall.server.platform.memory.MappedList;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.health.CheckState;
+import io.rollcall.server.registry.holds.Holds;
+import io.rollcall.server.registry.holds.Liveness;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +19,15 @@ import org.jspecify.annotations.Nullable;
 /** Describes instances with their leases. */
 public final class InstanceReport {
     private final Registry registry;
+    private final Holds holds;
 
     private final boolean showsAuthors;
 
     /** @param showsAuthors whether the reader may see who has set a value */
-    public InstanceReport(Registry registry, boolean showsAuthors) {
+    public InstanceReport(Registry registry, Holds holds, boolean showsAuthors) {
         this.showsAuthors = showsAuthors;
         this.registry = registry;
+        this.holds = holds;
     }
 
     /** Describes each instance when it is read, so that a large application is never in memory as a whole. */
@@ -57,7 +61,8 @@ public final class InstanceReport {
                                 .map(CheckState::says)
                                 .orElse(null)
                         : null,
-                registry.isHeld(shown.key()),
+                holds.contains(shown.key()) || shown.isSkipped(),
+                holds.liveness(shown) == Liveness.SKIPPED,
                 shown.isRemembered(),
                 leases.isRenewedOnlyByEurekaPeers(lease),
                 instance.metadata(),

@@ -53,7 +53,7 @@ public record OverviewResource(Registry registry, RegistryReader reader, History
             PinnedList<LiveInstance> instances = onlyOwn
                     ? reader.own().pinnedInstances(namespace, name)
                     : reader.list(namespace).pinnedInstances(name);
-            List<ListedInstance> listed = new InstanceReport(registry, showsAuthors).of(instances);
+            List<ListedInstance> listed = new InstanceReport(registry, reader.holds(), showsAuthors).of(instances);
             instances.whilePinned(() -> Documents.write(out, new ApplicationDocument(name, listed)));
         });
     }

@@ -34,7 +34,7 @@ record AllSources(RegistryView own, List<RegistryView> lent, Doubts doubts, List
                 names.addAll(lent.get(i).applications().names());
             }
         }
-        doubts.heldDifferently(before.doubts).forEach(name -> names.add(name.shown()));
+        doubts.holds().changedSince(before.doubts.holds()).forEach(name -> names.add(name.shown()));
         return names;
     }
 

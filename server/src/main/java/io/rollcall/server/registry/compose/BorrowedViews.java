@@ -24,7 +24,7 @@ final class BorrowedViews {
     private final ViewPublisher publisher;
     private final Fallbacks fallbacks;
     private final Function<Namespace, RegistryView> lent;
-    private final Outages outages;
+    private final Function<Namespace, RegistryView> ownViews;
     private final Map<Rule, Layer> offers = new ConcurrentHashMap<>();
     private final Map<Namespace, Layer> borrowers = new ConcurrentHashMap<>();
 
@@ -40,16 +40,19 @@ final class BorrowedViews {
 
     /** @param lent the current instances of a fallback, marked with their origin */
     BorrowedViews(
-            ViewPublisher publisher, Fallbacks fallbacks, Function<Namespace, RegistryView> lent, Outages outages) {
+            ViewPublisher publisher,
+            Fallbacks fallbacks,
+            Function<Namespace, RegistryView> lent,
+            Function<Namespace, RegistryView> ownViews) {
         this.publisher = publisher;
         this.fallbacks = fallbacks;
         this.lent = lent;
-        this.outages = outages;
+        this.ownViews = ownViews;
         this.oldestNanos = publisher.nanos();
     }
 
     RegistryView current(Namespace borrower, List<Namespace> lenders) {
-        RegistryView own = publisher.own(borrower);
+        RegistryView own = ownViews.apply(borrower);
         Layer layer = own == RegistryView.EMPTY ? offers.get(rule(borrower)) : borrowers.get(borrower);
         Layer.State known = layer == null ? null : layer.state();
         return (known != null && isCurrent(known.sources(), own, lenders)
@@ -79,29 +82,20 @@ final class BorrowedViews {
         Layer offer = offers.computeIfAbsent(rule, first -> new Layer(rule.lenders.size(), publisher.budget()));
         var sources = new AllSources(
                 RegistryView.EMPTY, rule.lenders.stream().map(lent).toList(), doubts, rule.exceptions);
-        offer.step(
-                sources,
-                publisher.nanos(),
-                oldestNanos,
-                (borrowing, choice, isUnreported) -> note(borrowing, isUnreported));
+        offer.step(sources, publisher.nanos(), oldestNanos, this::note);
         return offer;
     }
 
     private synchronized Layer update(Namespace borrower) {
         Layer offer = offer(rule(borrower));
-        RegistryView own = publisher.own(borrower);
+        RegistryView own = ownViews.apply(borrower);
         if (own == RegistryView.EMPTY && !borrowers.containsKey(borrower)) {
             return offer;
         }
         Layer layer = borrowers.computeIfAbsent(borrower, first -> new Layer(offer));
         AllSources offered = offer.state().sources();
         var sources = new AllSources(own, offered.lent(), doubts, offered.exceptions());
-        layer.step(sources, publisher.nanos(), oldestNanos, (borrowing, choice, isUnreported) -> {
-            note(borrowing, isUnreported);
-            if (borrowing.own() != null || own.recent().gone().get(borrowing.name()) != null) {
-                outages.note(borrower.stored(borrowing.name()), choice.rank() == Rank.OWN, publisher.nanos());
-            }
-        });
+        layer.step(sources, publisher.nanos(), oldestNanos, this::note);
         if (own != RegistryView.EMPTY) {
             return layer;
         }

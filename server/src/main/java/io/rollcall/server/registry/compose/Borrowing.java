@@ -2,7 +2,6 @@ package io.rollcall.server.registry.compose;
 
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.HostAndPort;
-import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.view.ApplicationView;
@@ -93,8 +92,7 @@ record Borrowing(String name, @Nullable Source own, List<Source> fallbacks, Set<
     private Stream<LiveInstance> drainedHere(Source fallback) {
         Map<String, List<Destination>> drained = Stream.ofNullable(own)
                 .flatMap(source -> source.application().instances().stream())
-                .filter(shown -> shown.status() == InstanceStatus.OUT_OF_SERVICE
-                        || shown.overriddenStatus() == InstanceStatus.OUT_OF_SERVICE)
+                .filter(LiveInstance::isDrained)
                 .map(shown -> Destination.of(shown.encoded().instance()))
                 .collect(Collectors.groupingBy(Borrowing::addressAndPort));
         if (drained.isEmpty()) {
@@ -129,7 +127,7 @@ record Borrowing(String name, @Nullable Source own, List<Source> fallbacks, Set<
                         ? null
                         : Namespace.ofStored(choice.storedName()).name(),
                 isExcepted,
-                own == null ? 0 : own.held().size(),
+                own == null ? 0 : own.held().all().size(),
                 (int) considered.stream().flatMap(this::drainedHere).count(),
                 (int) considered.stream().flatMap(this::servedHere).count());
     }

@@ -5,26 +5,26 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Fallbacks;
-import io.rollcall.server.registry.view.ApplicationView;
+import io.rollcall.server.registry.holds.HoldEvidence;
+import io.rollcall.server.registry.holds.Holds;
+import io.rollcall.server.registry.holds.Skipping;
+import io.rollcall.server.registry.holds.SkippingViews;
 import io.rollcall.server.registry.view.Block;
 import io.rollcall.server.registry.view.Composition;
 import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.ViewPublisher;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The view that callers get of each namespace: its own instances, with those of remotes and fallbacks. Without either, that
- * is the publisher's view itself. Thread-safe.
+ * The view that callers get of each namespace: its own instances, of which some may be skipped, with those of
+ * remotes and fallbacks. Without any of these, that is the publisher's view itself. Thread-safe.
  */
 public final class ComposedViews {
     private final ViewPublisher publisher;
@@ -32,15 +32,18 @@ public final class ComposedViews {
     private final LentViews lent;
     private final BorrowedViews borrowed;
     private final RegionUnions unions;
-    private final Outages outages = new Outages();
+    private final SkippingViews skipping;
     private final Map<Namespace, RemoteNamespace> remotes = new ConcurrentHashMap<>();
+
+    private volatile boolean hasEurekaPeers;
 
     private ComposedViews(ViewPublisher publisher, Fallbacks fallbacks) {
         this.publisher = publisher;
         this.fallbacks = fallbacks;
         this.lent = new LentViews(publisher.budget());
-        this.borrowed = new BorrowedViews(publisher, fallbacks, this::lent, outages);
-        this.unions = new RegionUnions(this::current, publisher::own);
+        this.skipping = new SkippingViews(publisher, lent::current);
+        this.borrowed = new BorrowedViews(publisher, fallbacks, this::lent, skipping::own);
+        this.unions = new RegionUnions(this::forEureka, publisher::own);
     }
 
     /** Becomes the publisher's only {@link Composition}. With fallbacks, the publisher must still be empty. */
@@ -53,7 +56,22 @@ public final class ComposedViews {
     /** What callers of a namespace see, including what it borrows. */
     public RegistryView current(Namespace namespace) {
         List<Namespace> lenders = fallbacks.of(namespace);
-        return lenders.isEmpty() ? publisher.own(namespace) : borrowed.current(namespace, lenders);
+        return lenders.isEmpty() ? skipping.own(namespace) : borrowed.current(namespace, lenders);
+    }
+
+    /** Must precede the first read. With Eureka peers, {@code public} has no fallback. */
+    public void replicatesToEureka(boolean replicates) {
+        hasEurekaPeers = replicates;
+    }
+
+    /** The {@link #current} view for Eureka's lists. A starting Eureka peer stores them, so they then skip no instance. */
+    public RegistryView forEureka(Namespace namespace) {
+        return hasEurekaPeers && namespace.isPublic() ? publisher.own(namespace) : current(namespace);
+    }
+
+    /** What callers see of a namespace's own instances, unless a fallback hides them. */
+    public RegistryView withSkips(Namespace namespace) {
+        return skipping.own(namespace);
     }
 
     /** Explains the choice for an application, whose name may have any letter case. Empty without fallbacks. */
@@ -63,24 +81,29 @@ public final class ComposedViews {
                 : Optional.empty();
     }
 
-    /** Replaces the ids of the instances that any node holds, by application. The map must not change afterwards. */
-    public void setHeld(Map<StoredName, Set<String>> held) {
-        borrowed.doubt(before -> new Doubts(held, before.stale()));
+    public Holds holds() {
+        return skipping.holds();
     }
 
-    /** The {@link #current} view together with all instances of some remotes. */
+    /** See {@link SkippingViews#update}. */
+    public void updateHolds(Map<StoredName, HoldEvidence> evidence, Skipping when) {
+        skipping.update(evidence, when);
+        borrowed.doubt(before -> new Doubts(holds(), before.stale()));
+    }
+
+    /** The view {@link #forEureka}, together with all instances of some remotes. */
     public RegistryView withRegions(Namespace namespace, List<Namespace> regions) {
         return unions.view(namespace, regions);
     }
 
     /** A fallback as its borrowers see it. The copies of a remote have their {@link Origin} already. */
     public RegistryView lent(Namespace namespace) {
-        return remotes.containsKey(namespace) ? publisher.own(namespace) : lent.current(namespace);
+        return remotes.containsKey(namespace) ? publisher.own(namespace) : skipping.lent(namespace);
     }
 
     /** The views whose blocks may keep rendered forms. */
     public List<RegistryView> stored() {
-        return Stream.concat(publisher.all().values().stream(), lent.all().stream())
+        return Stream.concat(skipping.all(), Stream.concat(publisher.all().values().stream(), lent.all().stream()))
                 .toList();
     }
 
@@ -130,51 +153,26 @@ public final class ComposedViews {
         return remotes.keySet().stream().filter(this::isRemote).sorted().toList();
     }
 
-    /** The applications that a fallback serves in place of a namespace's own instances, oldest first. */
-    public List<FailedOver> failovers() {
-        List<FailedOver> failovers = new ArrayList<>();
-        if (fallbacks.isEmpty()) {
-            return failovers;
-        }
-        outages().forEach((application, length) -> {
-            Namespace namespace = Namespace.ofStored(application);
-            Namespace origin = current(namespace).origin(application);
-            if (origin != null && !origin.equals(namespace)) {
-                failovers.add(new FailedOver(
-                        namespace.name(),
-                        Namespace.shown(application),
-                        origin.name(),
-                        ownCount(application),
-                        length.toMillis()));
-            }
-        });
-        return failovers;
+    public boolean hasFallbacks() {
+        return !fallbacks.isEmpty();
     }
 
-    /** Returns the present need for each application of a remote, by its name without the namespace. */
-    public Function<String, Need> needs(Namespace remote) {
+    /**
+     * Returns the present need for each application of a remote, by its name without the namespace.
+     *
+     * @param absent the applications that have lost their last living instance
+     */
+    public Function<String, Need> needs(Namespace remote, List<StoredName> absent) {
         Map<String, Need> needs = new HashMap<>();
         publisher.all().forEach((namespace, own) -> {
             if (fallbacks.of(namespace).contains(remote)) {
                 own.applications().names().forEach(name -> needs.put(name, Need.STANDBY));
             }
         });
-        outages().keySet().stream()
-                .filter(stored -> fallbacks.of(Namespace.ofStored(stored)).contains(remote))
-                .forEach(stored -> needs.put(Namespace.shown(stored), Need.FAILOVER));
+        absent.stream()
+                .filter(name -> fallbacks.of(name.namespace()).contains(remote))
+                .forEach(name -> needs.put(name.shown(), Need.FAILOVER));
         return name -> needs.getOrDefault(name, fallbacks.lends(remote) ? Need.BORROWED : Need.NONE);
-    }
-
-    private Map<String, Duration> outages() {
-        // An outage begins when its change reaches the view.
-        borrowed.updateAll();
-        return outages.current(publisher.nanos(), application -> ownCount(application) > 0);
-    }
-
-    private int ownCount(String application) {
-        ApplicationView own =
-                publisher.own(Namespace.ofStored(application)).applications().get(application);
-        return own == null ? 0 : own.counts().total();
     }
 
     private final class Updates implements Composition {

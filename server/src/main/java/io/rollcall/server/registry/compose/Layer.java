@@ -39,12 +39,12 @@ final class Layer {
      */
     record State(AllSources sources, RegistryView below, RegistryView view) {}
 
-    /** Receives the chosen source of an application whenever its sources or their {@link Doubts} have changed. */
+    /** Is called whenever an application's sources or their {@link Doubts} have changed. */
     interface Listener {
         /**
          * {@code isUnreported} is true if the application switched its source although none of its instances changed.
          */
-        void chosen(Borrowing borrowing, Choice choice, boolean isUnreported);
+        void chosen(Borrowing borrowing, boolean isUnreported);
     }
 
     private record Entry(Borrowing borrowing, Choice choice, long removalBytes) {}
@@ -179,7 +179,6 @@ final class Layer {
         }
         listener.chosen(
                 borrowing,
-                choice,
                 isSwitch && state.sources.of(name, served).applications().equals(borrowing.applications()));
         return choice;
     }

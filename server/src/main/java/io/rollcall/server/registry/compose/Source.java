@@ -2,30 +2,25 @@ package io.rollcall.server.registry.compose;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.registry.holds.HeldIds;
 import io.rollcall.server.registry.view.ApplicationView;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * The instances that one namespace or remote has of an application. Immutable.
- *
- * @param held ids; it may name instances that are gone
- */
-record Source(ApplicationView application, Set<String> held, boolean isStale) {
+/** The instances that one namespace or remote has of an application. Immutable. */
+record Source(ApplicationView application, HeldIds held, boolean isStale) {
     /** Only this many virtual addresses of a list count, which bounds the heap of a choice. */
     private static final int MOST_VIPS = 16;
 
-    /** Whether an instance is UP and not held. */
     boolean hasLiving() {
-        return application.counts().of(InstanceStatus.UP) > held.size() || (application.hasUp() && !living().isEmpty());
+        return application.counts().of(InstanceStatus.UP) > held.all().size()
+                || held.census(application).living() > 0;
     }
 
     private List<LiveInstance> living() {
         return application.instances().stream()
-                .filter(shown -> shown.status() == InstanceStatus.UP
-                        && !held.contains(shown.key().id()))
+                .filter(shown -> held.liveness(shown).isLiving())
                 .toList();
     }
 
@@ -39,7 +34,7 @@ record Source(ApplicationView application, Set<String> held, boolean isStale) {
     }
 
     Stream<String> aliasesOfLiving() {
-        boolean areAllLiving = held.isEmpty()
+        boolean areAllLiving = held.all().isEmpty()
                 && application.counts().of(InstanceStatus.UP)
                         == application.counts().total();
         return areAllLiving || application.otherVips().isEmpty() ? aliases() : split(application.otherVips(living()));

@@ -15,7 +15,8 @@ import java.util.Set;
 
 /**
  * Records which keys changed between recent versions of {@linkplain CallerList#isDerived derived} lists, so that
- * watchers can catch up. Each step stores the {@link WatchedList#hash} of the list before and after the change. Equal
+ * watchers can catch up. For other lists, it records the changes that begin or end a skip.
+ * Each step stores the {@link WatchedList#hash} of the list before and after the change. Equal
  * lists have equal hashes on all nodes, so the log also serves tokens that another node issued. Not thread-safe.
  */
 public final class ChangeLog {

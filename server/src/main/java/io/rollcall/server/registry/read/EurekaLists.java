@@ -177,7 +177,7 @@ public final class EurekaLists {
         if (query instanceof Query.WithRegions with) {
             return views.withRegions(with.namespace(), with.regions());
         }
-        return query instanceof Query.Own ? publisher.own(query.namespace()) : views.current(query.namespace());
+        return query instanceof Query.Own ? publisher.own(query.namespace()) : views.forEureka(query.namespace());
     }
 
     /** Returns the part of the view that an answer depends on. The answer changes only if this object is replaced. */
@@ -190,7 +190,7 @@ public final class EurekaLists {
 
     /** Every change replaces this object. */
     ApplicationIndex applications() {
-        return views.current(Namespace.PUBLIC).applications();
+        return views.forEureka(Namespace.PUBLIC).applications();
     }
 
     /**

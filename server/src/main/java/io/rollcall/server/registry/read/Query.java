@@ -11,7 +11,7 @@ public sealed interface Query {
 
     record Delta(Namespace namespace) implements Query {}
 
-    /** The full list of the namespace's own instances, also those that a fallback hides. */
+    /** The full list of the namespace's own instances, also those that a fallback hides. None is skipped. */
     record Own(Namespace namespace) implements Query {}
 
     /**

@@ -7,16 +7,17 @@ import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.compose.ComposedViews;
-import io.rollcall.server.registry.compose.FailedOver;
 import io.rollcall.server.registry.compose.Ranking;
 import io.rollcall.server.registry.format.InstanceJson;
+import io.rollcall.server.registry.holds.HoldEvidence;
+import io.rollcall.server.registry.holds.Holds;
+import io.rollcall.server.registry.holds.Skipping;
 import io.rollcall.server.registry.view.BlockCache;
 import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.server.registry.view.changes.ChangeFeed;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
@@ -81,9 +82,13 @@ public final class RegistryReader {
         return views.remotes();
     }
 
-    /** See {@link ComposedViews#setHeld}. */
-    public void setHeld(Map<StoredName, Set<String>> held) {
-        views.setHeld(held);
+    public Holds holds() {
+        return views.holds();
+    }
+
+    /** See {@link ComposedViews#updateHolds}. */
+    public void updateHolds(Map<StoredName, HoldEvidence> evidence, Skipping when) {
+        views.updateHolds(evidence, when);
     }
 
     /** Empty if the namespace has no fallback. */
@@ -99,10 +104,6 @@ public final class RegistryReader {
                 .filter(origin -> !own.instances(StoredName.of(origin, name)).isEmpty())
                 .anyMatch(origin -> origin.equals(namespace)
                         || ranking(namespace, name).filter(Ranking::excepted).isEmpty());
-    }
-
-    public List<FailedOver> failovers() {
-        return views.failovers();
     }
 
     /** The namespaces whose changes can concern the {@link #list} of a namespace. They are fixed, so this reads no view. */

@@ -21,13 +21,12 @@ public final class ViewPins {
     /** An instance with its lease, without its statement. */
     private static final int INSTANCE_BYTES = 200;
 
-    private final ViewPublisher publisher;
     private final ComposedViews views;
     private final Pins pins;
 
     ViewPins(ViewPublisher publisher, ComposedViews views) {
         this.views = views;
-        this.publisher = publisher;
+
         this.pins = new Pins(publisher.budget());
     }
 
@@ -79,6 +78,6 @@ public final class ViewPins {
     private RegistryView viewOf(LiveInstance shown) {
         Namespace namespace = Namespace.of(shown.key());
         RegistryView lent = views.lent(namespace);
-        return lent.get(shown.key()) == shown ? lent : publisher.own(namespace);
+        return lent.get(shown.key()) == shown ? lent : views.withSkips(namespace);
     }
 }

@@ -2,9 +2,12 @@ package io.rollcall.server.registry.verdict;
 
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.registry.compose.FailedOver;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param since when the trouble began; null if the application is healthy, or the node does not know
  * @param up the number of instances that are UP and not held
  * @param held the number of instances that are UP, but whose lease has expired
+ * @param skipped how many of the held instances get no calls
  * @param instances the number of listed instances in any status
  * @param reason a human-readable clause, without a full stop
  * @param flapping the sorted ids of the flapping instances, even if the verdict is worse than FLAPPING
@@ -24,10 +28,23 @@ public record ApplicationVerdict(
         @Nullable Instant since,
         int up,
         int held,
+        int skipped,
         int instances,
         String reason,
         List<String> flapping,
         @Nullable Namespace fallback) {
     public static final Comparator<ApplicationVerdict> WORST_FIRST =
             Comparator.comparing(ApplicationVerdict::verdict).reversed().thenComparing(each -> each.application.text());
+
+    Optional<FailedOver> failover(Instant now) {
+        return Optional.ofNullable(fallback)
+                .map(origin -> new FailedOver(
+                        application.namespace().name(),
+                        application.shown(),
+                        origin.name(),
+                        instances,
+                        since == null
+                                ? 0
+                                : Math.max(0, Duration.between(since, now).toMillis())));
+    }
 }

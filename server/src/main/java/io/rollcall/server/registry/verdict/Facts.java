@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.verdict;
 
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.registry.holds.Census;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +51,8 @@ record Facts(Census census, Past past, @Nullable Namespace fallback, boolean isC
         List<String> parts = new ArrayList<>();
         parts.add(census.total() == 0 ? "no instance is left" : census.living() + " of " + census.total() + " up");
         count(parts, census.down(), "down");
-        count(parts, census.held(), "held");
+        count(parts, census.held() - census.skipped(), "held");
+        count(parts, census.skipped(), census.skipped() == 1 ? "held, gets no calls" : "held, get no calls");
         count(parts, census.starting(), "starting");
         count(parts, census.drained(), "out of service");
         count(parts, past.flapping.size(), "flapping");

@@ -2,7 +2,7 @@ package io.rollcall.server.registry.verdict;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.platform.StoredName;
-import io.rollcall.server.registry.compose.Outages;
+import io.rollcall.server.registry.holds.Census;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,6 +30,9 @@ final class Incident {
 
     /** How long a node keeps announcing an absence to its peers, which can miss messages. */
     private static final Duration ANNOUNCED = Duration.ofMinutes(10);
+
+    /** An application without instances counts as removed on purpose after this time. */
+    private static final Duration ABSENCE_KEPT = Duration.ofDays(1);
 
     private static final int MOST_ALIASES = 16;
 
@@ -101,7 +104,7 @@ final class Incident {
     void prolongCrash(long now) {
         crashedUntil = later(
                 crashedUntil,
-                Duration.ofNanos(Math.min(CRASH_KEPT.toNanos(), absentAt + Outages.KEPT.toNanos() - now)),
+                Duration.ofNanos(Math.min(CRASH_KEPT.toNanos(), absentAt + ABSENCE_KEPT.toNanos() - now)),
                 now);
     }
 
@@ -120,7 +123,7 @@ final class Incident {
     void asked(long now) {
         if (absentSince != null) {
             askedUntil = now + CALLER_KEPT.toNanos();
-            keptUntil = now + Outages.KEPT.toNanos();
+            keptUntil = now + ABSENCE_KEPT.toNanos();
         }
     }
 
@@ -131,9 +134,9 @@ final class Incident {
         } else if (absentSince == null) {
             absentSince = wall;
             absentAt = now;
-            keptUntil = now + Outages.KEPT.toNanos();
+            keptUntil = now + ABSENCE_KEPT.toNanos();
         } else if (census.total() > 0) {
-            keptUntil = now + Outages.KEPT.toNanos();
+            keptUntil = now + ABSENCE_KEPT.toNanos();
         }
     }
 

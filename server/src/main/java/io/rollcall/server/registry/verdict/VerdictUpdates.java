@@ -10,7 +10,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
@@ -77,12 +76,10 @@ public final class VerdictUpdates {
 
     /**
      * Updates the incidents, and returns the news to send to the peers.
-     *
-     * @param held the ids of the instances that any node holds; the map must not change afterwards
      * @param changed the applications whose instances or holds have changed
      */
-    public OutageNews update(Map<StoredName, Set<String>> held, Set<StoredName> changed) {
-        verdicts.setHeld(held);
+    public OutageNews update(Set<StoredName> changed) {
+
         if (!verdicts.isReady()) {
             return OutageNews.NONE;
         }

@@ -5,6 +5,8 @@ import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.InstanceEventListener;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.compose.ComposedViews;
+import io.rollcall.server.registry.compose.FailedOver;
+import io.rollcall.server.registry.holds.Census;
 import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.routing.Services;
 import io.rollcall.server.registry.view.ApplicationView;
@@ -13,9 +15,9 @@ import io.rollcall.server.registry.watch.CallerTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -46,7 +48,6 @@ public final class Verdicts {
     private final Incidents incidents;
     private final CleanEnds cleanEnds;
 
-    private volatile Map<StoredName, Set<String>> held = Map.of();
     private volatile BooleanSupplier isSynchronized = () -> false;
     private volatile BooleanSupplier isCutOff = () -> false;
 
@@ -101,6 +102,7 @@ public final class Verdicts {
                         verdict.isTrouble() ? since(application, verdict) : null,
                         facts.census().living(),
                         facts.census().held(),
+                        facts.census().skipped(),
                         facts.census().total(),
                         facts.reason(),
                         facts.past().flapping(),
@@ -146,6 +148,25 @@ public final class Verdicts {
                 .toList();
     }
 
+    /** The applications that a fallback serves in place of a namespace's own instances, oldest first. */
+    public List<FailedOver> failovers() {
+        if (!views.hasFallbacks()) {
+            return List.of();
+        }
+        Instant now = wall.instant();
+        return unsorted()
+                .flatMap(each -> each.failover(now).stream())
+                .sorted(Comparator.comparingLong(FailedOver::sinceMillisAgo).reversed())
+                .toList();
+    }
+
+    /** The applications that have lost their last living instance. */
+    public List<StoredName> absent() {
+        return remembered().stream()
+                .filter(each -> census(own(each)).living() == 0)
+                .toList();
+    }
+
     private List<ApplicationVerdict> judge(Stream<StoredName> applications) {
         return applications
                 .distinct()
@@ -169,10 +190,6 @@ public final class Verdicts {
 
     boolean isReady() {
         return isSynchronized.getAsBoolean();
-    }
-
-    void setHeld(Map<StoredName, Set<String>> ids) {
-        held = ids;
     }
 
     Stream<StoredName> listed() {
@@ -206,7 +223,7 @@ public final class Verdicts {
     }
 
     Census census(@Nullable ApplicationView view) {
-        return view == null ? Census.NONE : Census.of(view, held.getOrDefault(new StoredName(view.name()), Set.of()));
+        return views.holds().census(view);
     }
 
     @Nullable

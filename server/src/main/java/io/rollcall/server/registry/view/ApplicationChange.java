@@ -3,6 +3,7 @@ package io.rollcall.server.registry.view;
 import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,10 @@ public record ApplicationChange(String name, @Nullable ApplicationView before, @
      * failover arrives in several frames.
      */
     public List<String> ids() {
+        return ids(before, now);
+    }
+
+    public static List<String> ids(@Nullable ApplicationView before, @Nullable ApplicationView now) {
         List<LiveInstance> earlier = new ArrayList<>();
         List<LiveInstance> later = new ArrayList<>();
         SortedLists.forEachDifference(blocks(before), blocks(now), Block::firstId, (was, is) -> {
@@ -40,8 +45,8 @@ public record ApplicationChange(String name, @Nullable ApplicationView before, @
         return application == null ? List.of() : application.blocks();
     }
 
-    /** The amount by which this change raises {@link RegistryView#digest}. */
-    public long digestDifference() {
-        return (now == null ? 0 : now.digest()) - (before == null ? 0 : before.digest());
+    /** The amount by which this change raises the sum of a hash over all applications. */
+    public long difference(ToLongFunction<ApplicationView> hash) {
+        return (now == null ? 0 : hash.applyAsLong(now)) - (before == null ? 0 : hash.applyAsLong(before));
     }
 }

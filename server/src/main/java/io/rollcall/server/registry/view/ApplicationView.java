@@ -179,16 +179,31 @@ public final class ApplicationView implements ListVersion {
         }
     }
 
+    /** A hash of the skipped instances, which is the same on every node; 0 without any. */
+    public long skipDigest() {
+        if (counts.of(InstanceStatus.UNKNOWN) == 0) {
+            return 0;
+        }
+        return blocks.stream()
+                .flatMap(block -> block.instances().stream())
+                .filter(LiveInstance::isSkipped)
+                .mapToLong(ApplicationView::hash)
+                .sum();
+    }
+
+    private static long hash(LiveInstance shown) {
+        long mixed = shown.encoded().contentHash();
+        mixed = (mixed ^ (mixed >>> 29)) * MIX + shown.status().name().hashCode();
+        mixed = (mixed ^ (mixed >>> 29)) * MIX + shown.overriddenStatus().name().hashCode();
+        return (mixed ^ (mixed >>> 29)) * MIX;
+    }
+
     /** A hash of what watchers see, which is the same on every node. */
     public long digest() {
         long sum = digest;
         if (sum == 0) {
             for (LiveInstance shown : instances()) {
-                long hash = shown.encoded().contentHash();
-                hash = (hash ^ (hash >>> 29)) * MIX + shown.status().name().hashCode();
-                hash = (hash ^ (hash >>> 29)) * MIX
-                        + shown.overriddenStatus().name().hashCode();
-                sum += (hash ^ (hash >>> 29)) * MIX;
+                sum += hash(shown);
             }
             digest = sum;
         }

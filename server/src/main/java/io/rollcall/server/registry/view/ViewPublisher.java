@@ -6,6 +6,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.ChangeListener;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.PersistentKeys;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.format.DataCenterCorrection;
@@ -14,6 +15,7 @@ import io.rollcall.server.registry.view.changes.ChangeTimes;
 import io.rollcall.server.registry.view.changes.RemovedInstances;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -121,6 +123,30 @@ public final class ViewPublisher implements ChangeListener {
         changes.publish(changed.key());
     }
 
+    /** Puts unchanged instances into the deltas and the feed again, because callers now see them differently. */
+    public void republish(StoredName application, Set<String> ids) {
+        Namespace namespace = application.namespace();
+        synchronized (writing) {
+            RegistryView view = own(namespace);
+            for (String id : ids) {
+                LiveInstance listed = view.get(new InstanceKey(application.text(), id));
+                if (listed != null) {
+                    synchronized (views) {
+                        add(namespace, listed.modified());
+                    }
+                    changes.publish(listed.key());
+                }
+            }
+        }
+    }
+
+    private void add(Namespace namespace, LiveInstance instance) {
+        times.changed(instance.key(), nanos.getAsLong());
+        // First, because a full batch makes the change visible to readers that take no lock.
+        composition.published(namespace, instance);
+        views.add(namespace, instance);
+    }
+
     private void publish(LiveInstance instance) {
         InstanceKey key = instance.key();
         boolean isRemoval = instance.action() == ActionType.DELETED;
@@ -128,10 +154,7 @@ public final class ViewPublisher implements ChangeListener {
         if (isRemoval && !views.mayShow(namespace, key)) {
             return;
         }
-        times.changed(key, nanos.getAsLong());
-        // First, because a full batch makes the change visible to readers that take no lock.
-        composition.published(namespace, instance);
-        views.add(namespace, instance);
+        add(namespace, instance);
         observer.accept(instance);
         if (isRemoval) {
             removed.add(instance);

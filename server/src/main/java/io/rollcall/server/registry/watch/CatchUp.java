@@ -108,10 +108,13 @@ final class CatchUp {
         if (isAhead(since, group, now) || !(missed.get(since.position()) instanceof MissedChanges.These these)) {
             return Optional.empty();
         }
-        return source.entries().changedSince(since.raftAll()).map(persistent -> {
-            Set<InstanceKey> keys = new LinkedHashSet<>(these.keys());
-            keys.addAll(persistent);
-            return keys;
-        });
+        return source.entries().changedSince(since.raftAll()).flatMap(persistent -> source.log()
+                .since(since.skips(), watched)
+                .map(skipped -> {
+                    Set<InstanceKey> keys = new LinkedHashSet<>(these.keys());
+                    keys.addAll(persistent);
+                    keys.addAll(skipped);
+                    return keys;
+                }));
     }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WatchSource {
     /**
-     * How long changes of a derived list are still logged after its last watcher has left. A long-polling client needs
+     * How long the {@link ChangeLog} still follows a list after its last watcher has left. A long-polling client needs
      * them to catch up between two requests.
      */
     private static final int MINUTES_WITHOUT_WATCHERS = 2;
@@ -41,7 +41,7 @@ public final class WatchSource {
     private final BooleanSupplier mayBeRead;
     private final ChangeLog log;
 
-    /** The minute in which each derived namespace last had a watcher, oldest first. */
+    /** The minute in which each namespace of the {@link ChangeLog} last had a watcher, oldest first. */
     private final Map<Namespace, Long> lastWatched = new LinkedHashMap<>(16, 0.75f, true);
 
     /** The time of the first change since the last round. Guarded by the lock of {@link ViewPublisher#locked}. */
@@ -119,6 +119,11 @@ public final class WatchSource {
         lists.forEach((namespace, list) -> next.put(
                 namespace,
                 step(before == null ? null : before.lists().get(namespace), list, watched.get(namespace), minute)));
+        next.forEach((namespace, list) -> {
+            if (watched.containsKey(namespace) && (list.list().isDerived() || list.hash() != 0)) {
+                lastWatched.put(namespace, minute);
+            }
+        });
         log.trim(lastWatched.isEmpty() ? Long.MAX_VALUE : minute - CatchUp.MAX_TOKEN_AGE_MINUTES);
         return captured[0];
     }
@@ -126,9 +131,7 @@ public final class WatchSource {
     private Map<Namespace, CallerList> read(Set<Namespace> watched, long minute) {
         Map<Namespace, CallerList> lists = new LinkedHashMap<>();
         watched.forEach(namespace -> lists.put(namespace, reader.list(namespace)));
-        lists.values().stream()
-                .filter(CallerList::isDerived)
-                .forEach(list -> lastWatched.put(list.namespace(), minute));
+
         lastWatched
                 .values()
                 .removeIf(last -> Math.abs(minute - last) > MINUTES_WITHOUT_WATCHERS

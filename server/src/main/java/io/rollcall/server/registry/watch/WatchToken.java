@@ -21,14 +21,22 @@ import java.util.zip.CRC32;
  * @param raftAll the watcher has seen all changes of persistent entries up to this log position
  * @param raftMost the highest log position that it may have seen
  * @param content a hash of the instances of a follower; 0 for other watchers, and within a message
+ * @param skips a hash of the skipped instances; 0 if there are none, or if the list is derived
  */
-public record WatchToken(int filter, long minute, ReaderPosition position, long raftAll, long raftMost, long content) {
+public record WatchToken(
+        int filter, long minute, ReaderPosition position, long raftAll, long raftMost, long content, long skips) {
     /** Most characters. A token has to fit into a request head of 8 KB with the other headers. */
     static final int LONGEST = 6_000;
 
     private static final int VERSION = 1;
     /** Also has the {@link #content}. */
     private static final int FOLLOWER_VERSION = 2;
+
+    /** Also has the {@link #content} and the {@link #skips}. Releases up to 9d7bd99d answer it with a snapshot. */
+    private static final int SKIPS_VERSION = 3;
+
+    /** Matches no list, because their hashes have 63 bits. */
+    private static final long UNKNOWN_SKIPS = -1;
 
     /** A token without content, for clusters that are too large for one. Its holder gets a full snapshot. */
     private static final int EMPTY_VERSION = 0;
@@ -40,11 +48,11 @@ public record WatchToken(int filter, long minute, ReaderPosition position, long 
     private static final int MAX_VARINT_SHIFT = 56;
 
     public WatchToken(int filter, long minute, ReaderPosition position, long raftAll, long raftMost) {
-        this(filter, minute, position, raftAll, raftMost, 0);
+        this(filter, minute, position, raftAll, raftMost, 0, 0);
     }
 
     WatchToken withContent(long digest) {
-        return new WatchToken(filter, minute, position, raftAll, raftMost, digest | 1);
+        return new WatchToken(filter, minute, position, raftAll, raftMost, digest | 1, skips);
     }
 
     /**
@@ -65,7 +73,7 @@ public record WatchToken(int filter, long minute, ReaderPosition position, long 
     WatchToken withListHash(long hash) {
         var marked = new ReaderPosition(
                 position.node(), position.unnamed(), position.writers(), position.silent(), hash ^ raftAll ^ content);
-        return new WatchToken(filter, minute, marked, raftAll, raftMost, content);
+        return new WatchToken(filter, minute, marked, raftAll, raftMost, content, skips);
     }
 
     long listHash() {
@@ -78,15 +86,17 @@ public record WatchToken(int filter, long minute, ReaderPosition position, long 
             return emptyText();
         }
         ByteBuffer to = ByteBuffer.allocate(
-                100 + 28 * writers.size() + 8 * position.silent().size());
-        to.put((byte) (content == 0 ? VERSION : FOLLOWER_VERSION))
+                110 + 28 * writers.size() + 8 * position.silent().size());
+        to.put((byte) (skips != 0 ? SKIPS_VERSION : content == 0 ? VERSION : FOLLOWER_VERSION))
                 .putLong(position.node())
                 .putLong(position.retired());
         putVarints(to, position.unnamed(), filter & 0xffff_ffffL, minute, raftAll, raftMost - raftAll, writers.size());
         writers.forEach((writer, reach) -> putVarints(to.putLong(writer), reach.all(), reach.most() - reach.all()));
         putVarints(to, position.silent().size());
         position.silent().forEach(to::putLong);
-        if (content != 0) {
+        if (skips != 0) {
+            to.putLong(content).putLong(skips);
+        } else if (content != 0) {
             to.putLong(content);
         }
         String text = withChecksum(to);
@@ -143,13 +153,12 @@ public record WatchToken(int filter, long minute, ReaderPosition position, long 
         if (length < 1 || ByteBuffer.wrap(bytes).getInt(length) != checksum(bytes, length)) {
             throw new IllegalArgumentException("the token is damaged: its checksum is wrong");
         }
-        if (bytes[0] != VERSION && bytes[0] != FOLLOWER_VERSION) {
+        if (bytes[0] < VERSION || bytes[0] > SKIPS_VERSION) {
             return Optional.empty();
         }
         ByteBuffer content = ByteBuffer.wrap(bytes, 1, length - 1);
         try {
-            WatchToken token =
-                    bytes[0] == VERSION ? read(content) : read(content).withContent(content.getLong());
+            WatchToken token = read(content, bytes[0]);
             if (!content.hasRemaining()) {
                 return Optional.of(token);
             }
@@ -159,7 +168,7 @@ public record WatchToken(int filter, long minute, ReaderPosition position, long 
         throw new IllegalArgumentException("the token is too long for its content");
     }
 
-    private static WatchToken read(ByteBuffer from) {
+    private static WatchToken read(ByteBuffer from, int version) {
         long node = from.getLong();
         long retired = from.getLong();
         long unnamed = varint(from);
@@ -178,7 +187,9 @@ public record WatchToken(int filter, long minute, ReaderPosition position, long 
             silent.add(from.getLong());
         }
         ReaderPosition position = new ReaderPosition(node, unnamed, writers, silent, retired);
-        return new WatchToken(filter, minute, position, raftAll, raftMost);
+        long content = version == VERSION ? 0 : from.getLong();
+        long skips = version == SKIPS_VERSION ? from.getLong() : 0;
+        return new WatchToken(filter, minute, position, raftAll, raftMost, content, skips);
     }
 
     private static long count(ByteBuffer from) {
@@ -203,6 +214,7 @@ public record WatchToken(int filter, long minute, ReaderPosition position, long 
 
     boolean hasSamePosition(WatchToken other) {
         return content == other.content
+                && skips == other.skips
                 && raftAll == other.raftAll
                 && raftMost == other.raftMost
                 && position.equals(other.position);
@@ -224,6 +236,12 @@ public record WatchToken(int filter, long minute, ReaderPosition position, long 
     /** The token of a watcher that received only some of the changes between this token and {@code next}. */
     WatchToken onTheWayTo(WatchToken next) {
         return new WatchToken(
-                filter, minute, position.onTheWayTo(next.position), raftAll, Math.max(raftMost, next.raftMost));
+                filter,
+                minute,
+                position.onTheWayTo(next.position),
+                raftAll,
+                Math.max(raftMost, next.raftMost),
+                0,
+                skips == next.skips ? skips : UNKNOWN_SKIPS);
     }
 }

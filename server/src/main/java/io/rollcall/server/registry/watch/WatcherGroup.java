@@ -70,7 +70,15 @@ final class WatcherGroup {
     }
 
     private WatchToken position(Round round) {
-        return new WatchToken(fingerprint, round.minute(), round.position(), round.raft(), round.raft());
+        WatchedList watched = round.watched(filter.namespace());
+        return new WatchToken(
+                fingerprint,
+                round.minute(),
+                round.position(),
+                round.raft(),
+                round.raft(),
+                0,
+                watched.list().isDerived() ? 0 : watched.hash());
     }
 
     /** What changed between two rounds; empty if nothing did for this filter. */

@@ -13,6 +13,10 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.registry.holds.HeldIds;
+import io.rollcall.server.registry.holds.HoldEvidence;
+import io.rollcall.server.registry.holds.Holds;
+import io.rollcall.server.registry.holds.Skipping;
 import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.read.Query;
 import io.rollcall.server.registry.read.RegistryReader;
@@ -30,6 +34,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class RankingTest {
@@ -85,7 +90,8 @@ class RankingTest {
         put("public", at("ORDERS", "10.0.0.2"));
         put("west", at("ORDERS", "10.1.0.1"));
         put("north", at("ORDERS", "10.2.0.1"));
-        views.setHeld(Map.of(new StoredName("ORDERS"), Set.of("10.0.0.1", "gone")));
+        views.updateHolds(
+                ViewFixtures.held(Map.of(new StoredName("ORDERS"), Set.of("10.0.0.1", "gone"))), Skipping.NEVER);
         assertOrders(Rank.OWN, "10.0.0.1", "10.0.0.2");
 
         put("public", at("ORDERS", "10.0.0.2").withStatus(InstanceStatus.DOWN));
@@ -103,8 +109,13 @@ class RankingTest {
         put("public", at("ORDERS", "10.0.0.1"));
         put("public", at("DEV-B/ORDERS", "10.0.0.2"));
 
-        views.setHeld(Map.of(
-                new StoredName("ORDERS"), Set.of("10.0.0.1"), new StoredName("DEV-B/ORDERS"), Set.of("10.0.0.2")));
+        views.updateHolds(
+                ViewFixtures.held(Map.of(
+                        new StoredName("ORDERS"),
+                        Set.of("10.0.0.1"),
+                        new StoredName("DEV-B/ORDERS"),
+                        Set.of("10.0.0.2"))),
+                Skipping.NEVER);
 
         assertThat(reader.ranking(new Namespace("dev-b"), "orders"))
                 .contains(new Ranking("OWN_HELD", "dev-b", false, 1, 0, 0));
@@ -120,7 +131,7 @@ class RankingTest {
         assertThat(ids("canary")).containsExactly("10.1.0.3");
         assertThat(ranking("cart")).isEqualTo(new Ranking("NONE", null, false, 0, 0, 1));
 
-        views.setHeld(Map.of(new StoredName("CART-V2"), Set.of("10.0.0.1")));
+        views.updateHolds(ViewFixtures.held(Map.of(new StoredName("CART-V2"), Set.of("10.0.0.1"))), Skipping.NEVER);
 
         assertThat(ids("cart")).containsExactly("10.1.0.1");
         assertThat(ids("canary")).containsExactly("10.1.0.2", "10.1.0.3");
@@ -199,7 +210,7 @@ class RankingTest {
 
             List<RegistryView> lent = List.of(views.lent(west.name()), views.lent(north.name()));
             Layer offer = new Layer(lent.size(), new HeapBudget(1L << 30));
-            Layer.Listener none = (borrowing, choice, isUnreported) -> {};
+            Layer.Listener none = (borrowing, isUnreported) -> {};
             offer.step(new AllSources(RegistryView.EMPTY, lent, doubts, List.of("DB")), 0, 0, none);
             Layer fresh = new Layer(offer);
             fresh.step(new AllSources(publisher.own(Namespace.PUBLIC), lent, doubts, List.of("DB")), 0, 0, none);
@@ -213,7 +224,12 @@ class RankingTest {
 
     private void doubt(Doubts next) {
         doubts = next;
-        views.setHeld(next.held());
+        views.updateHolds(
+                next.holds().byApplication().entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey,
+                                each -> new HoldEvidence(each.getValue().all(), Set.of()))),
+                Skipping.NEVER);
         List.of(west, north).forEach(remote -> remote.setStale(next.stale().contains(remote.name())));
     }
 
@@ -222,7 +238,10 @@ class RankingTest {
         RemoteNamespace remote = random.nextBoolean() ? west : north;
         switch (random.nextInt(8)) {
             case 0 -> doubt(doubts.withStale(remote.name(), random.nextBoolean()));
-            case 1 -> doubt(new Doubts(Map.of(new StoredName(instance.app()), Set.of(instance.id())), doubts.stale()));
+            case 1 ->
+                doubt(new Doubts(
+                        new Holds(Map.of(new StoredName(instance.app()), new HeldIds(Set.of(instance.id()), Set.of()))),
+                        doubts.stale()));
             case 2 -> remote.remove(instance.key());
             case 3, 4 -> publisher.changed(live(instance).deleted(1));
             default ->

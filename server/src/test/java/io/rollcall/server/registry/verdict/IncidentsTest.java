@@ -3,6 +3,7 @@ package io.rollcall.server.registry.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.registry.holds.Census;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.IntStream;

@@ -18,11 +18,13 @@ import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.LeaseBook;
 import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.Rendering;
+import io.rollcall.server.registry.holds.HoldEvidence;
 import io.rollcall.server.registry.read.Query;
 import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.testkit.Eventually;
@@ -37,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Phaser;
@@ -45,6 +48,7 @@ import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
+import java.util.stream.Collectors;
 
 /** Creates instances and reads answers as clients do. */
 public final class ViewFixtures {
@@ -54,6 +58,11 @@ public final class ViewFixtures {
     private static final LeaseBook LEASES = new LeaseBook(Duration.ofMinutes(10), false);
 
     private ViewFixtures() {}
+
+    public static Map<StoredName, HoldEvidence> held(Map<StoredName, Set<String>> ids) {
+        return ids.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, each -> new HoldEvidence(each.getValue(), Set.of())));
+    }
 
     public static RandomGenerator seeded(long seed) {
         return RandomGeneratorFactory.of("L64X128MixRandom").create(seed);

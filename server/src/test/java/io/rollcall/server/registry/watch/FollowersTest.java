@@ -77,7 +77,7 @@ class FollowersTest {
     @Test
     void a_follower_from_a_node_that_was_ahead_waits_for_its_writes() {
         WatchToken now = orders(null).token();
-        ScriptedConnection stream = orders(new WatchToken(now.filter(), now.minute(), now.position(), 5, 5, 77));
+        ScriptedConnection stream = orders(new WatchToken(now.filter(), now.minute(), now.position(), 5, 5, 77, 0));
 
         assertThat(stream.text()).doesNotContain("event:");
         rig.pass(Duration.ofSeconds(2));

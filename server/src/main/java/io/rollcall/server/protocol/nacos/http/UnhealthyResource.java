@@ -5,26 +5,29 @@ import io.rollcall.server.feature.http.JsonResponse;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.nacos.lease.UnhealthyInstances;
+import io.rollcall.server.registry.read.RegistryReader;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
-/**
- * Tells {@code rollcall export} which held instances Nacos clients see as unhealthy, because a watch does not report
- * holds. This route is on the main port.
- */
+/** Lists the skipped instances, for {@code rollcall export} up to 9d7bd99d. This route is on the main port. */
 @Path("/" + UnhealthyResource.PATH)
-public record UnhealthyResource(UnhealthyInstances unhealthy) {
+public record UnhealthyResource(RegistryReader reader) {
     public static final String PATH = "api/v1/nacos/unhealthy";
 
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
     public Response idsByApplication(@Context Namespace namespace) {
-        Map<String, Set<String>> ids = unhealthy.in(namespace);
+        Map<String, Set<String>> ids = new TreeMap<>();
+        reader.holds().byApplication().forEach((name, held) -> {
+            if (name.namespace().equals(namespace) && !held.skipped().isEmpty()) {
+                ids.put(name.shown(), held.skipped());
+            }
+        });
         return JsonResponse.of(json -> {
             for (var application : ids.entrySet()) {
                 JsonResponse.writeStrings(json, application.getKey(), application.getValue());

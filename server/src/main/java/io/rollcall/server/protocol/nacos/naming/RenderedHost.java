@@ -7,8 +7,6 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.mapping.NacosJson;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 
 /**
  * One element of {@code hosts}, rendered once for all queries. The name of the service is filled in later, because each
@@ -17,9 +15,6 @@ import java.util.Arrays;
 final class RenderedHost {
     /** Stands for the name of the service. No field before the metadata can contain it. */
     private static final char NAME = '/';
-
-    private static final byte[] HEALTHY = ",\"healthy\":".getBytes(StandardCharsets.UTF_8);
-    private static final byte[] FALSE = "false".getBytes(StandardCharsets.UTF_8);
 
     /** The id in the registry. */
     final String id;
@@ -43,7 +38,6 @@ final class RenderedHost {
     /** Positions in {@link #json}. */
     private final int firstName;
 
-    private final int health;
     private final int secondName;
 
     RenderedHost(LiveInstance from, NacosInstance mapped) {
@@ -62,14 +56,13 @@ final class RenderedHost {
             out.writeEndObject();
         });
         digest = ByteBuffer.wrap(Sha256.newDigest().digest(json)).getLong();
-        firstName = find(new byte[] {NAME}, 0);
-        health = find(HEALTHY, firstName) + HEALTHY.length;
-        secondName = find(new byte[] {NAME}, health);
+        firstName = find(0);
+        secondName = find(firstName + 1);
     }
 
-    private int find(byte[] part, int from) {
+    private int find(int from) {
         int at = from;
-        while (!Arrays.equals(json, at, at + part.length, part, 0, part.length)) {
+        while (json[at] != NAME) {
             at++;
         }
         return at;
@@ -89,21 +82,16 @@ final class RenderedHost {
     }
 
     /** The number of bytes that {@link #write} writes. */
-    int length(byte[] name, boolean isHeld) {
-        return json.length + 2 * (name.length - 1) + (isHeld && isUp ? 1 : 0);
+    int length(byte[] name) {
+        return json.length + 2 * (name.length - 1);
     }
 
-    /**
-     * @param name {@code GROUP@@name}, escaped for JSON
-     * @param isHeld whether to report it as unhealthy in any status
-     */
-    void write(ByteBuffer out, byte[] name, boolean isHeld) {
-        out.put(json, 0, firstName).put(name).put(json, firstName + 1, health - firstName - 1);
-        int rest = health;
-        if (isHeld && isUp) {
-            out.put(FALSE);
-            rest += "true".length();
-        }
-        out.put(json, rest, secondName - rest).put(name).put(json, secondName + 1, json.length - secondName - 1);
+    /** @param name {@code GROUP@@name}, escaped for JSON */
+    void write(ByteBuffer out, byte[] name) {
+        out.put(json, 0, firstName)
+                .put(name)
+                .put(json, firstName + 1, secondName - firstName - 1)
+                .put(name)
+                .put(json, secondName + 1, json.length - secondName - 1);
     }
 }

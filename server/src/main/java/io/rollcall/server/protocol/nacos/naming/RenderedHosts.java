@@ -50,15 +50,15 @@ record RenderedHosts(List<RenderedHost> all, boolean hasTwins, long bytes) {
         return new RenderedHosts(next, addresses.size() < next.size(), nextBytes);
     }
 
-    /** The hosts that match, one for each address: the first, unless its id is among the held ones. */
-    Collection<RenderedHost> select(Predicate<RenderedHost> matches, Set<String> held) {
+    /** The hosts that match, one for each address: the first that is UP, or else the first. */
+    Collection<RenderedHost> select(Predicate<RenderedHost> matches) {
         List<RenderedHost> matching = all.stream().filter(matches).toList();
         if (!hasTwins) {
             return matching;
         }
         Map<String, RenderedHost> byAddress = new LinkedHashMap<>();
         for (RenderedHost host : matching) {
-            byAddress.merge(host.address, host, (first, twin) -> held.contains(first.id) ? twin : first);
+            byAddress.merge(host.address, host, (first, twin) -> !first.isUp && twin.isUp ? twin : first);
         }
         return byAddress.values();
     }

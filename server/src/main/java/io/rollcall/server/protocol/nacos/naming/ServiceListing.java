@@ -12,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.function.IntFunction;
 
 /**
@@ -30,11 +29,8 @@ public final class ServiceListing {
     private final long refTime;
     private final HeapBudget budget;
 
-    /**
-     * @param held the ids of the hosts to report as unhealthy
-     * @param uncachedBytes the heap of the service's hosts if no cache counts it
-     */
-    record Content(Collection<RenderedHost> hosts, Set<String> held, long uncachedBytes) {}
+    /** @param uncachedBytes the heap of the service's hosts if no cache counts it */
+    record Content(Collection<RenderedHost> hosts, long uncachedBytes) {}
 
     ServiceListing(ServiceQuery query, Content content, long refTime, HeapBudget budget) {
         this.query = query;
@@ -57,13 +53,9 @@ public final class ServiceListing {
     public long digest() {
         long digest = 0;
         for (RenderedHost host : content.hosts()) {
-            digest = Long.rotateLeft(digest + host.digest + (isHeld(host) ? 1 : 0), 31) * ODD_MULTIPLIER;
+            digest = Long.rotateLeft(digest + host.digest, 31) * ODD_MULTIPLIER;
         }
         return digest;
-    }
-
-    private boolean isHeld(RenderedHost host) {
-        return host.isUp && content.held().contains(host.id);
     }
 
     /** The number of hosts. */
@@ -72,9 +64,8 @@ public final class ServiceListing {
     }
 
     public ServiceListing whereHealthyIs(boolean healthy) {
-        return with(content.hosts().stream()
-                .filter(host -> (host.isUp && !isHeld(host)) == healthy)
-                .toList());
+        return with(
+                content.hosts().stream().filter(host -> host.isUp == healthy).toList());
     }
 
     public ServiceListing whereEnabledIs(boolean enabled) {
@@ -88,7 +79,7 @@ public final class ServiceListing {
     }
 
     private ServiceListing with(List<RenderedHost> hosts) {
-        return new ServiceListing(query, new Content(hosts, content.held(), content.uncachedBytes()), refTime, budget);
+        return new ServiceListing(query, new Content(hosts, content.uncachedBytes()), refTime, budget);
     }
 
     /** The approximate length of the document in bytes. */
@@ -100,7 +91,7 @@ public final class ServiceListing {
     private long hostsLength(byte[] name) {
         long length = Math.max(0, content.hosts().size() - 1);
         for (RenderedHost host : content.hosts()) {
-            length += host.length(name, isHeld(host));
+            length += host.length(name);
         }
         return length;
     }
@@ -144,7 +135,7 @@ public final class ServiceListing {
                 if (out.position() > prefix.length + head.length) {
                     out.put((byte) ',');
                 }
-                host.write(out, name, isHeld(host));
+                host.write(out, name);
             }
             out.put(tail).put(after);
             return message;

@@ -1,10 +1,6 @@
 package io.rollcall.server.protocol.nacos.naming;
 
-import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.NoRoomException;
@@ -50,7 +46,6 @@ public final class ServiceListings {
     private final InstantSource wall;
     private final HeapBudget budget;
     private final RestartGrace grace;
-    private final Function<StoredName, Set<String>> unhealthy;
 
     /** By the stored name of the application. */
     private final DerivedCache<String, RenderedHosts> mapped;
@@ -65,18 +60,12 @@ public final class ServiceListings {
      */
     public record Summary(int instances, int healthy, boolean ephemeral, SortedSet<String> clusters) {}
 
-    /** @param unhealthy returns the ids of an application's instances that are unhealthy whatever their status */
-    public ServiceListings(
-            RegistryReader reader,
-            InstantSource wall,
-            HeapBudget budget,
-            RestartGrace grace,
-            Function<StoredName, Set<String>> unhealthy) {
+    public ServiceListings(RegistryReader reader, InstantSource wall, HeapBudget budget, RestartGrace grace) {
         this.reader = reader;
         this.wall = wall;
         this.budget = budget;
         this.grace = grace;
-        this.unhealthy = unhealthy;
+
         mapped = reader.newCache((application, hosts) -> 2L * application.length() + hosts.bytes());
     }
 
@@ -115,18 +104,16 @@ public final class ServiceListings {
         long now = millis();
         CallerList list = reader.list(query.service().namespace());
         RenderedHosts hosts = hosts(list, query.service());
-        Set<String> held = held(list, query.service());
+
         Set<String> clusters = Arrays.stream(query.clusters().split(",", -1))
                 .map(String::strip)
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toSet());
-        Collection<RenderedHost> selected = hosts.select(
-                host -> isShown.test(host)
-                        && (clusters.isEmpty() || clusters.contains(host.cluster))
-                        && (!query.healthyOnly() || (host.isUp && !held.contains(host.id))),
-                held);
+        Collection<RenderedHost> selected = hosts.select(host -> isShown.test(host)
+                && (clusters.isEmpty() || clusters.contains(host.cluster))
+                && (!query.healthyOnly() || host.isUp));
         long uncached = hosts.bytes() > mapped.capacity() ? hosts.bytes() : 0;
-        return new ServiceListing(query, new ServiceListing.Content(selected, held, uncached), now, budget);
+        return new ServiceListing(query, new ServiceListing.Content(selected, uncached), now, budget);
     }
 
     /** The wall clock of the listings. */
@@ -147,27 +134,12 @@ public final class ServiceListings {
                 grant -> before.changedTo(list.instances(service.name().vip()), grant));
     }
 
-    /** Self-preservation holds a borrowed instance in the namespace of its origin. */
-    private Set<String> held(CallerList list, Service service) {
-        String application = InstanceKey.appName(service.name().vip());
-        Namespace origin = list.origin(application);
-        Set<String> ids = origin == null ? Set.of() : unhealthy.apply(StoredName.of(origin, application));
-        // The ids are up to a second older than the list, which may have lost its last other UP instance since.
-        return ids.isEmpty() || hasOtherUp(list.instances(application), ids) ? ids : Set.of();
-    }
-
-    private static boolean hasOtherUp(List<LiveInstance> instances, Set<String> ids) {
-        return instances.stream()
-                .anyMatch(instance -> instance.status() == InstanceStatus.UP
-                        && !ids.contains(instance.key().id()));
-    }
-
     /** Finds an instance by address and cluster, also one that is out of service, or that a fallback hides. */
     public Optional<NacosInstance> find(Service service, NacosInstance wanted) {
         requireKnown(service);
         CallerList list = reader.list(service.namespace());
         Optional<NacosInstance> listed =
-                find(list.endpoints(service.name().vip()).iterator(), wanted, held(list, service));
+                find(list.endpoints(service.name().vip()).iterator(), wanted);
         return listed.isPresent()
                         || service.namespace().equals(list.origin(service.name().vip()))
                 ? listed
@@ -175,18 +147,17 @@ public final class ServiceListings {
                         reader.own().instances(service.stored()).stream()
                                 .map(Endpoint::of)
                                 .iterator(),
-                        wanted,
-                        Set.of());
+                        wanted);
     }
 
-    private static Optional<NacosInstance> find(Iterator<Endpoint> endpoints, NacosInstance wanted, Set<String> held) {
+    private static Optional<NacosInstance> find(Iterator<Endpoint> endpoints, NacosInstance wanted) {
         while (endpoints.hasNext()) {
             Endpoint endpoint = endpoints.next();
             Optional<NacosInstance> found = endpoint.destination().address().equals(wanted.ip())
                     ? InstanceMapping.toNacos(endpoint).filter(host -> host.id().equals(wanted.id()))
                     : Optional.empty();
             if (found.isPresent()) {
-                return held.contains(endpoint.id()) ? found.map(NacosInstance::unhealthy) : found;
+                return found;
             }
         }
         return Optional.empty();
@@ -196,13 +167,13 @@ public final class ServiceListings {
     public <T> T summary(Service service, Function<Summary, T> render) {
         requireKnown(service);
         CallerList list = reader.list(service.namespace());
-        Set<String> held = held(list, service);
-        Collection<RenderedHost> hosts = hosts(list, service).select(host -> true, held);
+
+        Collection<RenderedHost> hosts = hosts(list, service).select(host -> true);
         try (Grant grant = reader.grant()) {
             SortedSet<String> clusters = new TreeSet<>();
             int healthy = 0;
             for (RenderedHost host : hosts) {
-                healthy += host.isUp && !held.contains(host.id) ? 1 : 0;
+                healthy += host.isUp ? 1 : 0;
                 if (clusters.add(host.cluster)) {
                     grant.take(ENTRY_BYTES
                             + (long) NAME_CHARACTER_BYTES

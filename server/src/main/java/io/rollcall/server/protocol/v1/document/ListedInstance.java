@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param renewedSecondsAgo null for a persistent entry and for the copy of a remote, like {@code leaseSecondsLeft}
  * @param vouchedBy the other node that keeps the lease
  * @param checkProblem why the health check that a persistent entry asks for cannot run
- * @param held whether self-preservation keeps the instance beyond its lease
+ * @param held whether any node keeps the instance beyond its lease
+ * @param skipped whether it is held, and gets no calls
  * @param remembered whether the instance comes from a last list, and its client has not returned since the restart.
  *     {@code renewedSecondsAgo} then counts from the restart, and the instance goes after {@code leaseSecondsLeft}
  */
@@ -34,6 +35,7 @@ public record ListedInstance(
         @Nullable String health,
         @Nullable String checkProblem,
         boolean held,
+        boolean skipped,
         boolean remembered,
         boolean onlyThroughEureka,
         Map<String, String> metadata,

@@ -15,6 +15,7 @@ public record SelectionDocument(List<Located> instances, @Nullable String next) 
      *
      * @param address what callers connect to, with the port
      * @param held whether any node keeps the instance beyond its lease
+     * @param skipped whether it is held, and gets no calls
      */
     public record Located(
             String namespace,
@@ -26,5 +27,6 @@ public record SelectionDocument(List<Located> instances, @Nullable String next) 
             String status,
             @Nullable String overriddenStatus,
             String mode,
-            boolean held) {}
+            boolean held,
+            boolean skipped) {}
 }

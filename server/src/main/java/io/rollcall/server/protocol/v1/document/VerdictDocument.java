@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param verdict the name of a verdict; newer nodes may know more
  * @param since an ISO 8601 time
+ * @param held null at nodes up to 9d7bd99d
  */
 public record VerdictDocument(
         String name,
@@ -19,6 +20,8 @@ public record VerdictDocument(
         String verdict,
         @Nullable String since,
         int up,
+        @Nullable Integer held,
+        int skipped,
         int instances,
         String reason,
         List<String> flapping,
@@ -35,6 +38,8 @@ public record VerdictDocument(
                 found.verdict().name(),
                 since == null ? null : since.truncatedTo(ChronoUnit.MILLIS).toString(),
                 found.up(),
+                found.held(),
+                found.skipped(),
                 found.instances(),
                 found.reason(),
                 found.flapping(),

@@ -4,7 +4,6 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.raft.entry.PersistentEntry;
-import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.protocol.v1.document.DrainDocument;
@@ -14,6 +13,8 @@ import io.rollcall.server.protocol.v1.hosts.HostPlan.Item;
 import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Precondition;
 import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.holds.Holds;
+import io.rollcall.server.registry.holds.Liveness;
 import io.rollcall.server.registry.watch.DeliveryTracker;
 import java.time.Duration;
 import java.util.Comparator;
@@ -125,14 +126,16 @@ final class HostDrains {
      * before a restart does not count as a replacement, because it may have stopped.
      */
     private List<StoredName> lastOf(List<Item> items) {
+        Holds holds = inventory.reader().holds();
         List<InstanceKey> taken = items.stream()
-                .filter(item -> item.step() == Step.CHANGE && inventory.isLiving(item.instance()))
+                .filter(item -> item.step() == Step.CHANGE
+                        && holds.liveness(item.instance()).isLiving())
                 .map(Item::key)
                 .toList();
         Set<InstanceKey> lost = new HashSet<>(leaving);
         lost.addAll(taken);
-        Predicate<LiveInstance> survives = other ->
-                !lost.contains(other.key()) && other.kind() != InstanceKind.REMEMBERED && inventory.isLiving(other);
+        Predicate<LiveInstance> survives =
+                other -> !lost.contains(other.key()) && holds.liveness(other) == Liveness.CONFIRMED;
         return taken.stream()
                 .map(StoredName::of)
                 .distinct()

@@ -42,7 +42,7 @@ public final class HostsResource {
 
     public HostsResource(NodeContext node) {
         registry = node.registry();
-        inventory = new Inventory(node.reader(), node.holds()::isHeld);
+        inventory = new Inventory(node.reader());
         drains = new HostDrains(registry, inventory, node.deliveries());
     }
 

@@ -2,7 +2,6 @@ package io.rollcall.server.protocol.v1.hosts;
 
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.HostAndPort;
-import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
@@ -13,21 +12,19 @@ import io.rollcall.server.platform.network.Placement;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.HostsDocument;
 import io.rollcall.server.protocol.v1.document.SelectionDocument;
+import io.rollcall.server.registry.holds.Liveness;
 import io.rollcall.server.registry.read.RegistryReader;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Searches each namespace's own instances, and skips borrowed ones. A search decodes each instance, because an index by
  * host would slow down all registrations for a rare query. Thread-safe.
- *
- * @param isHeld whether any node keeps an instance beyond its lease
  */
-record Inventory(RegistryReader reader, Predicate<InstanceKey> isHeld) {
+record Inventory(RegistryReader reader) {
     /** The longest list in an answer. */
     static final int MAX_LISTED = 1_000;
 
@@ -45,10 +42,6 @@ record Inventory(RegistryReader reader, Predicate<InstanceKey> isHeld) {
 
     Stream<LiveInstance> instances(StoredName application) {
         return reader.own().instances(application).stream();
-    }
-
-    boolean isLiving(LiveInstance instance) {
-        return instance.status() == InstanceStatus.UP && !isHeld.test(instance.key());
     }
 
     static Placement placement(LiveInstance instance) {
@@ -71,7 +64,8 @@ record Inventory(RegistryReader reader, Predicate<InstanceKey> isHeld) {
                         ? null
                         : shown.overriddenStatus().name(),
                 shown.kind().isPersistent() ? "persistent" : "ephemeral",
-                isHeld.test(shown.key()));
+                reader.holds().contains(shown.key()),
+                reader.holds().liveness(shown) == Liveness.SKIPPED);
     }
 
     HostsDocument hosts(Namespace namespace) {
@@ -84,7 +78,7 @@ record Inventory(RegistryReader reader, Predicate<InstanceKey> isHeld) {
                 if (!hosts.containsKey(name)) {
                     grant.take(HOST_BYTES + 2L * (name.length() + zone.length()));
                 }
-                int up = isLiving(instance) ? 1 : 0;
+                int up = reader.holds().liveness(instance).isLiving() ? 1 : 0;
                 int drained = instance.overriddenStatus() == InstanceStatus.OUT_OF_SERVICE ? 1 : 0;
                 hosts.merge(
                         name, new HostsDocument.Host(name, Documents.textOrNull(zone), 1, up, drained), Inventory::sum);

@@ -27,7 +27,7 @@ public final class SelectionResource {
     private final Inventory inventory;
 
     public SelectionResource(NodeContext node) {
-        inventory = new Inventory(node.reader(), node.holds()::isHeld);
+        inventory = new Inventory(node.reader());
     }
 
     @GET

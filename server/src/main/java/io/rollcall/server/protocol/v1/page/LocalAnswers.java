@@ -229,7 +229,7 @@ final class LocalAnswers {
     }
 
     private List<PageDocuments.LeaseFacts> leases(Question question) {
-        InstanceReport report = new InstanceReport(registry, question.showsAuthors());
+        InstanceReport report = new InstanceReport(registry, node.reader().holds(), question.showsAuthors());
         List<PageDocuments.LeaseFacts> leases = new ArrayList<>();
         for (InstanceKey key : question.keys()) {
             LiveInstance instance = registry.own(key);
@@ -276,7 +276,7 @@ final class LocalAnswers {
         }
         InstanceFacts facts = new InstanceFacts(
                 responses.document(instance, registry.entry(key)),
-                new InstanceReport(registry, question.showsAuthors()).of(instance));
+                new InstanceReport(registry, node.reader().holds(), question.showsAuthors()).of(instance));
         ProtectionDocument protection = new ProtectionResource(registry).document(question.scope());
         List<String> story = InstanceStory.ofKnown(Namespace.shown(key), facts, protection, history, now);
         if (node.reader().list(question.scope()).isDerived()) {

@@ -1,16 +1,15 @@
 package io.rollcall.server.protocol.v1.why;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.cluster.ClusterHolds;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.network.Placement;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.history.InstanceAddress;
 import io.rollcall.server.registry.history.InstanceHistory.EventOf;
+import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.read.OwnInstances;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,14 +38,14 @@ final class OutageSearch {
     private final OwnInstances own;
     private final StoredName app;
     private final Instant now;
-    private final ClusterHolds holds;
+    private final Holds holds;
     private final List<EventOf> goneInNamespace;
     private final List<LiveInstance> living = new ArrayList<>();
 
     OutageSearch(NodeContext node, StoredName app, Instant now) {
         this.registry = node.registry();
         this.own = node.reader().own();
-        this.holds = node.holds();
+        this.holds = node.reader().holds();
         this.app = app;
         this.now = now;
         this.goneInNamespace = registry.history().gone(app.namespace());
@@ -85,9 +84,9 @@ final class OutageSearch {
         Set<InstanceKey> listed = new HashSet<>();
         for (LiveInstance each : own.instances(app)) {
             listed.add(each.key());
-            if (holds.isHeld(each.key())) {
+            if (holds.contains(each.key())) {
                 lost.add(LostInstance.held(each, lastRenewal(each)));
-            } else if (each.status() == InstanceStatus.UP) {
+            } else if (holds.liveness(each).isLiving()) {
                 living.add(each);
             } else {
                 LostInstance.notUp(each, registry.history().withOverride(each.key()))
@@ -143,7 +142,7 @@ final class OutageSearch {
                         .anyMatch(address -> address.placement().isOn(host)))
                 .map(EventOf::key);
         Stream<InstanceKey> held = instancesOfNamespace()
-                .filter(each -> holds.isHeld(each.key()))
+                .filter(each -> holds.contains(each.key()))
                 .limit(MOST_SAMPLED)
                 .filter(each -> placement(each).isOn(host))
                 .map(LiveInstance::key);

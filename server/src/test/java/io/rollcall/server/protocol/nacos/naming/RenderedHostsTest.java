@@ -12,7 +12,6 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.testkit.JsonText;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -32,11 +31,10 @@ class RenderedHostsTest {
         }
     }
 
-    private static JsonNode list(String service, Set<String> held) {
-        return JsonText.read(
-                new ServiceListings(NODE.node.reader(), NODE.time, NODE.budget, NODE.node.grace(), application -> held)
-                        .of(new ServiceQuery(Service.parse("", "", service), "", false, false))
-                        .document(1));
+    private static JsonNode list(String service) {
+        return JsonText.read(new ServiceListings(NODE.node.reader(), NODE.time, NODE.budget, NODE.node.grace())
+                .of(new ServiceQuery(Service.parse("", "", service), "", false, false))
+                .document(1));
     }
 
     @Test
@@ -61,21 +59,22 @@ class RenderedHostsTest {
         register("Zü\"rich", "a", 1, Map.of("nacos.cluster", "\"healthy\"", "path", "/a/b", "healthy", "true"));
         register("Zü\"rich", "b", 2, Map.of());
 
-        JsonNode host = list("zÜ\"RICH", Set.of("a")).at("/hosts/0");
+        JsonNode host = list("zÜ\"RICH").at("/hosts/0");
 
         assertThat(host.path("instanceId").asText()).isEqualTo("10.0.0.1#1#\"healthy\"#DEFAULT_GROUP@@zÜ\"RICH");
         assertThat(host.path("serviceName").asText()).isEqualTo("DEFAULT_GROUP@@zÜ\"RICH");
-        assertThat(host.path("healthy").asText()).isEqualTo("false");
+        assertThat(host.path("healthy").asText()).isEqualTo("true");
         assertThat(host.at("/metadata/path").asText()).isEqualTo("/a/b");
         assertThat(host.at("/metadata/healthy").asText()).isEqualTo("true");
     }
 
     @Test
-    void of_two_instances_with_one_address_the_first_is_listed_unless_it_is_held() {
-        register("twins", "a", 1, Map.of("is", "first"));
+    void of_two_instances_with_one_address_the_first_that_is_up_is_listed() {
+        InstanceKey first = register("twins", "a", 1, Map.of("is", "first"));
         register("twins", "b", 1, Map.of("is", "second"));
 
-        assertThat(list("twins", Set.of()).findValuesAsText("is")).containsExactly("first");
-        assertThat(list("twins", Set.of("a")).findValuesAsText("is")).containsExactly("second");
+        assertThat(list("twins").findValuesAsText("is")).containsExactly("first");
+        NODE.override(first, InstanceStatus.DOWN);
+        assertThat(list("twins").findValuesAsText("is")).containsExactly("second");
     }
 }

@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -45,11 +44,7 @@ class PushHubTest {
     private final PushHub hub = new PushHub(
             Features.config(Map.of()),
             new ServiceListings(
-                    NODE.node.reader(),
-                    () -> Instant.ofEpochMilli(wallMillis.get()),
-                    budget,
-                    NODE.node.grace(),
-                    application -> Set.of()),
+                    NODE.node.reader(), () -> Instant.ofEpochMilli(wallMillis.get()), budget, NODE.node.grace()),
             new ClientMemory(budget),
             NODE.watches,
             () -> true,

@@ -12,7 +12,9 @@ import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.compose.RemoteNamespace;
+import io.rollcall.server.registry.holds.Skipping;
 import io.rollcall.server.registry.read.CallerList;
+import io.rollcall.server.registry.view.ViewFixtures;
 import io.rollcall.server.registry.watch.WatchFilter;
 import io.rollcall.testkit.Instances;
 import java.time.Duration;
@@ -70,10 +72,12 @@ final class TwoRegions {
     /** Marks the local instances of the first applications as held, and all other instances as not held. */
     void hold(int applications) {
         core.reader()
-                .setHeld(IntStream.range(0, applications)
-                        .boxed()
-                        .collect(
-                                Collectors.toMap(each -> new StoredName("APP" + each), each -> Set.of("east" + each))));
+                .updateHolds(
+                        ViewFixtures.held(IntStream.range(0, applications)
+                                .boxed()
+                                .collect(Collectors.toMap(
+                                        each -> new StoredName("APP" + each), each -> Set.of("east" + each)))),
+                        Skipping.NEVER);
     }
 
     ListCopy watch(WatchFilter filter, boolean polls) {

@@ -1,0 +1,15 @@
+package io.rollcall.server.registry.holds;
+
+/**
+ * The numbers of an application's listed instances by {@link Liveness} and status.
+ *
+ * @param skipped the part of {@code held} that gets no calls
+ * @param down DOWN or UNKNOWN
+ */
+public record Census(int living, int held, int skipped, int down, int starting, int drained) {
+    public static final Census NONE = new Census(0, 0, 0, 0, 0, 0);
+
+    public int total() {
+        return living + held + down + starting + drained;
+    }
+}

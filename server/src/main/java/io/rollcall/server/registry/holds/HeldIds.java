@@ -1,0 +1,56 @@
+package io.rollcall.server.registry.holds;
+
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.StatusCounts;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.registry.view.ApplicationView;
+import java.util.Set;
+
+/**
+ * The held instances of one application. They are up to a second older than a list, so some may be gone. Immutable.
+ *
+ * @param all the ids of the instances that any node keeps beyond their lease, in any status
+ * @param skipped those of {@code all} that get no calls
+ */
+public record HeldIds(Set<String> all, Set<String> skipped) {
+    static final HeldIds NONE = new HeldIds(Set.of(), Set.of());
+
+    /** Gives the same result for an own instance and for its form in the list of callers. */
+    public Liveness liveness(LiveInstance instance) {
+        if (instance.isSkipped()) {
+            return Liveness.SKIPPED;
+        }
+        if (instance.status() != InstanceStatus.UP) {
+            return Liveness.NOT_UP;
+        }
+        String id = instance.key().id();
+        if (all.contains(id)) {
+            return skipped.contains(id) ? Liveness.SKIPPED : Liveness.HELD;
+        }
+        return instance.isRemembered() ? Liveness.REMEMBERED : Liveness.CONFIRMED;
+    }
+
+    /** Visits only the held instances. */
+    public Census census(ApplicationView application) {
+        int held = 0;
+        int withoutCalls = 0;
+        int shownAsUnknown = 0;
+        for (String id : all) {
+            LiveInstance instance = application.get(id);
+            if (instance != null) {
+                Liveness liveness = liveness(instance);
+                held += liveness.isHeld() ? 1 : 0;
+                withoutCalls += liveness == Liveness.SKIPPED ? 1 : 0;
+                shownAsUnknown += instance.isSkipped() ? 1 : 0;
+            }
+        }
+        StatusCounts counts = application.counts();
+        return new Census(
+                counts.of(InstanceStatus.UP) + shownAsUnknown - held,
+                held,
+                withoutCalls,
+                counts.of(InstanceStatus.DOWN) + counts.of(InstanceStatus.UNKNOWN) - shownAsUnknown,
+                counts.of(InstanceStatus.STARTING),
+                counts.of(InstanceStatus.OUT_OF_SERVICE));
+    }
+}

@@ -1,0 +1,42 @@
+package io.rollcall.server.registry.holds;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.registry.view.ApplicationView;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The held instances of the whole cluster, as this node knows them. Immutable. */
+public record Holds(Map<StoredName, HeldIds> byApplication) {
+    public static final Holds NONE = new Holds(Map.of());
+
+    public HeldIds of(StoredName application) {
+        return byApplication.getOrDefault(application, HeldIds.NONE);
+    }
+
+    /** Whether an instance stays listed although its lease has expired, whatever its status. */
+    public boolean contains(InstanceKey key) {
+        return of(StoredName.of(key)).all().contains(key.id());
+    }
+
+    public Liveness liveness(LiveInstance instance) {
+        return of(StoredName.of(instance.key())).liveness(instance);
+    }
+
+    public Census census(@Nullable ApplicationView application) {
+        return application == null
+                ? Census.NONE
+                : of(new StoredName(application.name())).census(application);
+    }
+
+    /** The applications whose held or skipped instances differ. */
+    public Stream<StoredName> changedSince(Holds before) {
+        return equals(before)
+                ? Stream.empty()
+                : Stream.concat(byApplication.keySet().stream(), before.byApplication.keySet().stream())
+                        .distinct()
+                        .filter(name -> !of(name).equals(before.of(name)));
+    }
+}

@@ -1,0 +1,19 @@
+package io.rollcall.server.registry.holds;
+
+import java.util.HashSet;
+import java.util.Set;
+
+/** Compares sets of instance ids. */
+final class IdSets {
+    private IdSets() {}
+
+    /** Returns a new set of the ids that only one of the two sets has. */
+    static Set<String> differing(Set<String> one, Set<String> other) {
+        Set<String> ids = new HashSet<>();
+        if (!one.equals(other)) {
+            one.stream().filter(id -> !other.contains(id)).forEach(ids::add);
+            other.stream().filter(id -> !one.contains(id)).forEach(ids::add);
+        }
+        return ids;
+    }
+}
