@@ -25,7 +25,7 @@ type Change = InstanceName & {
 type PageState = {
   commit: string | null; commitDate: string | null;
   node: string; version: string; now: string; demo: boolean; lost: Change[];
-  checkProblems: (InstanceName & { why: string })[]; remembered: InstanceName[];
+  checkProblems: (InstanceName & { why: string })[]; remembered: InstanceName[]; held: InstanceName[];
 };
 type Finding = { result: "NOTE" | "PROBLEM"; what: string; change: string };
 type Findings = { node: Finding[]; raft: Finding[] };

@@ -4,11 +4,14 @@ import io.rollcall.server.cli.console.TextTable;
 import io.rollcall.server.cli.remote.KnownNames;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.protocol.v1.document.ApplicationDocument;
+import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.OverviewDocument;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;
 import io.rollcall.server.protocol.v1.document.VerdictDocument;
 import java.io.PrintWriter;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,14 +19,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The table of {@code ls} without arguments. */
-record ApplicationTable(NodeClient node, OverviewDocument overview) {
+record ApplicationTable(NodeClient node, OverviewDocument overview, List<VerdictDocument> served) {
+    /** The status of a skipped instance in the overview. */
+    private static final String UNKNOWN = "UNKNOWN";
 
     /**
      * Prints one row for each application.
      *
-     * @param verdicts if not empty, the table gets a verdict column, and rows for applications without instances
+     * @param showsVerdicts whether the table gets a verdict column, and rows for applications without instances
      */
-    void print(List<VerdictDocument> verdicts, PrintWriter out) {
+    void print(boolean showsVerdicts, PrintWriter out) {
+        List<VerdictDocument> verdicts = showsVerdicts ? served : List.of();
         if (overview.applications().isEmpty() && verdicts.isEmpty()) {
             out.println(
                     new KnownNames(node).namespaces().isEmpty()
@@ -32,9 +38,12 @@ record ApplicationTable(NodeClient node, OverviewDocument overview) {
                                     + ". Others have instances: rollcall namespaces");
             return;
         }
-        Map<String, Long> held = held(node.get("protection", ProtectionDocument.class));
+        Map<String, Held> held = held();
         Map<String, Counts> rows = new TreeMap<>();
-        overview.applications().forEach(application -> rows.put(application.name(), counts(application, held)));
+        overview.applications()
+                .forEach(application -> rows.put(
+                        application.name(),
+                        counts(application, held.getOrDefault(application.name(), new Held(0, 0)))));
         Map<String, String> words = new HashMap<>();
         for (VerdictDocument verdict : verdicts) {
             rows.putIfAbsent(verdict.name(), new Counts(Integer.toString(verdict.instances()), verdict.reason()));
@@ -53,28 +62,58 @@ record ApplicationTable(NodeClient node, OverviewDocument overview) {
 
     private record Counts(String instances, String status) {}
 
-    private static Counts counts(OverviewDocument.Application application, Map<String, Long> held) {
-        String statuses = application.statuses().entrySet().stream()
+    /** The numbers of an application's held instances that get calls, and that get none. */
+    private record Held(int offered, int skipped) {}
+
+    private Counts counts(OverviewDocument.Application application, Held held) {
+        int skipped = application.origin() == null ? held.skipped : skippedOfBorrowed(application);
+        Map<String, Integer> statuses = new LinkedHashMap<>(application.statuses());
+        statuses.computeIfPresent(UNKNOWN, (status, count) -> count > skipped ? count - skipped : null);
+        String text = statuses.entrySet().stream()
                 .map(count -> count.getValue() + " " + Words.words(count.getKey()))
                 .collect(Collectors.joining(", "));
+        if (application.origin() == null && held.offered > 0) {
+            text += "; " + held.offered + " of them held";
+        }
+        if (skipped > 0) {
+            text += "; " + ListedInstance.countSkipped(skipped);
+        }
         return new Counts(
                 application.statuses().values().stream().reduce(0, Integer::sum).toString(),
-                statuses + remark(application, held));
+                application.origin() == null ? text : text + "; borrowed from " + application.origin());
     }
 
-    private static String remark(OverviewDocument.Application application, Map<String, Long> held) {
-        if (application.origin() != null) {
-            return "; borrowed from " + application.origin();
+    /** Reads the instances, because the verdict after a failover counts only the own ones. */
+    private int skippedOfBorrowed(OverviewDocument.Application application) {
+        if (!application.statuses().containsKey(UNKNOWN)) {
+            return 0;
         }
-        return held.containsKey(application.name()) ? "; " + held.get(application.name()) + " of them held" : "";
+        return (int)
+                node
+                        .findIfServed(NodeClient.path("applications", application.name()), ApplicationDocument.class)
+                        .stream()
+                        .flatMap(found -> found.instances().stream())
+                        .filter(ListedInstance::skipped)
+                        .count();
     }
 
-    /** Counts by application the instances that the node lists without renewals. */
-    private static Map<String, Long> held(ProtectionDocument protection) {
-        return Stream.concat(
-                        protection.held().stream(),
-                        protection.silentNodes().stream().flatMap(silent -> silent.held().stream()))
-                .distinct()
-                .collect(Collectors.groupingBy(ProtectionDocument.Held::app, Collectors.counting()));
+    /** The verdicts of earlier releases have no counts. Such a node reports only the instances that it holds itself. */
+    private Map<String, Held> held() {
+        Map<String, Held> held = new HashMap<>();
+        for (VerdictDocument verdict : served) {
+            if (verdict.held() != null) {
+                held.put(verdict.name(), new Held(verdict.held() - verdict.skipped(), verdict.skipped()));
+            }
+        }
+        if (held.isEmpty()) {
+            ProtectionDocument protection = node.get("protection", ProtectionDocument.class);
+            Stream.concat(
+                            protection.held().stream(),
+                            protection.silentNodes().stream().flatMap(silent -> silent.held().stream()))
+                    .distinct()
+                    .forEach(
+                            each -> held.merge(each.app(), new Held(1, 0), (sum, one) -> new Held(sum.offered + 1, 0)));
+        }
+        return held;
     }
 }

@@ -26,7 +26,10 @@ public final class GetCommand extends InstanceCommand {
         InstanceFacts facts = instance.factsWithCheck();
         PrintWriter out = console.out();
         out.println(instance.name());
-        line(out, "status", PrintedText.status(facts.document().status()) + whose(facts));
+        String status = facts.listed().skipped()
+                ? ListedInstance.SKIPPED
+                : facts.document().status();
+        line(out, "status", PrintedText.status(status) + whose(facts));
         line(out, "address", address(facts.listed()));
         line(out, "registered", facts.registeredWhen(console.wall().instant()));
         line(out, "lease", lease(facts));
@@ -70,9 +73,11 @@ public final class GetCommand extends InstanceCommand {
         if (facts.listed().remembered()) {
             return "none: " + facts.whyRemembered();
         }
-        if (facts.vouchedBy().isPresent() && !facts.listed().held()) {
-            return "kept by node " + facts.vouchedBy().get() + ", which listed it "
-                    + Words.time(facts.listed().sinceRenewal()) + " ago";
+        if (facts.vouchedBy().isPresent()) {
+            return facts.listed().held()
+                    ? "expired, and held by node " + facts.vouchedBy().get()
+                    : "kept by node " + facts.vouchedBy().get() + ", which listed it "
+                            + Words.time(facts.listed().sinceRenewal()) + " ago";
         }
         String renewed = "renewed " + Words.time(facts.listed().sinceRenewal()) + " ago, ";
         return renewed

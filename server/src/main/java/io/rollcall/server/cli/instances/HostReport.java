@@ -32,7 +32,7 @@ record HostReport(String action, HostChangeDocument document) {
             table.add(
                     PrintedText.of(instance.app() + place),
                     PrintedText.of(instance.id()),
-                    PrintedText.status(instance.status()),
+                    InstanceSelection.status(instance),
                     PrintedText.of(instance.address()),
                     PrintedText.of(change(row)));
         }

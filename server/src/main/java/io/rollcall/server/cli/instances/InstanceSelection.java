@@ -9,6 +9,7 @@ import io.rollcall.server.cli.remote.HostClient;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.SelectionDocument;
 import io.rollcall.server.protocol.v1.document.SelectionDocument.Located;
 import java.io.PrintWriter;
@@ -103,10 +104,15 @@ final class InstanceSelection {
                     PrintedText.of(instance.host()),
                     PrintedText.of(Objects.requireNonNullElse(instance.zone(), "-")),
                     PrintedText.of(instance.address()),
-                    instance.held()
-                            ? PrintedText.of(Words.words(instance.status()) + ", held")
-                            : PrintedText.status(instance.status()));
+                    status(instance));
         }
         table.print(out);
+    }
+
+    static PrintedText status(Located instance) {
+        if (instance.skipped()) {
+            return PrintedText.status(ListedInstance.SKIPPED);
+        }
+        return PrintedText.status(instance.status() + (instance.held() ? ", held" : ""));
     }
 }

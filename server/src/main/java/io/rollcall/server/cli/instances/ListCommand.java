@@ -79,8 +79,8 @@ public final class ListCommand extends NodeCommand {
             return 0;
         }
         List<VerdictDocument> verdicts = served.orElse(List.of());
-        new ApplicationTable(node, node.as(OverviewDocument.class, found))
-                .print(showsVerdicts ? verdicts : List.of(), console.out());
+        new ApplicationTable(node, node.as(OverviewDocument.class, found), verdicts)
+                .print(showsVerdicts, console.out());
         if (!showsVerdicts) {
             verdicts.forEach(verdict -> warnOfTrouble(verdict, console));
         } else if (served.isEmpty()) {
@@ -129,7 +129,9 @@ public final class ListCommand extends NodeCommand {
     private static void print(ApplicationDocument application, NodeClient node, PrintWriter out) {
         Map<String, Function<ListedInstance, PrintedText>> columns = new LinkedHashMap<>();
         columns.put("INSTANCE", instance -> PrintedText.of(instance.id()));
-        columns.put("STATUS", instance -> PrintedText.status(instance.status()));
+        columns.put(
+                "STATUS",
+                instance -> PrintedText.status(instance.skipped() ? ListedInstance.SKIPPED : instance.status()));
         columns.put("ADDRESS", instance -> PrintedText.of(address(instance)));
         if (haveUnequalWeights(application.instances())) {
             columns.put("WEIGHT", instance -> PrintedText.of(weight(instance)));
@@ -184,8 +186,8 @@ public final class ListCommand extends NodeCommand {
         if (instance.remembered()) {
             return "not since the restart, remembered for " + Words.time(instance.leaseLeft()) + " more";
         }
-        if (instance.vouchedBy() != null && !instance.held()) {
-            return "at node " + instance.vouchedBy();
+        if (instance.vouchedBy() != null) {
+            return (instance.held() ? "held by node " : "at node ") + instance.vouchedBy();
         }
         return Words.time(instance.sinceRenewal()) + (instance.held() ? " ago, held" : " ago");
     }

@@ -100,7 +100,10 @@ record ApplicationReport(
             long up = instances.stream()
                     .filter(each -> each.status().equals("UP") && !each.held() && !each.remembered())
                     .count();
-            long held = instances.stream().filter(ListedInstance::held).count();
+            long held = instances.stream()
+                    .filter(each -> each.status().equals("UP") && each.held() && !each.skipped())
+                    .count();
+            long skipped = instances.stream().filter(ListedInstance::skipped).count();
             long remembered =
                     instances.stream().filter(ListedInstance::remembered).count();
             long unchecked = instances.stream()
@@ -108,6 +111,7 @@ record ApplicationReport(
                     .count();
             return "Instances: " + instances.size() + " listed, " + up + " of them up"
                     + (held == 0 ? "" : ", " + held + " held although the lease has expired")
+                    + (skipped == 0 ? "" : ", " + ListedInstance.countSkipped(skipped))
                     + (remembered == 0 ? "" : ", " + remembered + " remembered from before the node's restart")
                     + (unchecked == 0 ? "." : ", " + unchecked + " with a health check that cannot run.");
         }

@@ -9,13 +9,18 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.ProblemCode;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.registry.Mode;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.health.CheckState;
+import io.rollcall.server.registry.holds.Liveness;
 import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.read.RegistryReader;
 import jakarta.ws.rs.core.Response;
@@ -24,7 +29,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the responses that show one instance, with the state of its health check. */
-public record InstanceResponses(Registry registry, RegistryReader reader) {
+public final class InstanceResponses {
+    private final NodeContext node;
+    private final Registry registry;
+    private final RegistryReader reader;
+
+    public InstanceResponses(NodeContext node) {
+        this.node = node;
+        registry = node.registry();
+        reader = node.reader();
+    }
+
     /** Shows an instance with its version as ETag, or answers 304, or 404 also for an instance in another mode. */
     Response response(InstanceKey key, @Nullable Mode wanted, @Nullable String ifNoneMatch) {
         PersistentEntry entry = registry.entry(key);
@@ -68,7 +83,34 @@ public record InstanceResponses(Registry registry, RegistryReader reader) {
                 registry.check(stored.key()).map(InstanceResponses::check).orElse(null),
                 hiddenBy(stored),
                 registry.addresses().violation(stored).orElse(null),
+                stillOffered(stored),
                 new POJONode(new RawValue(new String(reader.eureka().entity(stored), StandardCharsets.UTF_8))));
+    }
+
+    private @Nullable String stillOffered(LiveInstance stored) {
+        Liveness liveness = reader.holds().liveness(stored);
+        if (!liveness.isHeld() || hiddenBy(stored) != null) {
+            return null;
+        }
+        if (liveness == Liveness.SKIPPED) {
+            return Namespace.PUBLIC.contains(stored.key())
+                            && !node.config().get(Keys.EUREKA_PEERS).isEmpty()
+                    ? "Eureka's lists still offer it as UP, because a starting server of eureka-peers stores them."
+                    : null;
+        }
+        if (!node.config().get(Keys.SKIP_HELD)) {
+            return "It still gets calls, because self-preservation.skip-held is false.";
+        }
+        if (node.standing().mayBeCutOff()) {
+            return "It still gets calls, because this node is cut off from most nodes.";
+        }
+        return "It still gets calls. They stop once it has been held for "
+                + Words.time(stored.lease().duration().dividedBy(2))
+                + " while at least half of the instances with its version and virtual addresses renew."
+                + node.verdicts()
+                        .of(StoredName.of(stored.key()))
+                        .map(verdict -> " Its application has " + verdict.reason() + ".")
+                        .orElse("");
     }
 
     /** The fallback that serves the application in place of an own instance. */

@@ -31,8 +31,7 @@ public final class NativeApiFeature implements Feature {
         PeerHistoryResource peerHistory = new PeerHistoryResource(node, history);
         CallersResource callers = new CallersResource(node);
         List<?> routes = List.of(
-                new NativeInstanceResource(
-                        registry, new InstanceResponses(registry, reader), wall, node.deliveries(), node),
+                new NativeInstanceResource(registry, new InstanceResponses(node), wall, node.deliveries(), node),
                 history,
                 peerHistory,
                 new OutageResource(node),

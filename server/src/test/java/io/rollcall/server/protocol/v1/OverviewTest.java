@@ -48,7 +48,7 @@ class OverviewTest {
                 {"name":"ORDERS","instances":[{"id":"o-1","status":"UP","overriddenStatus":null,
                 "hostName":"o-1.example","ipAddr":"10.0.0.1","port":8080,"securePort":8443,
                 "mode":"ephemeral","registeredAt":"2026-03-01T12:00:00Z",
-                "renewedSecondsAgo":25,"leaseSecondsLeft":65,"vouchedBy":null,"health":null, "checkProblem": null,"held":false, "remembered": false,"onlyThroughEureka":false,"metadata":{"zone":"a"}}]}"""));
+                "renewedSecondsAgo":25,"leaseSecondsLeft":65,"vouchedBy":null,"health":null, "checkProblem": null,"held":false,"skipped":false, "remembered": false,"onlyThroughEureka":false,"metadata":{"zone":"a"}}]}"""));
     }
 
     @Test

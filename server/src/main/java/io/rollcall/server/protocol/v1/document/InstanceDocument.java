@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param stated the status that the instance itself registered
  * @param hiddenBy the fallback whose instances callers get in place of this one
  * @param addressProblem why {@code addresses.allow} would refuse it, if it were not listed
+ * @param stillOffered sentences on why callers get it as UP, although it is held
  * @param instance in Eureka's format
  */
 public record InstanceDocument(
@@ -26,11 +27,22 @@ public record InstanceDocument(
         @Nullable HealthCheck check,
         @JsonInclude(NON_NULL) @Nullable String hiddenBy,
         @JsonInclude(NON_NULL) @Nullable String addressProblem,
+        @JsonInclude(NON_NULL) @Nullable String stillOffered,
         JsonNode instance) {
 
     public InstanceDocument with(HealthCheck other) {
         return new InstanceDocument(
-                mode, version, status, overriddenStatus, stated, health, other, hiddenBy, addressProblem, instance);
+                mode,
+                version,
+                status,
+                overriddenStatus,
+                stated,
+                health,
+                other,
+                hiddenBy,
+                addressProblem,
+                stillOffered,
+                instance);
     }
 
     /** The numbers are missing unless this node runs the check. */

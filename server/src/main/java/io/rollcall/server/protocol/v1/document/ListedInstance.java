@@ -41,6 +41,9 @@ public record ListedInstance(
         Map<String, String> metadata,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SetValue> values) {
 
+    /** What operators read in place of the status of a skipped instance. */
+    public static final String SKIPPED = "held, gets no calls";
+
     /** Earlier releases send no {@code values}. */
     public ListedInstance {
         values = Objects.requireNonNullElse(values, List.of());
@@ -52,6 +55,11 @@ public record ListedInstance(
      * @param by empty unless the reader is an operator
      */
     public record SetValue(String name, String value, String by, String at) {}
+
+    /** Returns a text such as "2 held, get no calls". */
+    public static String countSkipped(long count) {
+        return count + " " + (count == 1 ? SKIPPED : "held, get no calls");
+    }
 
     public boolean isPersistent() {
         return mode.equals("persistent");

@@ -8,15 +8,20 @@ import io.rollcall.server.feature.Finding;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Judges the instances that a node lists although they do not renew. */
 public final class HoldRules {
+    /** Why a node holds instances while its protection is not active. */
+    public static final String SILENT_ROUTE = "the renewals may go to a silent node";
+
     private HoldRules() {}
 
     static List<Finding> of(String node, ProtectionDocument protection) {
         List<Finding> found = new ArrayList<>();
-        if (protection.active()) {
-            found.add(selfPreservation(node, protection.held().size(), String.valueOf(protection.reason())));
+        if (protection.active() || !protection.held().isEmpty()) {
+            found.add(selfPreservation(
+                    node, protection.held().size(), Objects.toString(protection.reason(), SILENT_ROUTE)));
         }
         for (ProtectionDocument.SilentNode silent : protection.silentNodes()) {
             found.add(silentNode(node, silent.node(), silent.held().size(), silent.since(), silent.until()));

@@ -22,6 +22,7 @@ import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;
+import io.rollcall.server.protocol.v1.findings.HoldRules;
 import io.rollcall.server.protocol.v1.why.Borrowed;
 import io.rollcall.server.protocol.v1.why.InstanceFacts;
 import io.rollcall.server.protocol.v1.why.InstanceStory;
@@ -30,6 +31,7 @@ import io.rollcall.server.registry.compose.Ranking;
 import io.rollcall.server.registry.history.EventType;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.history.InstanceHistory.EventOf;
+import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.view.Endpoint;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +56,7 @@ final class LocalAnswers {
     static final int MOST_EVENTS = 500;
     static final int MOST_HELD = 5_000;
     private static final int MOST_CHECK_PROBLEMS = 5_000;
-    private static final int MOST_REMEMBERED = 20_000;
+    private static final int MOST_MARKED = 20_000;
 
     static final Duration LOST_FOR = Duration.ofHours(1);
 
@@ -101,9 +103,23 @@ final class LocalAnswers {
                         .lastList()
                         .rememberedKeys()
                         .filter(namespace::contains)
-                        .limit(MOST_REMEMBERED)
+                        .limit(MOST_MARKED)
                         .map(key -> new PageDocuments.Name(Namespace.shown(key.app()), key.id()))
-                        .toList());
+                        .toList(),
+                held(namespace));
+    }
+
+    /** The held instances in the list of a namespace, including borrowed ones. */
+    private List<PageDocuments.Name> held(Namespace namespace) {
+        CallerList list = node.reader().list(namespace);
+        return node.reader().holds().byApplication().entrySet().stream()
+                .filter(each -> each.getKey()
+                        .namespace()
+                        .equals(list.origin(each.getKey().shown())))
+                .flatMap(each -> each.getValue().all().stream()
+                        .map(id -> new PageDocuments.Name(each.getKey().shown(), id)))
+                .limit(MOST_MARKED)
+                .toList();
     }
 
     /** Returns the last events of the instances that went lately without a cancellation. A refused address is no loss. */
@@ -204,7 +220,8 @@ final class LocalAnswers {
         Protection protection = registry.protection(namespace);
         Instant since = Instant.ofEpochMilli(protection.sinceMillis());
         List<PageDocuments.Hold> holds = new ArrayList<>();
-        holds.add(hold(null, since, null, protection.reason(), protection.held()));
+        String reason = protection.active() ? protection.reason() : HoldRules.SILENT_ROUTE;
+        holds.add(hold(null, since, null, reason, protection.held()));
         for (Protection.SilentHome home : protection.silentHomes()) {
             holds.add(hold(home.node(), home.since(), home.until(), home.reason(), home.held()));
         }
@@ -268,7 +285,7 @@ final class LocalAnswers {
         Instant now = node.environment().wall().instant();
         HistoryDocument history = histories.document(key, question.showsAuthors());
         List<String> memory = InstanceStory.ofMemory(history, now);
-        InstanceResponses responses = new InstanceResponses(registry, node.reader());
+        InstanceResponses responses = new InstanceResponses(node);
         LiveInstance instance = responses.find(key);
         if (instance == null) {
             ClusterDocument cluster = new ClusterResource(node).document(null);

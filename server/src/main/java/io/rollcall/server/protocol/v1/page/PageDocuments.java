@@ -20,6 +20,7 @@ final class PageDocuments {
      * @param lost the instances that went in the last hour without a cancellation
      * @param checkProblems entries whose health check cannot run
      * @param remembered instances from before a restart whose clients have not returned
+     * @param held listed instances that any node keeps beyond their lease
      */
     record PageState(
             String node,
@@ -30,7 +31,8 @@ final class PageDocuments {
             boolean demo,
             List<Happening> lost,
             List<CheckProblem> checkProblems,
-            List<Name> remembered) {}
+            List<Name> remembered,
+            List<Name> held) {}
 
     record Name(String app, String id) {}
 

@@ -5,6 +5,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.registry.health.CheckState.Standing;
 import java.time.Duration;
 import java.time.Instant;
@@ -72,10 +73,14 @@ public record Diagnosis(String cause, String next) {
         Optional<String> hidden = Optional.ofNullable(facts.document().hiddenBy())
                 .map(origin -> "is hidden, and callers get the instances of " + Words.printable(origin) + " instead");
         if (facts.listed().held()) {
+            String state =
+                    facts.listed().skipped() ? "is " + ListedInstance.SKIPPED + ":" : "is still listed, although";
+            // Only the home knows the time of the last renewal.
+            String detail = facts.vouchedBy()
+                    .map(home -> "at node " + home)
+                    .orElse("for " + Words.time(facts.listed().sinceRenewal()));
             return new Diagnosis(
-                    hidden.map(words -> words + ", because").orElse("is still listed, although")
-                            + " it has not renewed for "
-                            + Words.time(facts.listed().sinceRenewal()),
+                    hidden.map(words -> words + ", because").orElse(state) + " it has not renewed " + detail,
                     "See whether its process runs. If it does not: rollcall cancel" + command);
         }
         String own = Words.words(facts.document().stated());

@@ -56,7 +56,7 @@ public record InstanceFacts(InstanceDocument document, ListedInstance listed) {
 
     /** Whether callers choose the instance. */
     boolean getsCalls() {
-        return document.status().equals("UP") && document.hiddenBy() == null;
+        return document.status().equals("UP") && document.hiddenBy() == null && !listed.skipped();
     }
 
     boolean isFromNacos() {
@@ -79,6 +79,7 @@ public record InstanceFacts(InstanceDocument document, ListedInstance listed) {
     public boolean isRenewed() {
         return listed.hasLease()
                 && !listed.remembered()
+                && !listed.held()
                 && listed.sinceRenewal().compareTo(renewalInterval().multipliedBy(2)) < 0;
     }
 

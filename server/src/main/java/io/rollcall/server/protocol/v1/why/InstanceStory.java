@@ -6,6 +6,7 @@ import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;
+import io.rollcall.server.protocol.v1.findings.HoldRules;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,10 +44,11 @@ public final class InstanceStory {
         } else if (facts.listed().remembered()) {
             story.add("It is " + facts.whyRemembered() + ".");
         } else if (facts.listed().held()) {
-            story.add("It has not renewed for " + Words.time(facts.listed().sinceRenewal())
-                    + ", and its lease has expired. It is still "
-                    + (facts.document().hiddenBy() == null ? "listed" : "stored") + ": " + holder(key, protection)
-                    + ".");
+            story.add(ofHeld(key, facts, protection));
+            if (facts.listed().skipped()) {
+                story.add("Callers get it as UNKNOWN until its next renewal, because enough other instances renew.");
+            }
+            Optional.ofNullable(facts.document().stillOffered()).ifPresent(story::add);
         } else if (facts.vouchedBy().isPresent()) {
             story.add("It was " + registered + ". Node " + facts.vouchedBy().get() + " keeps its lease, and listed it "
                     + Words.time(facts.listed().sinceRenewal()) + " ago.");
@@ -67,13 +69,22 @@ public final class InstanceStory {
         return story;
     }
 
-    /** Returns the reason for which the node holds the instance. */
-    private static String holder(InstanceKey key, ProtectionDocument protection) {
-        return protection.silentNodes().stream()
-                .filter(silent -> silent.held().contains(new ProtectionDocument.Held(key.app(), key.id())))
+    private static String ofHeld(InstanceKey key, InstanceFacts facts, ProtectionDocument protection) {
+        var name = new ProtectionDocument.Held(key.app(), key.id());
+        String kept =
+                "lease has expired. It is still " + (facts.document().hiddenBy() == null ? "listed: " : "stored: ");
+        Optional<String> silence = protection.silentNodes().stream()
+                .filter(silent -> silent.held().contains(name))
                 .map(ProtectionDocument.SilentNode::reason)
-                .findFirst()
-                .orElse(Objects.toString(protection.reason(), "self-preservation held it a moment ago"));
+                .findFirst();
+        if (facts.vouchedBy().isPresent()) {
+            return "Its " + kept
+                    + silence.orElse("it is held by node " + facts.vouchedBy().get()) + ".";
+        }
+        String otherwise =
+                protection.held().contains(name) ? HoldRules.SILENT_ROUTE : "self-preservation held it a moment ago";
+        return "It has not renewed for " + Words.time(facts.listed().sinceRenewal()) + ", and its " + kept
+                + silence.orElse(Objects.toString(protection.reason(), otherwise)) + ".";
     }
 
     /** Explains why a node may lack an instance that others list. */

@@ -88,7 +88,7 @@ class CausesBrowserTest extends HeadlessBrowserTest {
         press("a-1");
 
         read("#verdict", "It is still listed, although it has not renewed");
-        read("#nodes", "its lease has expired. It is still listed");
+        read("#nodes", "Its lease has expired. It is still listed");
     }
 
     @Test

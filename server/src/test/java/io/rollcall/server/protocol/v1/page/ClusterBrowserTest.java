@@ -3,9 +3,11 @@ package io.rollcall.server.protocol.v1.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.CommandRun;
+import io.rollcall.server.cli.HeldFleet;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.platform.http.NotReadyReason;
@@ -83,6 +85,32 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
 
             see("#outcome", "HELD: removed 10 instances.");
             cluster.time.passUntil(() -> cluster.node("b").registry.size() == 0);
+        }
+    }
+
+    @Test
+    void a_skipped_instance_reads_held_in_each_view_until_it_renews(@TempDir Path folder) {
+        try (HeldFleet fleet = new HeldFleet(folder)) {
+            LocalNode other = fleet.cluster.start().node("b");
+            InstanceKey first = fleet.addDead("a", "SHOP", 7).get(0);
+            fleet.addLiving("b", "SHOP", 7);
+            fleet.pass(40);
+
+            open(other.url() + "/#view=hosts");
+            read("main", "Lost", "7 held, get no calls");
+            press("Applications");
+            see("#applications td.notes", "7 held, get no calls");
+            see(".chip", "7 up", "7 held, get no calls");
+            click(".chip[data-status=SKIPPED]");
+            press("SHOP");
+            eventually(
+                    () -> assertThat(texts("#instances td.status")).hasSize(7).containsOnly("Held, gets no calls"));
+            press(first.id());
+            read("#verdict", "It is held, gets no calls: it has not renewed for 40 s");
+
+            fleet.cluster.node("a").renew(first);
+            fleet.pass(4);
+            see(".title .marks", "Up");
         }
     }
 

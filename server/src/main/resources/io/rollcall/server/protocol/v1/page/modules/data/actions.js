@@ -296,7 +296,7 @@ export function release(app, held) {
   };
   return {
     title: `Remove ${count(held.length, "held instance")} of ${app}?`,
-    effect: "Clients stop calling them. One that still runs registers again.",
+    effect: "They leave all lists. One that still runs registers again.",
     verb: "Remove",
     isDestructive: true,
     commands: held.map(({ id }) => command("cancel", app, id)),

@@ -1,6 +1,6 @@
 // Gives words and colours to the verdicts and findings of the node, and counts instances by their state.
 
-import { keyOf, STATUSES } from "./registry.js";
+import { keyOf, SHOWN_STATUSES, STATUSES } from "./registry.js";
 import { capital, number, plain, withLocalTimes } from "./words.js";
 
 /** @typedef {import("./registry.js").Instance} Instance */
@@ -8,11 +8,11 @@ import { capital, number, plain, withLocalTimes } from "./words.js";
 /** @type {Record<string, Tone>} */
 const TONES = {
   UP: "good", DOWN: "bad", STARTING: "info", OUT_OF_SERVICE: "warn", HELD: "warn", REMEMBERED: "info", UNCHECKED: "bad",
-  UNAVAILABLE: "bad", FAILED_OVER: "warn", FLAPPING: "warn", DEGRADED: "warn", HEALTHY: "good",
+  SKIPPED: "warn", UNAVAILABLE: "bad", FAILED_OVER: "warn", FLAPPING: "warn", DEGRADED: "warn", HEALTHY: "good",
 };
 
 /** The statuses, and the reasons why an instance is listed as up although nothing confirms it. */
-export const GROUPS = [...STATUSES, "HELD", "REMEMBERED", "UNCHECKED"];
+export const GROUPS = [...SHOWN_STATUSES, "HELD", "REMEMBERED", "UNCHECKED"];
 
 const ZEROS = Object.fromEntries(GROUPS.map((group) => [group, 0]));
 
@@ -36,12 +36,26 @@ export const isTrouble = (judged) => judged !== undefined && judged.verdict !== 
 /** @typedef {ReturnType<typeof healthOf>} Health */
 
 /**
+ * The watch tells of a skip sooner than a polled document could, so only the hold comes from the marks.
+ * @param {Instance} instance
+ * @param {Marks} marks
+ */
+export const shownStatus = (instance, { held }) =>
+  (instance.status === "UNKNOWN" && held.has(keyOf(instance)) ? "SKIPPED" : instance.status);
+
+/** Returns the words that follow a number of instances. @param {string} status @param {number} amount */
+export const statusWords = (status, amount) =>
+  (status === "SKIPPED" ? `held, ${amount === 1 ? "gets" : "get"} no calls` : plain(status));
+
+/**
  * Returns the group in which an instance counts: its status, unless nothing confirms that it is up.
  * @param {Instance} instance
  * @param {Marks} marks
  */
-function groupOf(instance, { held, remembered, checkProblems }) {
-  if (instance.status !== "UP" || held.size + remembered.size + checkProblems.size === 0) return instance.status;
+function groupOf(instance, marks) {
+  const { held, remembered, checkProblems } = marks;
+  if (instance.status !== "UP") return shownStatus(instance, marks);
+  if (held.size + remembered.size + checkProblems.size === 0) return "UP";
   const key = keyOf(instance);
   return held.has(key) ? "HELD" : remembered.has(key) ? "REMEMBERED" : checkProblems.has(key) ? "UNCHECKED" : "UP";
 }
@@ -69,6 +83,7 @@ export function census(instances, marks) {
       [overridden[status], `${plain(status)} (override)`],
     ])),
     [groups.HELD, "held"],
+    [groups.SKIPPED, statusWords("SKIPPED", groups.SKIPPED)],
     [groups.REMEMBERED, "remembered"],
     [groups.UNCHECKED, "with a check that cannot run"],
   ]);

@@ -36,7 +36,7 @@ export function hostOf(name, instances, unlisted, { marks, verdicts }) {
   const missing = away.some(({ app }) => isTrouble(verdicts.get(app))) ? away.length : 0;
   const flapping = marks.flapping.size && instances.filter((each) => marks.flapping.has(keyOf(each))).length;
   const up = groups.UP + groups.REMEMBERED + groups.UNCHECKED;
-  const silent = missing + groups.HELD;
+  const silent = missing + groups.HELD + groups.SKIPPED;
   const down = groups.DOWN + groups.UNKNOWN;
   const failures = silent + down + flapping;
   const total = registered.length + missing;

@@ -2,6 +2,9 @@
 
 export const STATUSES = ["UP", "DOWN", "STARTING", "OUT_OF_SERVICE", "UNKNOWN"];
 
+/** Callers get a skipped instance as UNKNOWN, but the page shows it with a status of its own. */
+export const SHOWN_STATUSES = [...STATUSES, "SKIPPED"];
+
 const INTERNAL_KEY = /^(@class$|rollcall\.)/;
 
 /** Matches loopback and wildcard addresses, which do not identify a machine. */
@@ -135,7 +138,7 @@ export class Registry {
 export const wordsOf = (text) => text.toLowerCase().split(/\s+/).filter(Boolean);
 
 /** Returns the statuses of an address, without unknown ones. @param {string} list */
-export const statusesOf = (list) => list.split(",").filter((status) => STATUSES.includes(status));
+export const statusesOf = (list) => list.split(",").filter((status) => SHOWN_STATUSES.includes(status));
 
 /**
  * Returns a predicate for the search text, the zone and the mode. Each word of the search must occur in a name, an

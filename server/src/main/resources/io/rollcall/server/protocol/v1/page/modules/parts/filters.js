@@ -2,9 +2,9 @@
 
 import { h } from "../lib/preact.js";
 import { refine } from "../data/address.js";
-import { toneOf } from "../data/health.js";
-import { matcher, naturally, STATUSES, statusesOf } from "../data/registry.js";
-import { number, plain } from "../data/words.js";
+import { shownStatus, statusWords, toneOf } from "../data/health.js";
+import { matcher, naturally, SHOWN_STATUSES, statusesOf } from "../data/registry.js";
+import { number } from "../data/words.js";
 import { button, empty, select, valueOf } from "./basics.js";
 
 /** @typedef {import("../data/address.js").Address} Address */
@@ -33,14 +33,15 @@ export const isFiltered = ({ filter, status, zone, mode }) =>
  * Returns the instances that pass all filters, and what the filters offer.
  * @param {Instance[]} all
  * @param {Address} address
+ * @param {import("../data/health.js").Marks} marks
  */
-export function applyFilters(all, address) {
+export function applyFilters(all, address, marks) {
   const wanted = statusesOf(address.status);
   const matching = all.filter(matcher(address));
-  const counts = Object.fromEntries(STATUSES.map((status) => [status, 0]));
-  for (const { status } of matching) counts[status]++;
+  const counts = Object.fromEntries(SHOWN_STATUSES.map((status) => [status, 0]));
+  for (const instance of matching) counts[shownStatus(instance, marks)]++;
   return {
-    found: wanted.length === 0 ? matching : matching.filter(({ status }) => wanted.includes(status)),
+    found: wanted.length === 0 ? matching : matching.filter((each) => wanted.includes(shownStatus(each, marks))),
     counts,
     zones: zonesOf(all),
   };
@@ -56,13 +57,13 @@ export function filters(address, { counts, zones }) {
     return h("button", {
       key: status, type: "button", class: `chip state ${toneOf(status)}`, "data-status": status, "aria-pressed": isOn,
       onClick: () => refine({ status: toggled.join(",") }),
-    }, h("b", null, number(counts[status])), ` ${plain(status)}`);
+    }, h("b", null, number(counts[status])), ` ${statusWords(status, counts[status])}`);
   };
   const modes = [["", "All modes"], ["ephemeral", "Ephemeral"], ["persistent", "Persistent"]];
   return h("div", { class: "filters", role: "search" },
     searchField(address.filter, "Search names, addresses, metadata"),
     h("div", { class: "chips", role: "group", "aria-label": "Status" },
-      STATUSES.filter((status) => status === "UP" || counts[status] > 0 || wanted.includes(status)).map(chip)),
+      SHOWN_STATUSES.filter((status) => status === "UP" || counts[status] > 0 || wanted.includes(status)).map(chip)),
     zoneChoice(address, zones),
     select("Mode", address.mode, modes, (mode) => refine({ mode })));
 }

@@ -4,7 +4,7 @@ import { h } from "../lib/preact.js";
 import { useMemo } from "../lib/hooks.js";
 import { drain, drainProgress, putBack, putBackLabel } from "../data/actions.js";
 import { hostLink, link, refine } from "../data/address.js";
-import { isUnconfirmed } from "../data/health.js";
+import { isUnconfirmed, shownStatus } from "../data/health.js";
 import { keyOf, orderBy } from "../data/registry.js";
 import { inNamespace, read, usePolled, withQuery } from "../data/requests.js";
 import { mayChangeInstance } from "../data/rights.js";
@@ -84,12 +84,14 @@ export function statusWithMarks(instance, world) {
   const progress = instance.override === "OUT_OF_SERVICE" ? drainProgress(instance) : null;
   const key = keyOf(instance);
   const checkProblem = world.marks.checkProblems.get(key);
+  const isSkipped = shownStatus(instance, world.marks) === "SKIPPED";
   return h("span", { class: "marks" },
-    isUnconfirmed(instance, world.marks) ? state("plain", "Up") : status(instance.status),
+    isSkipped ? state("warn", "Held, gets no calls")
+      : isUnconfirmed(instance, world.marks) ? state("plain", "Up") : status(instance.status),
     progress && mark("info", progress.mark, progress.text),
     instance.override && !progress && mark("warn", "override", `Somebody set it to ${plain(instance.override)}.`),
     flappingMark(instance, world),
-    world.marks.held.has(key) && mark("warn", "held", "It has stopped renewing, but stays listed."),
+    !isSkipped && world.marks.held.has(key) && mark("warn", "held", "It has stopped renewing, but stays listed."),
     world.marks.remembered.has(key) &&
       mark("info", "remembered", "The node lists it from before its restart. Its client has not returned."),
     checkProblem !== undefined && mark("bad", "check cannot run", printable(checkProblem)),

@@ -26,7 +26,7 @@ export function Application({ world }) {
   const { address, registry, version } = world;
   const app = address.app.toUpperCase();
   const instances = useMemo(() => registry.instancesOf(app), [version]);
-  const filtered = useMemo(() => applyFilters(instances, address), [instances, address]);
+  const filtered = useMemo(() => applyFilters(instances, address, world.marks), [instances, address, world.marks]);
   const lost = world.lost.filter((change) => change.app === app);
   const verdict = world.verdicts.get(app);
   const health = useMemo(
@@ -36,7 +36,7 @@ export function Application({ world }) {
   const callers = useCallers(mayOperate(world.identity) ? app : null);
   const isListed = (/** @type {string} */ name) => world.verdicts.has(name);
   const { held: heldKeys } = world.marks;
-  const held = heldKeys.size === 0 ? [] : instances.filter((instance) => heldKeys.has(keyOf(instance)));
+  const held = heldKeys.size === 0 ? [] : instances.filter((each) => each.origin === "" && heldKeys.has(keyOf(each)));
   /** @type {import("../data/requests.js").Polled<Changes>} */
   const { value, failure } = usePolled(withQuery(inNamespace("page/changes"), { app }));
   const group = instances.find((instance) => instance.group)?.group;

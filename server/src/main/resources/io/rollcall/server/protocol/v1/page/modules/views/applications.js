@@ -61,7 +61,7 @@ export function Applications({ world }) {
   const { address, registry, version } = world;
   const all = useMemo(() => applicationsOf(world), [version, world.verdicts, world.marks, world.lost]);
   const instances = useMemo(() => registry.all(), [version]);
-  const filtered = useMemo(() => applyFilters(instances, address), [instances, address]);
+  const filtered = useMemo(() => applyFilters(instances, address, world.marks), [instances, address, world.marks]);
   const columns = columnsOf(world);
   const by = address.sort || "health";
   const rows = useMemo(() => {

@@ -2,7 +2,6 @@
 
 import { Fragment, h } from "../lib/preact.js";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "../lib/hooks.js";
-import { heldAt } from "../data/actions.js";
 import { link, namespace, PUBLIC, ROOT, useAddress } from "../data/address.js";
 import { problemsOf } from "../data/health.js";
 import { keyOf, Registry } from "../data/registry.js";
@@ -155,11 +154,11 @@ function Shell({ address, leave }) {
   const applications = judged.value?.applications ?? [];
   const verdicts = useMemo(() => new Map(applications.map((each) => [each.name, each])), [judged.value]);
   const marks = useMemo(() => ({
-    held: new Set(heldAt(nodes).map(keyOf)),
+    held: new Set((page.value?.held ?? []).map(keyOf)),
     remembered: new Set((page.value?.remembered ?? []).map(keyOf)),
     flapping: new Set(applications.flatMap(({ name, flapping }) => flapping.map((id) => keyOf({ app: name, id })))),
     checkProblems: new Map((page.value?.checkProblems ?? []).map((entry) => [keyOf(entry), entry.why])),
-  }), [summaries.value, judged.value, JSON.stringify([page.value?.remembered, page.value?.checkProblems])]);
+  }), [judged.value, JSON.stringify([page.value?.held, page.value?.remembered, page.value?.checkProblems])]);
   const registry = watched.registry ?? EMPTY;
   const lost = useMemo(
     () => (page.value?.lost ?? []).filter((change) => !registry.get(change)), [page.value, watched.version]);
