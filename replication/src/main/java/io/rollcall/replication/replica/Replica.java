@@ -247,9 +247,9 @@ public final class Replica {
         parts.notifier.setListener(listener);
     }
 
-    /** Sets the listener for what happens to single instances, whoever causes it. */
-    public synchronized void onInstanceEvent(InstanceEventListener listener) {
-        state.events().setListener(listener);
+    /** Sets the listeners for what happens to single instances, whoever causes it. */
+    public synchronized void onInstanceEvent(InstanceEventListener... listeners) {
+        state.events().setListeners(listeners);
     }
 
     // Reads

@@ -39,7 +39,7 @@ final class OutageNewsCodec implements TextCodec<OutageNews> {
             words.addAll(each.aliases());
             addLine(text, words);
         }
-        news.cleanEnds().forEach(key -> addLine(text, List.of(ENDED, key.app(), key.id())));
+        news.cancels().forEach(key -> addLine(text, List.of(ENDED, key.app(), key.id())));
         return text.toString();
     }
 

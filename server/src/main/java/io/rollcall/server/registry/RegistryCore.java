@@ -104,7 +104,7 @@ public record RegistryCore(
         ReplicaHistory recorder =
                 new ReplicaHistory(history, sources, new LossLog(env.entryLoop), replica, entries::entry);
         history.readOverridesFrom(recorder::overrideEvent);
-        replica.onInstanceEvent(recorder.andThen(verdicts.follow(replica)));
+        replica.onInstanceEvent(recorder, verdicts.follow());
         RegistryReader reader =
                 new RegistryReader(publisher, views, replica.leases()::renewedAtMillis, cacheBytes(config, budget));
         // Not the loop of the watches, which many watchers can keep busy.

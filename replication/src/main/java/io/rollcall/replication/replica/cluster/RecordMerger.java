@@ -10,6 +10,7 @@ import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.TombstoneReason;
 import io.rollcall.replication.record.Version;
+import io.rollcall.replication.replica.state.InstanceEventListener.Cause;
 import io.rollcall.replication.replica.state.InstancePublisher;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.RecordWriter;
@@ -17,6 +18,7 @@ import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.values.OperatorValue;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -91,7 +93,7 @@ public record RecordMerger(
             refute(tombstone.version(), before);
         } else {
             publisher.stored(tombstone);
-            publisher.remove(tombstone.key());
+            publisher.remove(tombstone.key(), Cause.of(Objects.requireNonNull(tombstone.reason())));
         }
     }
 
@@ -114,7 +116,7 @@ public record RecordMerger(
                 return;
             }
             state.table().remove(stored);
-            publisher.remove(key);
+            publisher.remove(key, Cause.DROPPED);
         } else {
             InstanceKey valued = state.values().instanceOf(key);
             state.table().remove(stored);

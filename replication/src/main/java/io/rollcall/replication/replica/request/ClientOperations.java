@@ -19,6 +19,7 @@ import io.rollcall.replication.record.Version;
 import io.rollcall.replication.replica.cluster.ClusterStatus;
 import io.rollcall.replication.replica.cluster.NodeIdentity;
 import io.rollcall.replication.replica.state.GrowthLimits;
+import io.rollcall.replication.replica.state.InstanceEventListener.Cause;
 import io.rollcall.replication.replica.state.InstancePublisher;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.RecordWriter;
@@ -181,7 +182,8 @@ public record ClientOperations(
             // A node could refute the eviction of a long lease by a request that it received hours ago.
             boolean refutable =
                     origin == RequestOrigin.EUREKA_PEER && state.longLease(key).isZero();
-            writer.remove(stored, refutable ? TombstoneReason.EVICT : TombstoneReason.CANCEL);
+            Cause cause = refutable ? Cause.CANCELLED_BY_EUREKA : Cause.CANCELLED;
+            writer.remove(stored, refutable ? TombstoneReason.EVICT : TombstoneReason.CANCEL, cause);
         } else if (state.hasOverrideOrValues(key)) {
             writer.removeUnknown(key, origin == RequestOrigin.CLIENT ? TombstoneReason.CANCEL : TombstoneReason.EVICT);
         }
@@ -208,8 +210,8 @@ public record ClientOperations(
             before.lease().forgetRenewals();
             return RequestOutcome.NOT_FOUND;
         }
-        state.count(ReplicationCounter.DISCONNECTED, key);
-        writer.remove(state.table().requireInstance(key), TombstoneReason.EVICT);
+        state.count(ReplicationCounter.DISCONNECTED);
+        writer.remove(state.table().requireInstance(key), TombstoneReason.EVICT, Cause.DISCONNECTED);
         notifier.changed(ClientChange.Kind.CANCELLED, before, RequestOrigin.CLIENT);
         return RequestOutcome.DONE;
     }

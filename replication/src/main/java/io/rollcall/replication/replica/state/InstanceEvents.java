@@ -1,50 +1,57 @@
 package io.rollcall.replication.replica.state;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.RecordTable;
 import io.rollcall.replication.record.RegistryRecord;
+import io.rollcall.replication.replica.state.InstanceEventListener.Cause;
+import io.rollcall.replication.replica.state.InstanceEventListener.Departure;
 import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.Piece;
 import io.rollcall.replication.replica.values.ValueTable;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Passes the events of single instances to a listener, if there is one. Guarded by the {@code Replica}'s lock. */
+/** Passes the events of single instances to the listeners. Guarded by the {@code Replica}'s lock. */
 public final class InstanceEvents implements RecordTable.Observer, ValueTable.Listener {
-    private @Nullable InstanceEventListener listener;
+    private List<InstanceEventListener> listeners = List.of();
 
-    public void setListener(InstanceEventListener newListener) {
-        listener = newListener;
+    public void setListeners(InstanceEventListener... all) {
+        listeners = List.of(all);
     }
 
     /** Runs a step without events, because its changes happened before the restart. */
     public void muted(Runnable step) {
-        InstanceEventListener before = listener;
-        listener = null;
+        List<InstanceEventListener> before = listeners;
+        listeners = List.of();
         try {
             step.run();
         } finally {
-            listener = before;
+            listeners = before;
         }
     }
 
     @Override
     public void replaced(@Nullable RegistryRecord before, @Nullable RegistryRecord now) {
         RegistryRecord changed = now == null ? before : now;
-        if (listener != null && changed != null && !Piece.isPiece(changed.key())) {
-            listener.replaced(before, now);
+        if (changed != null && !Piece.isPiece(changed.key())) {
+            listeners.forEach(each -> each.replaced(before, now));
         }
     }
 
     void counted(ReplicationCounter event, InstanceKey key) {
-        if (listener != null) {
-            listener.counted(event, key);
-        }
+        listeners.forEach(each -> each.counted(event, key));
+    }
+
+    void departed(LiveInstance last, Cause cause, @Nullable InstanceRecord tombstone, boolean wasListed) {
+        boolean isTimeout = cause == Cause.EXPIRED || cause == Cause.HIDDEN || cause == Cause.ORPHANED;
+        Cause exact = isTimeout && last.isRemembered() ? Cause.NOT_RETURNED : cause;
+        Departure departure = new Departure(last, exact, tombstone, wasListed);
+        listeners.forEach(each -> each.departed(departure));
     }
 
     @Override
     public void valueChanged(InstanceKey key, OperatorValue value, boolean counts, RegistryRecord write) {
-        if (listener != null) {
-            listener.valueChanged(key, value, counts, write);
-        }
+        listeners.forEach(each -> each.valueChanged(key, value, counts, write));
     }
 }

@@ -11,6 +11,7 @@ import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.Version;
+import io.rollcall.replication.replica.state.InstanceEventListener.Cause;
 import io.rollcall.replication.replica.status.StatusRules;
 import io.rollcall.replication.wire.HomeReport;
 import java.util.ArrayList;
@@ -142,8 +143,12 @@ public record InstancePublisher(
         listRevived();
     }
 
-    public void remove(InstanceKey key) {
+    public void remove(InstanceKey key, Cause cause) {
         LiveInstance gone = state.live().get(key);
+        if (gone != null) {
+            boolean wasListed = state.live().listed(key) != null;
+            state.events().departed(gone, cause, state.table().instance(key), wasListed);
+        }
         state.leases().end(key);
         if (gone != null) {
             state.leases().release(gone.lease());

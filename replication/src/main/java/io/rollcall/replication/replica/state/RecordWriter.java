@@ -13,6 +13,7 @@ import io.rollcall.replication.record.RecordTable;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.TombstoneReason;
 import io.rollcall.replication.record.Version;
+import io.rollcall.replication.replica.state.InstanceEventListener.Cause;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -114,6 +115,10 @@ public final class RecordWriter {
     }
 
     public void remove(InstanceRecord stored, TombstoneReason reason) {
+        remove(stored, reason, Cause.of(reason));
+    }
+
+    public void remove(InstanceRecord stored, TombstoneReason reason, Cause cause) {
         Version old = stored.version();
         boolean cancelled = reason == TombstoneReason.CANCEL;
         long life =
@@ -127,7 +132,7 @@ public final class RecordWriter {
         long leaseEnd = longLease.isZero() ? 0 : state.wallMillis() + longLease.toMillis();
         Version version = new Version(old.dirty(), life, cancelled, old.epoch(), true, leaseEnd, old.home());
         write(new InstanceRecord(stored.key(), version, null, reason, table.nextDot()));
-        publisher.remove(stored.key());
+        publisher.remove(stored.key(), cause);
     }
 
     /**

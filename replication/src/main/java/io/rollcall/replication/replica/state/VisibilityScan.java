@@ -5,6 +5,7 @@ import io.rollcall.replication.lease.Vouches;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RecordTable;
+import io.rollcall.replication.replica.state.InstanceEventListener.Cause;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -59,8 +60,8 @@ public final class VisibilityScan {
 
     void hide(LiveInstance instance, NodeId home) {
         if (live.hide(instance, home, state.now(), state.wallMillis())) {
-            state.count(
-                    instance.isRemembered() ? ReplicationCounter.FORGOTTEN : ReplicationCounter.HIDDEN, instance.key());
+            state.count(instance.isRemembered() ? ReplicationCounter.FORGOTTEN : ReplicationCounter.HIDDEN);
+            state.events().departed(instance, Cause.HIDDEN, null, true);
         }
     }
 

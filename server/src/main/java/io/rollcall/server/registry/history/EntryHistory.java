@@ -7,6 +7,7 @@ import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.state.InstanceEventListener.Cause;
 import io.rollcall.replication.replica.state.RegistryFullException.Limit;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ public record EntryHistory(InstanceHistory history) {
                         history.now(),
                         EventType.CANCELLED,
                         "was removed from the persistent entries",
-                        new EventDetail.Cancellation(address));
+                        new EventDetail.Gone(address, Cause.CANCELLED, false));
             } else {
                 add(change, history.now(), EventType.MODE_CHANGED, "became an ephemeral instance", null);
             }

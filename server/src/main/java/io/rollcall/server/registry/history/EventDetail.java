@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.history;
 
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.replication.replica.state.InstanceEventListener.Cause;
 import io.rollcall.replication.replica.state.RegistryFullException.Limit;
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +21,6 @@ public sealed interface EventDetail {
      */
     record Status(@Nullable InstanceStatus status, @Nullable InstanceAddress address) implements EventDetail {}
 
-    /** A request has removed the instance. */
-    record Cancellation(@Nullable InstanceAddress address) implements EventDetail {}
-
-    /** The instance has left the lists without a request. */
-    record Loss(@Nullable InstanceAddress address) implements EventDetail {}
+    /** The instance has left the lists. */
+    record Gone(@Nullable InstanceAddress address, Cause cause, boolean isFailure) implements EventDetail {}
 }

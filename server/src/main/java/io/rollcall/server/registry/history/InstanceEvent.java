@@ -37,8 +37,8 @@ public record InstanceEvent(
         return detail == null ? null : detail.address();
     }
 
-    public boolean isLoss() {
-        return detail instanceof EventDetail.Loss;
+    public boolean isFailure() {
+        return detail instanceof EventDetail.Gone gone && gone.isFailure();
     }
 
     /** The status that the event has set; null if it has set none. */

@@ -250,7 +250,7 @@ public final class InstanceHistory {
         int lastLoss = -1;
         int lastStatus = -1;
         for (int i = 0; i < events.size(); i++) {
-            lastLoss = events.get(i).isLoss() ? i : lastLoss;
+            lastLoss = events.get(i).isFailure() ? i : lastLoss;
             lastStatus = events.get(i).status() != null ? i : lastStatus;
         }
         for (int i = 0; i < events.size(); i++) {

@@ -65,11 +65,12 @@ public final class LossLog {
         InstanceAddress address = event.address();
         if (losses <= MOST_LINES) {
             log.info(
-                    "lost instance {} of {}{}: it {}",
+                    "lost instance {} of {}{}: it {}{}",
                     Words.printable(key.id()),
                     Words.printable(application(key)),
                     address == null ? "" : " at " + Words.printable(address.describe()),
-                    event.says());
+                    event.says(),
+                    event.detail() instanceof EventDetail.Gone && !event.isFailure() ? " (no failure)" : "");
         } else {
             applications.add(application(key));
             hosts.add(address == null ? "unknown" : address.placement().host());

@@ -1,7 +1,6 @@
 package io.rollcall.server.registry.history;
 
 import io.rollcall.client.model.Destination;
-import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Excerpt;
@@ -11,14 +10,12 @@ import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.OverrideRecord;
 import io.rollcall.replication.record.RegistryRecord;
-import io.rollcall.replication.record.TombstoneReason;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.InstanceEventListener;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.values.OperatorValue;
-import io.rollcall.server.registry.history.EventDetail.Cancellation;
-import io.rollcall.server.registry.history.EventDetail.Loss;
+import io.rollcall.server.registry.history.EventDetail.Gone;
 import io.rollcall.server.registry.history.EventDetail.Status;
 import java.time.Duration;
 import java.util.Optional;
@@ -33,14 +30,12 @@ public final class ReplicaHistory implements InstanceEventListener {
     /** A lease may end this much later than its duration, without self-preservation. */
     private static final Duration USUAL_DELAY = Duration.ofSeconds(5);
 
-    private static final String NOT_BACK = "expired, because it did not register again after the node had restarted";
-
     private final InstanceHistory history;
     private final RegistrationSources sources;
     private final LossLog losses;
     private final Replica replica;
     private final Function<InstanceKey, @Nullable PersistentEntry> entries;
-    /** The reason for the next write, as the replica counted it. */
+    /** The reason for the next takeover, refutation or end of an override, as the replica counted it. */
     private @Nullable ReplicationCounter cause;
 
     /** The time of the write that is being reported, if it preceded this node's start; otherwise 0. In milliseconds. */
@@ -62,14 +57,6 @@ public final class ReplicaHistory implements InstanceEventListener {
     @Override
     public void counted(ReplicationCounter event, InstanceKey key) {
         switch (event) {
-            case HIDDEN ->
-                add(
-                        key,
-                        EventType.HIDDEN,
-                        "was hidden, because its node is silent and it renewed at no other",
-                        null,
-                        new Loss(address(key)));
-            case FORGOTTEN -> add(key, EventType.EXPIRED, NOT_BACK, null, new Loss(address(key)));
             case SHOWN -> add(key, EventType.SHOWN, "was listed again, because it or its node is back");
             case OLDER_REGISTRATION ->
                 add(
@@ -93,17 +80,7 @@ public final class ReplicaHistory implements InstanceEventListener {
         if (before instanceof InstanceRecord ended && !(now instanceof InstanceRecord next && next.isLive())) {
             sources.forget(ended.key());
         }
-        if (now == null) {
-            // The first sync drops the outdated part of the last list, which this run has never listed.
-            if (before instanceof InstanceRecord gone && gone.isLive() && replica.isSynced()) {
-                add(
-                        gone.key(),
-                        EventType.DROPPED,
-                        "was removed, because another node had removed it before",
-                        null,
-                        new Loss(address(gone)));
-            }
-        } else if (replica.isSynced() || isOwn(now)) {
+        if (now != null && (replica.isSynced() || isOwn(now))) {
             // A node that starts copies everything, and these copies would displace real events.
             // A peer that returns later also brings old writes.
             long at = requestedAt(now);
@@ -164,12 +141,11 @@ public final class ReplicaHistory implements InstanceEventListener {
         if (before == null || !before.isLive()) {
             if (why == ReplicationCounter.REFUTED) {
                 add(now, EventType.KEPT, "stays, because it still renews here, although another node removed it");
-            } else if (now.isLive()) {
+            } else if (now.isLive() && (isOwn(now) || !now.version().home().equals(replica.self()))) {
+                // A peer's write cannot register an instance here: the replica removes that record at once.
                 registered(now);
             }
-        } else if (!now.isLive()) {
-            removed(before, now, why);
-        } else {
+        } else if (now.isLive()) {
             changed(before, now, why);
         }
     }
@@ -229,48 +205,62 @@ public final class ReplicaHistory implements InstanceEventListener {
         };
     }
 
-    private void removed(InstanceRecord before, InstanceRecord tombstone, @Nullable ReplicationCounter why) {
-        Instance instance = before.requireEncoded().instance();
-        InstanceAddress address = InstanceAddress.of(instance);
-        TombstoneReason reason = tombstone.reason();
-        boolean isRequest = isOwn(tombstone) && !replica.author().isEmpty();
-        LiveInstance last = replica.present(before.key());
-        if (tombstone.isRefutable() && !isRequest && last != null && last.isRemembered()) {
-            // A hidden instance got this event when it left the list.
-            if (replica.get(before.key()) != null) {
-                add(tombstone, EventType.EXPIRED, NOT_BACK, new Loss(address));
-            }
-        } else if (reason == TombstoneReason.CANCEL) {
-            add(tombstone, EventType.CANCELLED, "was cancelled", new Cancellation(address));
-        } else if (reason == TombstoneReason.MOVED) {
-            add(tombstone, EventType.MODE_CHANGED, "was replaced by a persistent entry");
-        } else if (reason == TombstoneReason.ORPHAN) {
-            add(
-                    tombstone,
-                    EventType.ORPHANED,
-                    "was removed, because its node is gone and it renewed at no other",
-                    new Loss(address));
-        } else if (why == ReplicationCounter.DISCONNECTED) {
-            add(tombstone, EventType.CANCELLED, "was disconnected and removed", new Loss(address));
-        } else if (isRequest) {
-            add(
-                    tombstone,
-                    EventType.CANCELLED,
-                    "was cancelled, or expired at a Eureka server",
-                    new Cancellation(address));
-        } else if (!isOwn(tombstone) && "nacos".equals(instance.metadata().get(Destination.PROTOCOL))) {
-            // A peer's tombstone looks the same for an expiry and for a closed connection.
-            add(tombstone, EventType.EXPIRED, "expired, or its Nacos connection ended", new Loss(address));
-        } else {
-            add(tombstone, EventType.EXPIRED, "expired" + lastRenewal(tombstone), new Loss(address));
+    @Override
+    public void departed(Departure departure) {
+        Cause why = departure.cause();
+        InstanceRecord tombstone = departure.tombstone();
+        boolean isCopied = tombstone == null ? why == Cause.DROPPED : !isOwn(tombstone);
+        // The first sync brings only old removals. A remembered instance got its event when it left the list.
+        if ((isCopied && !replica.isSynced()) || (why == Cause.NOT_RETURNED && !departure.wasListed())) {
+            return;
+        }
+        // No record has the time of an eviction.
+        long at = tombstone == null || tombstone.isRefutable() ? history.now() : requestedAt(tombstone);
+        InstanceEvent event = new InstanceEvent(
+                at < history.startedAt() ? at : history.now(),
+                type(why),
+                says(departure, isCopied),
+                tombstone == null ? "" : replica.author(),
+                tombstone == null ? null : tombstone.dot(),
+                1,
+                new Gone(InstanceAddress.decode(departure.last().encoded()), why, departure.isFailure()));
+        history.add(departure.last().key(), event);
+        if (!why.isRequest()) {
+            losses.add(departure.last().key(), event);
         }
     }
 
-    /** The home still shows the instance now, with its lease. Other nodes do not know the last renewal. */
-    private String lastRenewal(InstanceRecord tombstone) {
-        LiveInstance last = isOwn(tombstone) ? replica.get(tombstone.key()) : null;
-        if (last == null || !last.lease().isHome()) {
-            return ", because it did not renew in time";
+    private static EventType type(Cause why) {
+        return switch (why) {
+            case CANCELLED, CANCELLED_BY_EUREKA, DISCONNECTED -> EventType.CANCELLED;
+            case MADE_PERSISTENT -> EventType.MODE_CHANGED;
+            case EXPIRED, NOT_RETURNED -> EventType.EXPIRED;
+            case HIDDEN -> EventType.HIDDEN;
+            case ORPHANED -> EventType.ORPHANED;
+            case DROPPED -> EventType.DROPPED;
+        };
+    }
+
+    private String says(Departure departure, boolean isCopied) {
+        return switch (departure.cause()) {
+            case CANCELLED -> "was cancelled";
+            case CANCELLED_BY_EUREKA -> "was cancelled, or expired at a Eureka server";
+            case MADE_PERSISTENT -> "was replaced by a persistent entry";
+            case DISCONNECTED -> "was disconnected and removed";
+            case EXPIRED -> "expired" + whyExpired(departure.last(), isCopied);
+            case HIDDEN -> "was hidden, because its node is silent and it renewed at no other";
+            case ORPHANED -> "was removed, because its node is gone and it renewed at no other";
+            case NOT_RETURNED -> "expired, because it did not register again after the node had restarted";
+            case DROPPED -> "was removed, because another node had removed it before";
+        };
+    }
+
+    /** Only the home knows the last renewal, and whether a connection has closed. */
+    private String whyExpired(LiveInstance last, boolean isCopied) {
+        if (isCopied || !last.lease().isHome()) {
+            return "nacos".equals(last.encoded().instance().metadata().get(Destination.PROTOCOL))
+                    ? ", or its Nacos connection ended"
+                    : ", because it did not renew in time";
         }
         Duration since = replica.leases().sinceRenewal(last.lease());
         boolean isLate = since.compareTo(last.lease().duration().plus(USUAL_DELAY)) > 0;
@@ -331,11 +321,10 @@ public final class ReplicaHistory implements InstanceEventListener {
 
     private void add(InstanceKey key, EventType type, String says, @Nullable Dot write, @Nullable EventDetail detail) {
         String author = type.isAutomatic() ? "" : replica.author();
-        // No record has the time of an eviction.
-        long at = earlierAt == 0 || detail instanceof Loss ? history.now() : earlierAt;
+        long at = earlierAt == 0 ? history.now() : earlierAt;
         InstanceEvent event = new InstanceEvent(at, type, says, author, write, 1, detail);
         history.add(key, event);
-        if (event.isLoss() || (type == EventType.CHECKED && event.status() == InstanceStatus.DOWN)) {
+        if (type == EventType.CHECKED && event.status() == InstanceStatus.DOWN) {
             losses.add(key, event);
         }
     }

@@ -27,9 +27,11 @@ final class InstanceFailures {
 
     enum State {
         BACK,
-        /** The instance is not UP, or its connection has closed. */
+        /** The instance is not UP. */
         FAILED,
-        EXPIRED
+        EXPIRED,
+        /** No failure, but the peers count an expiry until they get the {@link OutageNews}. */
+        CANCELLED_BY_EUREKA
     }
 
     private record Trace(String id, State state, int returns, long at) {}
@@ -75,10 +77,17 @@ final class InstanceFailures {
 
     /** Withdraws the recorded expiry of an instance. */
     void excuse(String id) {
-        byId.computeIfPresent(
-                id,
-                (same, last) ->
-                        last.state == State.EXPIRED ? new Trace(id, State.FAILED, last.returns, last.at) : last);
+        Trace last = byId.get(id);
+        if (last != null && last.state == State.EXPIRED) {
+            forget(id);
+        }
+    }
+
+    List<String> cancelledByEureka(long since) {
+        return byId.values().stream()
+                .filter(trace -> trace.state == State.CANCELLED_BY_EUREKA && trace.at - since >= 0)
+                .map(Trace::id)
+                .toList();
     }
 
     void forget(String id) {

@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * The facts that peers need to reach the same verdicts, and that replication does not carry.
  *
- * @param cleanEnds see {@link CleanEnds}
+ * @param cancels the instances that a Eureka server has cancelled, whose tombstones look like those of expired leases
  */
-public record OutageNews(List<Absence> absences, List<InstanceKey> cleanEnds) {
+public record OutageNews(List<Absence> absences, List<InstanceKey> cancels) {
     public static final OutageNews NONE = new OutageNews(List.of(), List.of());
 }

@@ -6,10 +6,12 @@ import io.rollcall.server.registry.routing.Services;
 import io.rollcall.server.registry.view.ApplicationView;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
@@ -24,10 +26,7 @@ import java.util.function.LongSupplier;
  * <p>Only one thread may call {@link #update}. Any thread may call the other methods.
  */
 public final class VerdictUpdates {
-    /**
-     * For this long after an instance has stopped cleanly, each update reports the stop to the peers. See
-     * {@link CleanEnds}.
-     */
+    /** Peers get a cancel while it is this fresh, and at three reviews, because news may overtake a tombstone. */
     private static final Duration FRESH = Duration.ofSeconds(2);
 
     /**
@@ -39,7 +38,6 @@ public final class VerdictUpdates {
 
     private final Verdicts verdicts;
     private final Incidents incidents;
-    private final CleanEnds cleanEnds;
     private final WaitingCallers waitingCallers;
     private final InstantSource wall;
     private final LongSupplier nanos;
@@ -52,13 +50,11 @@ public final class VerdictUpdates {
     VerdictUpdates(
             Verdicts verdicts,
             Incidents incidents,
-            CleanEnds cleanEnds,
             WaitingCallers waitingCallers,
             InstantSource wall,
             LongSupplier nanos) {
         this.verdicts = verdicts;
         this.incidents = incidents;
-        this.cleanEnds = cleanEnds;
         this.waitingCallers = waitingCallers;
         this.wall = wall;
         this.nanos = nanos;
@@ -79,7 +75,6 @@ public final class VerdictUpdates {
      * @param changed the applications whose instances or holds have changed
      */
     public OutageNews update(Set<StoredName> changed) {
-
         if (!verdicts.isReady()) {
             return OutageNews.NONE;
         }
@@ -105,10 +100,16 @@ public final class VerdictUpdates {
                     .read(absence.application(), incident -> incident.announcement(now))
                     .ifPresent(told::add);
         }
-        List<InstanceKey> fresh = cleanEnds.within(FRESH, now);
         hasSeenAll = true;
-        isWaiting = !log.waiting().isEmpty() || !fresh.isEmpty();
-        return new OutageNews(List.copyOf(told), isReview ? cleanEnds.all(now) : fresh);
+        isWaiting = !log.waiting().isEmpty();
+        long since = now - (isReview ? Verdicts.REVIEW_INTERVAL.multipliedBy(3) : FRESH).toNanos();
+        List<InstanceKey> cancels = new ArrayList<>();
+        for (StoredName each : due) {
+            incidents
+                    .read(each, incident -> Optional.of(incident.failures.cancelledByEureka(since)))
+                    .ifPresent(ids -> ids.forEach(id -> cancels.add(new InstanceKey(each.text(), id))));
+        }
+        return new OutageNews(List.copyOf(told), cancels);
     }
 
     /**
@@ -180,8 +181,7 @@ public final class VerdictUpdates {
                 incidents.open(absence.application(), now, incident -> incident.adopt(absence, now));
             }
         }
-        news.cleanEnds()
-                .forEach(key -> incidents.ifOpen(StoredName.of(key), incident -> incident.excuse(key.id(), now)));
+        news.cancels().forEach(key -> incidents.ifOpen(StoredName.of(key), incident -> incident.excuse(key.id(), now)));
     }
 
     /** Whether the node has loaded the registry, so that {@link #hear} can process the news of its peers. */

@@ -1,7 +1,6 @@
 package io.rollcall.server.registry.verdict;
 
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.InstanceEventListener;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.compose.ComposedViews;
@@ -46,7 +45,6 @@ public final class Verdicts {
     private final ComposedViews views;
     private final InstantSource wall;
     private final Incidents incidents;
-    private final CleanEnds cleanEnds;
 
     private volatile BooleanSupplier isSynchronized = () -> false;
     private volatile BooleanSupplier isCutOff = () -> false;
@@ -55,14 +53,12 @@ public final class Verdicts {
         this.publisher = publisher;
         this.views = views;
         this.wall = wall;
-        long bytes = Math.min(publisher.budget().heapBytes() / HEAP_PART, MAX_BYTES);
-        cleanEnds = new CleanEnds(bytes / 10);
-        incidents = new Incidents(bytes - bytes / 10);
+        incidents = new Incidents(Math.min(publisher.budget().heapBytes() / HEAP_PART, MAX_BYTES));
     }
 
     /** Follows the list from now on, and returns the listener that the replica must call. */
-    public InstanceEventListener follow(Replica replica) {
-        var recorder = new IncidentRecorder(incidents, cleanEnds, replica, publisher::nanos, this::isReady);
+    public InstanceEventListener follow() {
+        var recorder = new IncidentRecorder(incidents, publisher::nanos, this::isReady);
         publisher.onPublished(recorder::published);
         return recorder;
     }
@@ -78,12 +74,7 @@ public final class Verdicts {
         isSynchronized = synced;
         isCutOff = cutOff;
         return new VerdictUpdates(
-                this,
-                incidents,
-                cleanEnds,
-                new WaitingCallers(callers, reader, new Services(reader)),
-                wall,
-                publisher::nanos);
+                this, incidents, new WaitingCallers(callers, reader, new Services(reader)), wall, publisher::nanos);
     }
 
     /**

@@ -50,19 +50,20 @@ class ConnectionLeaseTest {
     }
 
     @Test
-    void a_closed_connection_or_a_deregistration_is_an_outage_only_for_a_subscriber() {
+    void a_closed_connection_is_an_outage_and_a_deregistration_only_for_a_subscriber() {
         GrpcClient client = node.connect();
-        List.of("orders", "job", "retired").forEach(service -> client.register(service, 1, ""));
+        List.of("orders", "retired").forEach(service -> client.register(service, 1, ""));
         client.deregister("retired", 1, "");
         node.disconnect(List.of(client));
         node.pass(7);
-        assertThat(node.local.node.verdicts().all()).isEmpty();
-
-        GrpcClient subscriber = node.connect();
-        subscriber.subscribe("orders");
-        node.pass(400, subscriber);
         assertThat(node.local.json("/api/v1/verdicts/trouble").findValuesAsText("name"))
                 .containsExactly("ORDERS");
+
+        GrpcClient subscriber = node.connect();
+        subscriber.subscribe("retired");
+        node.pass(400, subscriber);
+        assertThat(node.local.json("/api/v1/verdicts/trouble").findValuesAsText("name"))
+                .containsExactly("ORDERS", "RETIRED");
     }
 
     @Test

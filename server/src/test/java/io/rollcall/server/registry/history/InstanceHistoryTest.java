@@ -7,6 +7,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.state.InstanceEventListener.Cause;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;
 import java.util.List;
@@ -164,7 +165,7 @@ class InstanceHistoryTest {
 
     @Test
     void the_last_loss_and_the_last_status_outlast_other_events() {
-        addDetail(EventType.EXPIRED, new EventDetail.Loss(null));
+        addDetail(EventType.EXPIRED, new EventDetail.Gone(null, Cause.EXPIRED, true));
         for (int i = 0; i < 20; i++) {
             addDetail(EventType.CHANGED, new EventDetail.Status(InstanceStatus.DOWN, null));
         }
@@ -177,7 +178,9 @@ class InstanceHistoryTest {
 
     @Test
     void the_heap_of_an_address_is_counted_until_its_event_expires() {
-        addDetail(EventType.EXPIRED, new EventDetail.Loss(new InstanceAddress("h".repeat(250), "", 80, "")));
+        addDetail(
+                EventType.EXPIRED,
+                new EventDetail.Gone(new InstanceAddress("h".repeat(250), "", 80, ""), Cause.EXPIRED, true));
         assertThat(history.bytes()).isGreaterThan(InstanceHistory.BYTES_PER_EVENT + 500);
 
         time.advance(InstanceHistory.KEPT.plusSeconds(1));

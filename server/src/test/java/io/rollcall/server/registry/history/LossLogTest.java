@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.state.InstanceEventListener.Cause;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.server.cli.why.RestartedNodes;
 import io.rollcall.server.node.LocalNode;
@@ -94,7 +95,7 @@ class LossLogTest {
     void a_mass_expiry_gives_a_summary_and_all_text_is_printable() {
         ManualLoop loop = new ManualLoop();
         LossLog losses = new LossLog(loop);
-        EventDetail loss = new EventDetail.Loss(new InstanceAddress("vm\n{}", "10.0.0.1", 80, ""));
+        EventDetail loss = new EventDetail.Gone(new InstanceAddress("vm\n{}", "10.0.0.1", 80, ""), Cause.EXPIRED, true);
         InstanceEvent expiry = new InstanceEvent(0, EventType.EXPIRED, "expired", "", null, 1, loss);
         for (int i = 0; i < LossLog.MOST_LINES + 1_000; i++) {
             losses.add(new InstanceKey(i % 2 == 0 ? "PAY" : "JOB" + i, "{}" + i), expiry);

@@ -4,8 +4,6 @@ import static io.rollcall.client.model.InstanceStatus.UP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.replica.Replica;
-import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
@@ -87,27 +85,6 @@ class VerdictsInClusterTest {
     }
 
     @Test
-    void a_closed_connection_is_a_clean_stop_at_all_nodes() {
-        InstanceKey key = at("a").run("1", UP);
-        at("a").pass(2);
-        at("a").disconnect(key);
-        at("a").pass(3);
-        assertEverywhere(Scene.NONE);
-        at("a").pass(20);
-        assertThat(log.lines()).isEmpty();
-    }
-
-    @Test
-    void the_cancel_of_a_eureka_server_is_a_clean_stop_at_all_nodes() {
-        InstanceKey key = at("a").run("1", UP);
-        at("a").pass(2);
-        Replica replica = cluster.node("a").replica;
-        replica.onBehalfOf(() -> "a Eureka server", () -> replica.cancel(key, RequestOrigin.EUREKA_PEER));
-        at("a").pass(3);
-        assertEverywhere(Scene.NONE);
-    }
-
-    @Test
     void all_nodes_see_a_crash_loop() {
         at("b").run("steady", UP);
         IntStream.range(0, 4).forEach(run -> at("a").crash("1"));
@@ -153,22 +130,7 @@ class VerdictsInClusterTest {
     }
 
     @Test
-    void remembered_instances_are_healthy_and_their_expiry_is_an_outage_only_with_a_caller() {
-        cluster.node("a").register("ORDERS", "1");
-        at("a").pass(20);
-        cluster.members().forEach(VirtualNode::stop);
-        cluster.start();
-        at("a").ask();
-        assertEverywhere("HEALTHY");
-        at("a").pass(300);
-        assertEverywhere(Scene.NONE);
-        assertThat(log.lines()).isEmpty();
-        at("b").ask();
-        assertEverywhere("UNAVAILABLE");
-    }
-
-    @Test
-    void a_caller_counts_at_a_node_that_copied_the_remembered_instance_and_was_cut_off_at_its_end() {
+    void a_node_that_copied_the_remembered_instance_and_was_cut_off_at_its_end_knows_the_outage() {
         InstanceKey key = cluster.node("a").register("ORDERS", "1");
         at("a").pass(20);
         cluster.members().forEach(VirtualNode::kill);
@@ -180,9 +142,6 @@ class VerdictsInClusterTest {
         at("a").pass(60);
         cluster.heal();
         at("a").pass(30);
-        assertEverywhere(Scene.NONE);
-
-        at("c").ask();
         assertEverywhere("UNAVAILABLE");
 
         at("a").pass(600);

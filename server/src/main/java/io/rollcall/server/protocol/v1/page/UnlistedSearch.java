@@ -7,6 +7,7 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.network.Placement;
 import io.rollcall.server.protocol.v1.page.PageDocuments.Unlisted;
+import io.rollcall.server.registry.history.EventDetail.Gone;
 import io.rollcall.server.registry.history.InstanceAddress;
 import io.rollcall.server.registry.history.InstanceHistory.EventOf;
 import io.rollcall.server.registry.verdict.ApplicationVerdict;
@@ -32,11 +33,13 @@ record UnlistedSearch(NodeContext node, Namespace namespace, String host) {
         return new PageDocuments.UnlistedInstances(isCut ? found.subList(0, MOST_INSTANCES) : found, isCut);
     }
 
-    /** Returns the recently lost instances, newest first. */
+    /** Returns the recently lost instances, newest first. With drained ones, the page shows their host as gone. */
     private Stream<Unlisted> lost() {
         long since = node.environment().wall().millis() - LocalAnswers.LOST_FOR.toMillis();
         return node.registry().history().gone(namespace).stream()
-                .filter(each -> each.event().isLoss() && each.event().atMillis() >= since)
+                .filter(each -> each.event().detail() instanceof Gone gone
+                        && !gone.cause().isRequest())
+                .filter(each -> each.event().atMillis() >= since)
                 .sorted(Comparator.comparingLong((EventOf each) -> each.event().atMillis())
                         .reversed())
                 .flatMap(each -> onHost(

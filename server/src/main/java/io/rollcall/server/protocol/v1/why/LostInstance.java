@@ -8,6 +8,7 @@ import io.rollcall.server.protocol.v1.document.OutageDocument;
 import io.rollcall.server.registry.history.EventDetail;
 import io.rollcall.server.registry.history.InstanceAddress;
 import io.rollcall.server.registry.history.InstanceEvent;
+import io.rollcall.server.registry.holds.Liveness;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param since the time of the loss; null if the node does not remember that time
  * @param goneAt the time of the removal; null while the instance is listed
- * @param isPlanned whether a request has cancelled or drained it
+ * @param isFailure false if a request has cancelled or drained it
  */
 record LostInstance(
         InstanceKey key,
@@ -28,17 +29,19 @@ record LostInstance(
         @Nullable Instant goneAt,
         String cause,
         String says,
-        boolean isPlanned) {
+        boolean isFailure) {
 
-    static LostInstance held(LiveInstance listed, @Nullable Instant since) {
+    static LostInstance held(LiveInstance listed, Liveness liveness, @Nullable Instant since) {
         return new LostInstance(
                 listed.key(),
                 address(listed),
                 since,
                 null,
                 "HELD",
-                "has stopped renewing, and self-preservation still lists it",
-                false);
+                liveness == Liveness.SKIPPED
+                        ? "has stopped renewing: held, gets no calls"
+                        : "has stopped renewing, and self-preservation still lists it",
+                !listed.isDrained());
     }
 
     /** Explains a listed instance that is not UP. A starting instance is lost only if it failed before. */
@@ -46,7 +49,7 @@ record LostInstance(
         InstanceStatus status = listed.status();
         if (status == InstanceStatus.STARTING) {
             return last(events, event -> event.detail() != null)
-                    .filter(InstanceEvent::isLoss)
+                    .filter(InstanceEvent::isFailure)
                     .map(loss -> new LostInstance(
                             listed.key(),
                             address(listed),
@@ -54,11 +57,9 @@ record LostInstance(
                             null,
                             status.name(),
                             loss.says() + ". It is starting again",
-                            false));
+                            true));
         }
         Optional<InstanceEvent> cause = last(events, event -> event.status() == status);
-        boolean isDrained =
-                status == InstanceStatus.OUT_OF_SERVICE || listed.overriddenStatus() == InstanceStatus.OUT_OF_SERVICE;
         return Optional.of(new LostInstance(
                 listed.key(),
                 address(listed),
@@ -66,12 +67,12 @@ record LostInstance(
                 null,
                 status.name(),
                 cause.map(InstanceEvent::says).orElse("is " + status),
-                isDrained));
+                !listed.isDrained()));
     }
 
     /** Explains an instance that is not listed. Empty if it has never been listed. */
     static Optional<LostInstance> gone(InstanceKey key, List<InstanceEvent> events) {
-        return last(events, event -> event.isLoss() || event.detail() instanceof EventDetail.Cancellation)
+        return last(events, event -> event.detail() instanceof EventDetail.Gone)
                 .map(end -> gone(key, end, events.subList(0, events.lastIndexOf(end))));
     }
 
@@ -80,10 +81,8 @@ record LostInstance(
      * dates from that earlier event.
      */
     private static LostInstance gone(InstanceKey key, InstanceEvent end, List<InstanceEvent> earlier) {
-        Optional<InstanceEvent> before = last(earlier, InstanceEvent::changesAvailability);
-        boolean wasDrained = before.filter(event -> event.status() == InstanceStatus.OUT_OF_SERVICE)
-                .isPresent();
-        Optional<InstanceEvent> start = before.filter(event -> event.isLoss() || event.status() == InstanceStatus.DOWN);
+        Optional<InstanceEvent> start = last(earlier, InstanceEvent::changesAvailability)
+                .filter(event -> event.isFailure() || event.status() == InstanceStatus.DOWN);
         return new LostInstance(
                 key,
                 end.address(),
@@ -91,7 +90,7 @@ record LostInstance(
                 time(end),
                 end.type().name(),
                 start.map(event -> event.says() + ", and later ").orElse("") + end.says(),
-                wasDrained || !end.isLoss());
+                end.isFailure());
     }
 
     boolean wentBefore(Instant time) {

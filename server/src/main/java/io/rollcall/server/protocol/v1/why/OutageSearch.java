@@ -85,7 +85,7 @@ final class OutageSearch {
         for (LiveInstance each : own.instances(app)) {
             listed.add(each.key());
             if (holds.contains(each.key())) {
-                lost.add(LostInstance.held(each, lastRenewal(each)));
+                lost.add(LostInstance.held(each, holds.liveness(each), lastRenewal(each)));
             } else if (holds.liveness(each).isLiving()) {
                 living.add(each);
             } else {
@@ -113,10 +113,10 @@ final class OutageSearch {
      */
     private List<LostInstance> withoutDeployments(List<LostInstance> lost) {
         if (!living.isEmpty()) {
-            return lost.stream().filter(each -> !each.isPlanned()).toList();
+            return lost.stream().filter(LostInstance::isFailure).toList();
         }
         List<LostInstance> fromFirstFailure =
-                lost.stream().dropWhile(LostInstance::isPlanned).toList();
+                lost.stream().dropWhile(each -> !each.isFailure()).toList();
         return fromFirstFailure.isEmpty() ? lost : fromFirstFailure;
     }
 
@@ -137,7 +137,7 @@ final class OutageSearch {
         long around = lastLoss(lost).toEpochMilli();
         Stream<InstanceKey> gone = goneInNamespace.stream()
                 .filter(each ->
-                        each.event().isLoss() && Math.abs(each.event().atMillis() - around) <= WINDOW.toMillis())
+                        each.event().isFailure() && Math.abs(each.event().atMillis() - around) <= WINDOW.toMillis())
                 .filter(each -> Stream.ofNullable(each.event().address())
                         .anyMatch(address -> address.placement().isOn(host)))
                 .map(EventOf::key);
