@@ -162,7 +162,7 @@ class CommandLineTest {
             assertThat(lines.get(0)).startsWith("This is a demo");
             assertThat(get(page(lines) + "page.json")).contains("\"demo\":true");
             assertThat(get(page(lines) + "health/ready")).isEqualTo("{\"status\":\"UP\"}");
-            assertThat(lines).anyMatch(line -> line.contains(page(lines) + "api/v1/protection"));
+            assertThat(lines).anyMatch(line -> line.contains("rollcall ls --at " + page(lines)));
             assertThat(lines).anyMatch(line -> line.matches(".*dig .* -p [1-9]\\d* orders.service.rollcall SRV"));
             Eventually.until(() -> get(page(lines) + "api/v1/applications").matches(".*\"instances\":5\\d.*"));
             Eventually.asserted(() -> assertThat(runCommandsIn(lines))

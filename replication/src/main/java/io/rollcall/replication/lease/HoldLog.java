@@ -22,9 +22,9 @@ public final class HoldLog {
     private static final Duration QUIET = Duration.ofMinutes(1);
     private static final int NAMED_APPLICATIONS = 5;
 
-    private static final String ADVICE = "An instance is released when it renews or is replaced. GET /api/v1/protection"
-            + " lists them; if they are gone, DELETE /api/v1/protection evicts them. For a namespace other than public,"
-            + " begin both paths with /ns/NAME";
+    private static final String ADVICE =
+            "An instance is released when it renews or is replaced. If they are gone, rollcall evict"
+                    + " removes them. To list them first: rollcall evict --all-namespaces --dry-run";
 
     /** When the present hold began, and when it was last logged; 0 if it did not, or was not. */
     private long since;

@@ -1,6 +1,7 @@
 package io.rollcall.server.cli;
 
 import io.rollcall.server.cli.cluster.ClusterCommand;
+import io.rollcall.server.cli.cluster.EvictCommand;
 import io.rollcall.server.cli.cluster.RaftCommand;
 import io.rollcall.server.cli.cluster.SnapshotCommand;
 import io.rollcall.server.cli.console.CommandFailedException;
@@ -61,26 +62,26 @@ public final class Commands {
               rollcall serve --port 8762 --name b
             rollcall stands for java -jar rollcall.jar. Each command has --help.
             Nodes:
-              serve                    runs a node; the same as rollcall alone
-              demo                     runs a node with sample services, or a cluster
-              init                     writes certificates and passwords for nodes
-              access, login            change who may use a node, sign in as a person
-              config                   prints the settings in force and their sources
-              doctor                   finds what keeps a node or cluster from working
-              cluster, status          shows nodes, links and what is wrong
-              raft, snapshot           manage who stores persistent entries, and backups
+              serve                      runs a node; the same as rollcall alone
+              demo                       runs a node with sample services, or a cluster
+              init                       writes certificates and passwords for nodes
+              access, login              change who may use a node, sign in as a person
+              config                     prints the settings in force and their sources
+              doctor                     finds what keeps a node or cluster from working
+              cluster, status            shows nodes, links and what is wrong
+              raft, snapshot             manage who stores persistent entries, and backups
             Instances:
-              ls, list, namespaces     list applications, instances and namespaces
-              get, watch               show an instance, follow changes
-              why, callers             say why an instance is not seen, and who calls it
-              register                 registers a program, or a persistent entry
-              drain, undrain           take an instance or a host out of service, and back
-              override, set            set a status, or a weight and metadata
-              cancel, deregister       remove an instance
-              import, export, diff     copy from a registry, copy to Nacos, compare two
+              ls, list, namespaces       list applications, instances and namespaces
+              get, watch                 show an instance, follow changes
+              why, callers               say why an instance is not seen, and who calls it
+              register                   registers a program, or a persistent entry
+              drain, undrain             take an instance or host out of service, and back
+              override, set              set a status, or a weight and metadata
+              cancel, deregister, evict  remove an instance, or all held instances
+              import, export, diff       copy from a registry, copy to Nacos, compare two
             Help:
-              help                     explains a command; help settings: all settings
-              completion, version      complete commands in a shell, print the version""";
+              help                       explains a command; help settings: all settings
+              completion, version        complete commands in a shell, print the version""";
 
     private Commands() {}
 
@@ -108,6 +109,7 @@ public final class Commands {
                 DrainCommand.class,
                 UndrainCommand.class,
                 CancelCommand.class,
+                EvictCommand.class,
                 ImportCommand.class,
                 DiffCommand.class,
                 ExportCommand.class,

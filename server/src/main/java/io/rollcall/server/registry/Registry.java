@@ -283,9 +283,25 @@ public final class Registry {
      * namespaces, unless the caller is limited to some.
      */
     public void releaseProtection(Namespace namespace, Caller caller) {
-        replica.expiry().releaseProtection(namespace);
+        releaseHeld(namespace);
         Identity identity = caller.identity();
         if (identity == null || identity.operatesWholeNode()) {
+            replica.expiry().releaseSilentHomes();
+        }
+    }
+
+    /** Evicts at the next tick the instances of a namespace that this node's self-preservation holds. */
+    public void releaseHeld(Namespace namespace) {
+        replica.expiry().releaseProtection(namespace);
+    }
+
+    /**
+     * Releases the silent nodes in all namespaces, but only if this node holds an instance because of them. A node that has
+     * just fallen silent thus keeps its protection.
+     */
+    public void releaseHeldForSilence() {
+        Protection now = protection();
+        if (!now.silentHomes().isEmpty() || (!now.active() && !now.held().isEmpty())) {
             replica.expiry().releaseSilentHomes();
         }
     }

@@ -67,7 +67,7 @@ class LeaseLogTest {
                 .singleElement()
                 .asString()
                 .startsWith("WARN self-preservation has started, and holds 20 instances of HELD: 20 of 20 leases")
-                .contains("DELETE /api/v1/protection");
+                .contains("rollcall evict");
         pass(1_799);
         assertThat(newLines()).isEmpty();
         pass(1);

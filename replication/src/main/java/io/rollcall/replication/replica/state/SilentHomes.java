@@ -275,7 +275,7 @@ public final class SilentHomes {
                 state.count(ReplicationCounter.HOME_HELD);
                 log.warn(
                         "{}. Instances that stay listed until {}, unless they renew at another node: {}."
-                                + " DELETE /api/v1/protection hides them at once",
+                                + " If they are gone, rollcall evict --all-namespaces hides them at once",
                         reason(home),
                         wall(limitOf(home)),
                         listed.of(home));

@@ -200,7 +200,7 @@ public final class Demo {
                 "  As a proxy finds them:        " + dig,
                 "  Take one out of service:      curl -X PUT '" + address
                         + "eureka/apps/ORDERS/orders-1/status?value=OUT_OF_SERVICE'",
-                "  After " + FIRST_OUTAGE.toSeconds() + " s a zone is cut off. See the held instances: curl " + address
-                        + "api/v1/protection");
+                "  After " + FIRST_OUTAGE.toSeconds()
+                        + " s a zone is cut off. See the held instances: rollcall ls --at " + address);
     }
 }

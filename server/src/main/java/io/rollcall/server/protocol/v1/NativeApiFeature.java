@@ -6,6 +6,7 @@ import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.v1.callers.CallersResource;
+import io.rollcall.server.protocol.v1.eviction.EvictionResource;
 import io.rollcall.server.protocol.v1.hosts.HostsResource;
 import io.rollcall.server.protocol.v1.hosts.SelectionResource;
 import io.rollcall.server.protocol.v1.signin.SignInResource;
@@ -30,6 +31,7 @@ public final class NativeApiFeature implements Feature {
         HistoryResource history = new HistoryResource(registry, name);
         PeerHistoryResource peerHistory = new PeerHistoryResource(node, history);
         CallersResource callers = new CallersResource(node);
+        EvictionResource eviction = new EvictionResource(node);
         List<?> routes = List.of(
                 new NativeInstanceResource(registry, new InstanceResponses(node), wall, node.deliveries(), node),
                 history,
@@ -46,6 +48,7 @@ public final class NativeApiFeature implements Feature {
                 callers,
                 new ValuesResource(registry, reader),
                 new ProtectionResource(registry),
+                eviction,
                 new SelectionResource(node),
                 new HostsResource(node),
                 new VerdictsResource(node.verdicts(), reader),
@@ -69,6 +72,7 @@ public final class NativeApiFeature implements Feature {
             @Override
             public void start() {
                 callers.answerPeers();
+                eviction.answerPeers();
                 node.peers().questions().answer(PeerHistoryResource.QUESTION, peerHistory::answer);
             }
         };

@@ -87,6 +87,9 @@ class OpenApiTest {
             new Call("GET", "/api/v1/protection", "/api/v1/protection", "", 200),
             new Call("GET", "/api/v1/applications/{app}/outage", "/api/v1/applications/HELD/outage", "", 200),
             new Call("GET", "/api/v1/applications/{app}/outage", "/api/v1/applications/%20/outage", "", 400),
+            new Call("GET", "/api/v1/eviction", "/api/v1/eviction", "", 200),
+            new Call("GET", "/api/v1/eviction", "/api/v1/eviction?all-namespaces=x", "", 400),
+            new Call("POST", "/api/v1/eviction", "/api/v1/eviction", "", 200),
             new Call("DELETE", "/api/v1/protection", "/api/v1/protection", "", 204),
             new Call("GET", "/api/v1/addresses", "/api/v1/addresses", "", 200),
             new Call(

@@ -61,7 +61,7 @@ class SilentNodeIT {
                 assertThat(cluster.b.get("/api/v1/protection").text())
                         .contains("\"silentNodes\":[{\"node\":\"a\"", "{\"app\":\"FLEET\",\"id\":\"dead\"}");
                 assertThat(cluster.b.output())
-                        .contains("a has been silent since", "stay listed until", "DELETE /api/v1/protection");
+                        .contains("a has been silent since", "stay listed until", "rollcall evict");
             });
 
             awaitGone("dead", others);

@@ -33,7 +33,7 @@ public final class HoldRules {
         return Finding.problem(
                 ended("Self-preservation at node " + node + " holds " + instances(held) + " without renewals: "
                         + reason),
-                "Check the network of their clients. rollcall ls APP marks them as held.");
+                "Check the network of their clients. rollcall ls APP marks them as held. If they are gone, rollcall evict removes them.");
     }
 
     /**
@@ -45,6 +45,7 @@ public final class HoldRules {
                 "For node " + holder + ", node " + node + " has been silent since " + since + ". Node " + holder
                         + " holds " + instances(held) + " of it until " + until
                         + ", because clients may still use it or wait for it.",
-                lookAt("the link between both nodes, and whether node " + node + " runs"));
+                lookAt("the link between both nodes, and whether node " + node + " runs")
+                        + " If the instances are gone, rollcall evict removes them.");
     }
 }

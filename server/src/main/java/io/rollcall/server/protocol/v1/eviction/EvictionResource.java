@@ -1,0 +1,159 @@
+package io.rollcall.server.protocol.v1.eviction;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.Expiry;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.cluster.PeerQuestion;
+import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.feature.http.JsonResponse;
+import io.rollcall.server.feature.http.Parameters;
+import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.guard.Admission;
+import io.rollcall.server.platform.http.route.RoutePolicy;
+import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.v1.document.DocumentCodec;
+import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.document.EvictionDocument;
+import io.rollcall.server.protocol.v1.document.EvictionDocument.Application;
+import io.rollcall.server.protocol.v1.document.EvictionDocument.SilentNodes;
+import io.rollcall.server.registry.holds.Holds;
+import io.rollcall.server.registry.holds.Liveness;
+import io.rollcall.server.registry.read.OwnInstances;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import org.glassfish.grizzly.http.server.Request;
+import org.jspecify.annotations.Nullable;
+
+/** Evicts held instances at this node and its peers. A GET previews what the POST does. */
+@Path("api/v1/eviction")
+public record EvictionResource(NodeContext node) {
+    private static final String ALL = "all-namespaces";
+
+    /** The sender has checked the operator's rights. A peer confirms the request by sending it back. */
+    private static final PeerQuestion<Release, Release> QUESTION =
+            new PeerQuestion<>("evict-held", new DocumentCodec<>(Release.class), new DocumentCodec<>(Release.class));
+
+    record Release(List<String> namespaces, boolean silentNodes) {}
+
+    public void answerPeers() {
+        node.peers().questions().answer(QUESTION, release -> {
+            apply(release);
+            return Optional.of(release);
+        });
+    }
+
+    @GET
+    @RoutePolicy(role = Role.OPERATE, pool = WorkerPool.READS, needsSync = true)
+    public Response preview(
+            @Context Namespace namespace, @Context Request request, @QueryParam(ALL) @Nullable String all) {
+        return response(plan(namespace, request, all));
+    }
+
+    @POST
+    @RoutePolicy(role = Role.OPERATE, pool = WorkerPool.CHANGES, needsSync = true)
+    public CompletionStage<Response> evict(
+            @Context Namespace namespace, @Context Request request, @QueryParam(ALL) @Nullable String all) {
+        EvictionDocument plan = plan(namespace, request, all);
+        plan.applications()
+                .forEach(app -> Admission.audit(
+                        request.getRequest(),
+                        () -> app.held().size() + " held of " + app.name() + " in " + app.namespace()));
+        Release release = new Release(
+                plan.applications().stream()
+                        .map(Application::namespace)
+                        .distinct()
+                        .toList(),
+                plan.silentNodes() == SilentNodes.INCLUDED);
+        apply(release);
+        return node.peers()
+                .questions()
+                .ask(QUESTION, release, node.http().workers().executor(WorkerPool.RESPONSES))
+                .thenApply(answers -> response(plan.withNotReached(answers.missing())));
+    }
+
+    private static Response response(EvictionDocument document) {
+        return JsonResponse.streamed(out -> Documents.write(out, document));
+    }
+
+    private void apply(Release release) {
+        if (release.silentNodes) {
+            node.registry().releaseHeldForSilence();
+        }
+        release.namespaces.forEach(name -> node.registry().releaseHeld(new Namespace(name)));
+    }
+
+    private EvictionDocument plan(Namespace namespace, Request request, @Nullable String all) {
+        Identity sender = Admission.identity(request.getRequest());
+        Predicate<Namespace> isIncluded = Parameters.flag(ALL, all).orElse(false)
+                ? each -> sender == null || sender.has(Role.OPERATE, each)
+                : namespace::equals;
+        Holds holds = node.reader().holds();
+        return new EvictionDocument(
+                holds.byApplication().keySet().stream()
+                        .filter(name -> isIncluded.test(name.namespace()))
+                        .map(name -> application(name, holds))
+                        .filter(app -> !app.held().isEmpty())
+                        .sorted(Comparator.comparing(Application::namespace).thenComparing(Application::name))
+                        .toList(),
+                silentNodes(sender, isIncluded, holds),
+                holds.byApplication().keySet().stream()
+                        .map(StoredName::namespace)
+                        .filter(each -> !isIncluded.test(each) && (sender == null || sender.mayRead(each)))
+                        .map(Namespace::name)
+                        .distinct()
+                        .sorted()
+                        .toList(),
+                List.of());
+    }
+
+    private Application application(StoredName name, Holds holds) {
+        List<LiveInstance> instances = node.reader().own().instances(name);
+        int living = (int) instances.stream()
+                .map(holds::liveness)
+                .filter(Liveness::isLiving)
+                .count();
+        return new Application(
+                name.namespace().name(),
+                name.shown(),
+                instances.stream()
+                        .map(LiveInstance::key)
+                        .filter(holds::contains)
+                        .map(InstanceKey::id)
+                        .sorted()
+                        .toList(),
+                living,
+                living == 0 && instances.stream().map(holds::liveness).anyMatch(Liveness::isHeld));
+    }
+
+    /** A silent node can be released only as a whole, so no other namespace may depend on its silence. */
+    private SilentNodes silentNodes(@Nullable Identity sender, Predicate<Namespace> isIncluded, Holds holds) {
+        Expiry expiry = node.core().replica().expiry();
+        if (expiry.silences().isEmpty()) {
+            return SilentNodes.NONE;
+        }
+        if (sender != null && !sender.operatesWholeNode()) {
+            return SilentNodes.FORBIDDEN;
+        }
+        OwnInstances own = node.reader().own();
+        boolean concernsOthers = own.namespaces().keySet().stream()
+                .filter(isIncluded.negate())
+                .flatMap(other -> own.applications(other).stream().map(app -> StoredName.of(other, app)))
+                .flatMap(app -> own.instances(app).stream())
+                .map(LiveInstance::key)
+                .anyMatch(key ->
+                        holds.contains(key) || expiry.untilHeldForSilence(key).isPresent());
+        return concernsOthers ? SilentNodes.NEEDS_ALL_NAMESPACES : SilentNodes.INCLUDED;
+    }
+}
