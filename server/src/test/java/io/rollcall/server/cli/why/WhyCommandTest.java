@@ -8,6 +8,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
@@ -20,12 +21,14 @@ import io.rollcall.server.protocol.v1.why.NodeFindings;
 import io.rollcall.server.protocol.v1.why.PastEvent;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.Ports;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class WhyCommandTest {
     private static List<String> lines(CommandRun run) {
@@ -203,6 +206,25 @@ class WhyCommandTest {
 
         assertThat(report.explanation().diagnosis().cause())
                 .isEqualTo("is still listed, although it has not renewed for 5 min");
+    }
+
+    @Test
+    void a_weight_that_another_node_set_after_the_cancel_is_not_the_cause(@TempDir Path folder) {
+        try (VirtualCluster cluster = new VirtualCluster(folder, 2).start()) {
+            InstanceKey key = cluster.node("a").register("SHOP", "s-1");
+            cluster.passSecond();
+            cluster.isolate(cluster.member("b"));
+            cluster.node("a").cancel(key);
+            cluster.passSecond();
+            CommandRun.at(cluster.node("b"), "set", "SHOP", "s-1", "--weight", "2")
+                    .expect(0);
+            cluster.heal();
+            cluster.time.pass(Duration.ofSeconds(20));
+
+            assertThat(CommandRun.at(cluster.node("a"), "why", "SHOP", "s-1").out())
+                    .startsWith("SHOP s-1 is not registered. 21 s ago, it was cancelled")
+                    .contains("weight");
+        }
     }
 
     private static NodeFindings findings(String node, String listed) {

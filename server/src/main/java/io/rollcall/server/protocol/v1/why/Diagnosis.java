@@ -29,6 +29,8 @@ public record Diagnosis(String cause, String next) {
     private static final Set<String> STATUS_EVENTS =
             Set.of("REGISTERED", "CHANGED", "STATUS_SET", "STATUS_CLEARED", "STATUS_IGNORED", "MODE_CHANGED");
 
+    private static final Set<String> OPERATOR_EVENTS = Set.of("VALUE_SET", "STATUS_SET", "STATUS_CLEARED");
+
     /**
      * Explains an instance from what at least one node knows.
      *
@@ -199,7 +201,10 @@ public record Diagnosis(String cause, String next) {
                     "is not registered, and no node remembers it",
                     "Check the name: " + node.unknown().replaceFirst("[^?]$", "$0."));
         }
-        PastEvent last = past.get(past.size() - 1);
+        // A node that has not yet learned of a removal still accepts an operator's changes.
+        PastEvent last = past.stream()
+                .reduce((known, later) -> OPERATOR_EVENTS.contains(later.event()) ? known : later)
+                .orElseThrow();
         String next =
                 switch (last.event()) {
                     case "CANCELLED" ->
