@@ -122,12 +122,11 @@ final class LocalAnswers {
                 .toList();
     }
 
-    /** Returns the last events of the instances that went lately without a cancellation. A refused address is no loss. */
+    /** Returns the last events of the instances that have failed lately, or that a limit has refused. */
     private Stream<EventOf> lost() {
         long since = node.environment().wall().millis() - LOST_FOR.toMillis();
         return registry.history().gone().stream()
-                .filter(each -> each.event().type() != EventType.CANCELLED
-                        && each.event().type() != EventType.ADDRESS_REFUSED
+                .filter(each -> (each.event().isFailure() || each.event().type() == EventType.REFUSED)
                         && each.event().atMillis() >= since);
     }
 

@@ -17,7 +17,7 @@ final class PageDocuments {
      * What the page knows of a namespace beside its instances.
      *
      * @param commit null, like its date, if the build does not know it
-     * @param lost the instances that went in the last hour without a cancellation
+     * @param lost the instances that have failed in the last hour, or that a limit has refused
      * @param checkProblems entries whose health check cannot run
      * @param remembered instances from before a restart whose clients have not returned
      * @param held listed instances that any node keeps beyond their lease

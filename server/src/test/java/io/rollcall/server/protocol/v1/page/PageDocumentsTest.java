@@ -157,6 +157,15 @@ class PageDocumentsTest {
                 .contains("steered");
     }
 
+    @Test
+    void a_drained_instance_that_expires_is_not_lost() {
+        node.override(node.register("ORDERS", "drained"), InstanceStatus.OUT_OF_SERVICE);
+        node.register("ORDERS", "crashed");
+        node.pass(Duration.ofSeconds(91));
+
+        assertThat(node.json("/page.json").path("lost").findValuesAsText("id")).containsExactly("crashed");
+    }
+
     private static Instance in(String namespace, String id) {
         return new Namespace(namespace).stored(LocalNode.instance("ORDERS", id));
     }
