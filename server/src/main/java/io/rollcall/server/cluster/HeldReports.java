@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 /**
  * Exchanges {@link HeldReport}s with the peers, because only an instance's home knows that it holds it. Nothing is sent
- * unless the summaries say that a peer holds instances. Confined to its loop, except for {@link #answer}.
+ * unless the summaries say that some node holds instances. Confined to its loop, except for {@link #answer}.
  */
 final class HeldReports {
 
@@ -39,14 +39,17 @@ final class HeldReports {
     /** A home that has been silent for this long says nothing about its instances. Leases last 15 s or more by default. */
     private static final Duration SILENT_AFTER = Duration.ofSeconds(8);
 
-    /** A report is outdated after this many updates without an answer. A question to a hung peer ends sooner. */
-    private static final int OUTDATED_AFTER = 10;
+    /**
+     * A report is outdated after this many questions in a row without an answer. That must happen within half of a short
+     * lease, because the home's held instances look confirmed until then.
+     */
+    private static final int OUTDATED_AFTER = 3;
 
     /** What this node can tell about the leases of a home. */
     enum Contact {
         /** Each lease that the home does not report is running. */
         CURRENT,
-        /** The home runs and holds instances, but its report is outdated or incomplete. */
+        /** The home runs and may hold instances, but its report is outdated or incomplete. */
         UNREPORTED,
         SILENT
     }
@@ -57,8 +60,8 @@ final class HeldReports {
     /** The report of a home that is silent or has ended stays while this node lists its instances. */
     private final Map<NodeId, HeldReport> others = new HashMap<>();
 
-    /** For each other node that announces held instances, the update at which it began to, or last answered. */
-    private final Map<NodeId, Long> answeredAt = new HashMap<>();
+    /** For each other node that may hold instances, the questions in a row that it has not answered although it ran. */
+    private final Map<NodeId, Integer> unanswered = new HashMap<>();
 
     private Map<NodeId, Contact> contacts = Map.of();
     private volatile HeldReport own = HeldReport.NONE;
@@ -91,15 +94,16 @@ final class HeldReports {
             Optional<KnownNode> home = view.nodes().stream()
                     .filter(node -> node.id().equals(known.getKey()) && isHeard(node))
                     .findFirst();
-            return !home.map(KnownNode::preserved).orElseGet(() -> isInUse.test(known.getKey(), known.getValue()));
+            return !home.map(node -> mayHold(node, view))
+                    .orElseGet(() -> isInUse.test(known.getKey(), known.getValue()));
         });
         List<NodeId> holding = view.nodes().stream()
-                .filter(node ->
-                        node.preserved() && !node.id().name().equals(view.self().name()))
+                .filter(node -> mayHold(node, view)
+                        && !node.id().name().equals(view.self().name()))
                 .map(KnownNode::id)
                 .toList();
-        answeredAt.keySet().retainAll(holding);
-        holding.forEach(node -> answeredAt.putIfAbsent(node, updates));
+        unanswered.keySet().retainAll(holding);
+        holding.forEach(node -> unanswered.putIfAbsent(node, 0));
         if (!isAsking && !holding.isEmpty()) {
             ask();
         }
@@ -111,6 +115,19 @@ final class HeldReports {
         return all;
     }
 
+    /**
+     * Third nodes relay the beats of a node that cannot call this one, but not whether it holds instances. Its instances
+     * must not count as confirmed without a report, so it is asked whenever another node holds some.
+     */
+    private static boolean mayHold(KnownNode node, ClusterView view) {
+        return node.preserved()
+                || (view.nodes().stream().anyMatch(KnownNode::preserved)
+                        && view.peers().stream()
+                                .filter(peer -> peer.node().equals(Optional.of(node.id())))
+                                .noneMatch(peer ->
+                                        peer.link() == ClusterView.Link.UP || peer.life() == ClusterView.Life.CALLING));
+    }
+
     /** As of the last update. A node without an entry has ended. */
     Map<NodeId, Contact> contacts() {
         return contacts;
@@ -120,14 +137,14 @@ final class HeldReports {
         if (node.sinceVouched().orElse(SILENT_AFTER).compareTo(SILENT_AFTER) >= 0) {
             return Contact.SILENT;
         }
-        return report.isTooLong() || updates - answeredAt.getOrDefault(node.id(), updates) > OUTDATED_AFTER
+        return report.isTooLong() || unanswered.getOrDefault(node.id(), 0) >= OUTDATED_AFTER
                 ? Contact.UNREPORTED
                 : Contact.CURRENT;
     }
 
     /** Whether updates are needed even if no peer's summary announces held instances. */
     boolean hasWork() {
-        return updates <= FIRST_UPDATES || isAsking || !others.isEmpty() || !answeredAt.isEmpty();
+        return updates <= FIRST_UPDATES || isAsking || !others.isEmpty() || !unanswered.isEmpty();
     }
 
     private boolean isHeard(KnownNode node) {
@@ -152,8 +169,15 @@ final class HeldReports {
 
     private void received(PeerAnswers<HeldReport> answers) {
         isAsking = false;
-        answeredAt.replaceAll((node, at) -> answers.byNode().containsKey(node.name()) ? updates : at);
         List<KnownNode> nodes = peers.view().nodes();
+        for (KnownNode node : nodes) {
+            if (answers.byNode().containsKey(node.id().name())) {
+                unanswered.replace(node.id(), 0);
+            } else if (isHeard(node)) {
+                // The last report of a node that has stopped stays valid.
+                unanswered.computeIfPresent(node.id(), (same, count) -> count + 1);
+            }
+        }
         for (HeldReport report : answers.byNode().values()) {
             nodes.stream()
                     .map(KnownNode::id)
