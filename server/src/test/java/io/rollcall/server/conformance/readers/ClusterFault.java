@@ -31,6 +31,7 @@ enum ClusterFault {
     LATE_WRITES(OverlappingFaults::deliverLateWrites),
     DAMAGED_MEMBER(run -> run.disturb(() -> damage(run))),
     DIVERGED_MEMBER(ClusterFault::diverge),
+    LOST_HOST(ClusterFault::loseHost),
     /** No node is disturbed, so all deadlines hold. */
     MANY_DIE(ClusterFault::killMany);
 
@@ -188,14 +189,33 @@ enum ClusterFault {
                 .limit(MANY)
                 .toList();
         run.passQuietly(35);
-        for (InstanceWriter writer : many) {
-            run.remove(writer, "dies");
-            writer.crash();
-            run.truth.diedWithMany(writer);
-        }
-        run.passQuietly(45);
-        run.evictHeld();
-        many.forEach(writer -> run.truth.died(writer, 0));
+        many.forEach(writer -> kill(run, writer));
+        run.holdAndEvict();
         run.suspendCrashes();
+    }
+
+    /** A host loses its power, with a node and some of that node's clients. No connection is refused. */
+    private static void loseHost(FaultRun run) {
+        VirtualNode node = run.anyNode();
+        List<InstanceWriter> onHost = Stream.of(
+                        InstanceWriter.Kind.EUREKA, InstanceWriter.Kind.NACOS_HTTP, InstanceWriter.Kind.NACOS_GRPC)
+                .map(kind -> run.start(kind, node))
+                .toList();
+        run.passQuietly(15);
+        run.disturb(() -> {
+            run.cluster.isolate(node);
+            node.kill();
+            onHost.forEach(writer -> kill(run, writer));
+        });
+        run.holdAndEvict();
+        run.disturb(() -> {
+            run.cluster.heal();
+            node.start();
+        });
+    }
+
+    private static void kill(FaultRun run, InstanceWriter writer) {
+        run.remove(writer, "dies");
+        run.truth.died(writer, writer.crash());
     }
 }

@@ -2,8 +2,10 @@ package io.rollcall.server.conformance.readers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.conformance.readers.clients.Claim;
 import io.rollcall.server.conformance.readers.clients.InstanceWriter;
 import io.rollcall.server.conformance.readers.clients.ListReader;
+import io.rollcall.server.conformance.readers.clients.OperatorView;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.node.VirtualTime;
@@ -31,6 +33,9 @@ final class FaultRun implements AutoCloseable {
 
     /** Seconds after that, in which the instances that died in the fault must go. */
     private static final int CALM = 32;
+
+    /** The longest lease of a client that renews, in seconds. */
+    static final int LEASE = 30;
 
     private static final int WRITERS_OF_A_KIND = 3;
     private static final int SECONDS_PER_ACTION = 4;
@@ -82,8 +87,13 @@ final class FaultRun implements AutoCloseable {
             note("=== " + fault);
             fault.script.accept(this);
             pass(CALM, CALM);
+            checkOperators();
         }
         passQuietly(Truth.LAG);
+    }
+
+    private void checkOperators() {
+        runningNodes().forEach(node -> truth.check(node, OperatorView.at(node)));
     }
 
     /** Returns when all readers have all changes. */
@@ -118,8 +128,15 @@ final class FaultRun implements AutoCloseable {
         for (int i = 0; i < seconds; i++) {
             writers.forEach(this::tick);
             cluster.passSecond();
+            cluster.members().stream().filter(node -> sideOf(node).size() == 2).forEach(truth::missesRenewals);
             readers.forEach(this::check);
         }
+    }
+
+    private List<VirtualNode> sideOf(VirtualNode node) {
+        return cluster.members().stream()
+                .filter(other -> cluster.connects(node, other))
+                .toList();
     }
 
     void passUntilReady() {
@@ -152,7 +169,7 @@ final class FaultRun implements AutoCloseable {
             truth.check(reader, list, true);
         }
         ListReader.Listing kept = lastLists.get(reader);
-        if (kept != null) {
+        if (kept != null && !reader.isSentAway()) {
             truth.check(reader, kept, false);
         }
     }
@@ -186,9 +203,16 @@ final class FaultRun implements AutoCloseable {
         readersAreOffline = false;
     }
 
-    void evictHeld() {
+    /** Requires that the dead instances go or count as held, and then that they get no calls. Evicts them at the end. */
+    void holdAndEvict() {
+        truth.deadMayBeHeld();
+        passQuietly(LEASE + 2 * Truth.LAG);
+        checkOperators();
+        passQuietly(LEASE / 2 + Truth.LAG);
+        checkOperators();
         note("the operator evicts what is held");
-        cluster.members().forEach(node -> node.send("DELETE /api/v1/protection"));
+        runningNodes().forEach(node -> node.send("DELETE /api/v1/protection"));
+        truth.heldAreEvicted();
     }
 
     void act(InstanceAction action) {
@@ -205,6 +229,17 @@ final class FaultRun implements AutoCloseable {
                 kind.create(address, cluster, cluster.members().indexOf(node), new Random(random.nextLong()));
         writers.add(writer);
         truth.started(writer);
+        writer.reportTo(new InstanceWriter.Listener() {
+            @Override
+            public void registered(Claim claim) {
+                renewed(true);
+            }
+
+            @Override
+            public void renewed(boolean isAccepted) {
+                sideOf(writer.lastNode()).forEach(reached -> truth.renewed(writer, reached));
+            }
+        });
         writer.register();
         note(writer + " starts" + writer.node().map(first -> " at " + first).orElse(""));
         return writer;

@@ -40,10 +40,16 @@ final class OverlappingFaults {
         run.disturb(() -> ClusterFault.roll(run));
     }
 
-    /** Both sides of a split take changes, and any of the nodes restart before it ends. */
+    /** A client of a cut-off node dies, both sides take changes, and any of the nodes restart before the split ends. */
     static void restartInSplit(FaultRun run) {
         run.disturb(() -> {
-            run.isolate(run.anyNode());
+            VirtualNode cutOff = run.anyNode();
+            run.isolate(cutOff);
+            run.shuffled(run.writers()).stream()
+                    .filter(writer -> writer.staysSeconds() <= FaultRun.LEASE
+                            && writer.lastNode().equals(cutOff))
+                    .limit(1)
+                    .forEach(writer -> InstanceAction.CRASH.run(run, writer));
             run.pass(10, 20);
             List<VirtualNode> nodes = run.shuffled(run.cluster.members()).subList(0, run.any(List.of(1, 2, 3)));
             end(run, nodes);
@@ -57,7 +63,7 @@ final class OverlappingFaults {
             run.cluster.heal();
         });
         // A node that restarts behind a split stays a silent home, whose dead instances its peers hold for ten minutes.
-        run.evictHeld();
+        run.holdAndEvict();
     }
 
     /**

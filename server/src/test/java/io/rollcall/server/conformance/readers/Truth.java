@@ -2,6 +2,7 @@ package io.rollcall.server.conformance.readers;
 
 import io.rollcall.server.conformance.readers.clients.InstanceWriter;
 import io.rollcall.server.conformance.readers.clients.ListReader;
+import io.rollcall.server.conformance.readers.clients.OperatorView;
 import io.rollcall.server.node.VirtualNode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,6 +51,12 @@ final class Truth {
         private @Nullable Drain drain;
         private @Nullable End end;
 
+        /** For each node, the last renewal on its side of any split. */
+        private final Map<VirtualNode, Renewal> renewals = new HashMap<>();
+
+        /** The nodes that have missed the renewals for so long in this fault that they may skip the instance. */
+        private final Set<VirtualNode> skippers = new HashSet<>();
+
         Facts(InstanceWriter writer, Deadline listed) {
             this.writer = writer;
             this.listed = listed;
@@ -59,8 +66,19 @@ final class Truth {
     /** A drain that {@code node} has confirmed in the second {@code at}. */
     private record Drain(VirtualNode node, long at, Deadline everywhere) {}
 
-    /** The end of an instance. If it {@code isHeld}, self-preservation keeps it after the deadline. */
-    private record End(ListRule rule, Deadline gone, boolean isHeld) {}
+    /** @param starts identifies the run of the node */
+    private record Renewal(long at, int starts) {}
+
+    /** The end of an instance. If the nodes may hold it after {@code expired}, callers get it until {@code unused}. */
+    private record End(ListRule rule, Deadline expired, Deadline unused) {
+        End(ListRule rule, Deadline gone) {
+            this(rule, gone, gone);
+        }
+
+        boolean mayBeHeld() {
+            return !expired.equals(unused);
+        }
+    }
 
     private final class Deadline {
         private long at;
@@ -123,19 +141,53 @@ final class Truth {
     /** One of these nodes has confirmed the cancel. In a fault, that node may not have received a new instance yet. */
     void cancelled(InstanceWriter writer, List<VirtualNode> nodes) {
         int afterFault = nodes.stream().allMatch(of(writer).listed::binds) ? 0 : writer.staysSeconds();
-        of(writer).end = new End(ListRule.TRUE_LIST_SOON, new Deadline(LAG, afterFault), false);
+        of(writer).end = new End(ListRule.TRUE_LIST_SOON, new Deadline(LAG, afterFault));
     }
 
     /** The instance has ended without a cancel. After a fault, it may stay for a whole lease. */
     void died(InstanceWriter writer, int staysSeconds) {
-        of(writer).end =
-                new End(ListRule.DRAINED_AND_DEAD_GO, new Deadline(staysSeconds + LAG, writer.staysSeconds()), false);
+        of(writer).end = new End(ListRule.DRAINED_AND_DEAD_GO, new Deadline(staysSeconds + LAG, writer.staysSeconds()));
     }
 
-    /** The instance has died with more than five others, so self-preservation holds it. */
-    void diedWithMany(InstanceWriter writer) {
-        of(writer).end =
-                new End(ListRule.DRAINED_AND_DEAD_GO, new Deadline(writer.staysSeconds() + HELD_REPORT + LAG, 0), true);
+    /** The nodes may hold each dead instance that is still listed. They must then skip it after half a lease. */
+    void deadMayBeHeld() {
+        for (Facts facts : byAddress.values()) {
+            End end = facts.end;
+            if (end != null && !end.expired.hasPassed()) {
+                int left = Math.max(facts.writer.staysSeconds(), (int) (end.expired.at - second.getAsLong()))
+                        + HELD_REPORT;
+                facts.end = new End(
+                        end.rule, new Deadline(left, 0), new Deadline(left + facts.writer.leaseSeconds / 2 + LAG, 0));
+            }
+        }
+    }
+
+    void heldAreEvicted() {
+        for (Facts facts : byAddress.values()) {
+            if (facts.end != null && facts.end.mayBeHeld()) {
+                died(facts.writer, facts.end.expired.hasPassed() ? 0 : facts.writer.staysSeconds());
+            }
+        }
+    }
+
+    /** A registration or a renewal has reached this node's side of any split. */
+    void renewed(InstanceWriter writer, VirtualNode node) {
+        of(writer).renewals.put(node, new Renewal(second.getAsLong(), node.starts()));
+    }
+
+    /**
+     * Runs once a second for each node on the larger side of a split. Such a node cannot tell a dead host from the other
+     * side. After a restart, it does not know for how long an instance has been held, and skips it without a wait.
+     */
+    void missesRenewals(VirtualNode node) {
+        for (Facts facts : byAddress.values()) {
+            Renewal last = facts.renewals.get(node);
+            int lease = facts.writer.staysSeconds();
+            if (last != null
+                    && second.getAsLong() - last.at >= (last.starts == node.starts() ? lease * 3 / 2 : lease)) {
+                facts.skippers.add(node);
+            }
+        }
     }
 
     void faultBegins() {
@@ -170,8 +222,9 @@ final class Truth {
         down.forEach(node -> currentUntil.putIfAbsent(node, lastFaultAt));
         restartedCutOff.clear();
         for (Facts facts : byAddress.values()) {
-            if (mayRemember && facts.end != null && facts.end.gone.secondsAfterFault > 0) {
-                facts.end.gone.secondsAfterFault =
+            facts.skippers.clear();
+            if (mayRemember && facts.end != null && facts.end.expired.secondsAfterFault > 0) {
+                facts.end.expired.secondsAfterFault =
                         Math.max(facts.writer.staysSeconds(), FaultRun.RESTART_GRACE_SECONDS);
             }
         }
@@ -196,15 +249,51 @@ final class Truth {
         if (!byAddress.keySet().containsAll(usable)) {
             throw ListRule.TRUE_LIST_SOON.broken(describe(reader, list, isNew) + " with an unknown address");
         }
+        if (list.skipped().size() > usable.size()) {
+            throw ListRule.HALF_GET_CALLS.broken(describe(reader, list, isNew) + " that skips " + list.skipped());
+        }
         for (Facts facts : byAddress.values()) {
             boolean isListed = usable.contains(facts.writer.address);
-            Optional<ListRule> broken =
-                    isListed ? forbids(facts, reader, list.node(), isNew) : demands(facts, list.node());
+            Optional<ListRule> broken = isListed
+                    ? forbids(facts, list.node(), isNew)
+                    : demands(facts, list.node()).filter(rule -> !isRightlySkipped(facts, reader, list));
             if (broken.isPresent()) {
                 throw broken.get()
                         .broken(describe(reader, list, isNew) + (isListed ? " with " : " without ") + facts.writer);
             }
         }
+    }
+
+    /** A skipped instance stays listed, if the protocol has a status for it. */
+    private static boolean isRightlySkipped(Facts facts, ListReader reader, ListReader.Listing list) {
+        return facts.skippers.contains(list.node())
+                && (list.skipped().contains(facts.writer.address) || !reader.listsSkipped());
+    }
+
+    /** Fails if a node must not tell this to an operator now. No fault may be running. */
+    void check(VirtualNode node, OperatorView view) {
+        for (Facts facts : byAddress.values()) {
+            OperatorView.State state = view.states().get(facts.writer.address);
+            if (!allows(facts, node, state)) {
+                throw ListRule.OPERATORS_AGREE.broken(
+                        "in second %d, %s shows %s as %s".formatted(second.getAsLong(), node, facts.writer, state));
+            }
+        }
+    }
+
+    private boolean allows(Facts facts, VirtualNode node, OperatorView.@Nullable State state) {
+        End end = facts.end;
+        if (demands(facts, node).isPresent()) {
+            return state == OperatorView.State.LIVING;
+        }
+        if (state == null) {
+            return end != null || !facts.listed.binds(node);
+        }
+        boolean getsCalls = state == OperatorView.State.LIVING || state == OperatorView.State.HELD;
+        if (getsCalls && forbids(facts, node, false).isPresent()) {
+            return false;
+        }
+        return end == null ? !state.isHeld() : !end.expired.binds(node) || (end.mayBeHeld() && state.isHeld());
     }
 
     private Optional<ListRule> demands(Facts facts, VirtualNode node) {
@@ -217,9 +306,9 @@ final class Truth {
         return Optional.of(facts.listed.at <= lastFaultAt ? ListRule.LIVING_STAY : ListRule.TRUE_LIST_SOON);
     }
 
-    private Optional<ListRule> forbids(Facts facts, ListReader reader, VirtualNode node, boolean isNew) {
+    private Optional<ListRule> forbids(Facts facts, VirtualNode node, boolean isNew) {
         End end = facts.end;
-        if (end != null && end.gone.binds(node) && !(end.isHeld && !reader.isNacos())) {
+        if (end != null && end.unused.binds(node)) {
             return Optional.of(end.rule);
         }
         Drain drain = facts.drain;

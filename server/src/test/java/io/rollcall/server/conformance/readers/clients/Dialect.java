@@ -1,5 +1,6 @@
 package io.rollcall.server.conformance.readers.clients;
 
+import java.util.Map;
 import java.util.Optional;
 
 /** How much of an instance a protocol shows. */
@@ -9,7 +10,11 @@ public interface Dialect {
         return Optional.of(instance);
     }
 
-    /** Nacos shows a held instance as unhealthy, and a drained one as disabled whatever it reports. */
+    default boolean listsSkipped() {
+        return translate(new Shown("UNKNOWN", 1, Map.of())).isPresent();
+    }
+
+    /** Nacos shows a drained instance as disabled, whatever it reports. */
     default boolean isNacos() {
         return false;
     }

@@ -86,7 +86,7 @@ public abstract class InstanceWriter {
     /** Returns a registration that is newer than the last one. */
     InstanceBody nextBody() {
         lastDirtyTimestamp = Math.max(lastDirtyTimestamp + 1, nodes.cluster.time.millis());
-        Map<String, String> metadata = claim.metadata();
+        Map<String, String> metadata = metadata();
         metadata.put("weight", Integer.toString(claim.weight()));
         return InstanceBody.up("ORDERS", id())
                 .with("ipAddr", address)
@@ -95,6 +95,14 @@ public abstract class InstanceWriter {
                 .with("metadata", metadata)
                 .with("lastDirtyTimestamp", lastDirtyTimestamp)
                 .with("leaseInfo", Map.of("renewalIntervalInSecs", 10, "durationInSecs", leaseSeconds));
+    }
+
+    Map<String, String> metadata() {
+        Map<String, String> metadata = claim.metadata();
+        if (revision > 0) {
+            metadata.put("revision", Integer.toString(revision));
+        }
+        return metadata;
     }
 
     long lastDirtyTimestamp() {
@@ -121,7 +129,7 @@ public abstract class InstanceWriter {
     /** Registers the instance, with other metadata at each call. After a failure, {@link #tick} repeats it. */
     public final void register() {
         revision++;
-        register(new Claim("UP", true, 1, Integer.toString(revision), 0));
+        send();
     }
 
     public final void register(Claim next) {
@@ -166,6 +174,11 @@ public abstract class InstanceWriter {
     /** The node that gets all renewals; empty if the client has no such node. */
     public Optional<VirtualNode> node() {
         return Optional.of(nodes.node());
+    }
+
+    /** The node that has answered the last request. */
+    public VirtualNode lastNode() {
+        return nodes.node();
     }
 
     /** Whether the client spreads its renewals, and some node has got none of them since that second. */

@@ -34,6 +34,14 @@ public interface ListReader extends Dialect {
         return readers;
     }
 
+    /** Creates readers that build on their last list, and go to another node for each request. */
+    static List<ListReader> changingNodes(VirtualCluster cluster, String namespace) {
+        return List.of(
+                new EurekaDeltaReader(NodeChoice.inTurn(cluster), namespace),
+                new LongPollReader(NodeChoice.inTurn(cluster), namespace),
+                new OnDemandReader(NodeChoice.inTurn(cluster), namespace));
+    }
+
     /** The instances by their IP addresses, after an answer or a push of this node. */
     record Listing(VirtualNode node, Map<String, Shown> instances) {
         /** The addresses that a caller would use. */
@@ -43,10 +51,24 @@ public interface ListReader extends Dialect {
                     .map(Map.Entry::getKey)
                     .collect(Collectors.toSet());
         }
+
+        /** The addresses that are listed as skipped, provided that no instance reports DOWN or UNKNOWN itself. */
+        public Set<String> skipped() {
+            return instances.entrySet().stream()
+                    .filter(entry ->
+                            Set.of("UNKNOWN", "DOWN").contains(entry.getValue().status()))
+                    .map(Map.Entry::getKey)
+                    .collect(Collectors.toSet());
+        }
     }
 
     /** Runs once a second. Returns the lists that have arrived since the last call; a refusal is no list. */
     List<Listing> read();
+
+    /** Whether the reader is in the few seconds without updates after a node has asked it to move. */
+    default boolean isSentAway() {
+        return false;
+    }
 
     /** Loses the connection, if the reader keeps one. */
     default void disconnect() {}

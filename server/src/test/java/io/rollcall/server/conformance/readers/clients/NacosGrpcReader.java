@@ -52,6 +52,11 @@ final class NacosGrpcReader implements ListReader {
     }
 
     @Override
+    public boolean isSentAway() {
+        return connection.isSentAway();
+    }
+
+    @Override
     public void disconnect() {
         connection.close();
     }

@@ -71,7 +71,7 @@ final class NacosGrpcWriter extends InstanceWriter {
                         claim.isEnabled(),
                         claim.isHealthy(),
                         claim.weight(),
-                        JsonText.write(claim.metadata()));
+                        JsonText.write(metadata()));
         return connection
                 .request(
                         isPersistent ? "PersistentInstanceRequest" : "InstanceRequest",
@@ -82,7 +82,9 @@ final class NacosGrpcWriter extends InstanceWriter {
     @Override
     public int crash() {
         connection.close();
-        return connection.isMoving() ? leaseSeconds : CLOSED_SECONDS;
+        // A node that has sent the client away refutes the removal until its own lease of the instance ends.
+        long refuted = leaseSeconds - connection.secondsSinceSentAway();
+        return connection.isMoving() ? leaseSeconds : (int) Math.max(CLOSED_SECONDS, refuted);
     }
 
     @Override

@@ -21,7 +21,7 @@ final class NacosHttpWriter extends InstanceWriter {
 
     @Override
     void send() {
-        String metadata = claim.metadata().entrySet().stream()
+        String metadata = metadata().entrySet().stream()
                 .map(entry -> entry.getKey() + "%3D" + entry.getValue())
                 .collect(Collectors.joining(","));
         request(

@@ -35,6 +35,7 @@ final class NacosRpcClient {
     private boolean readsRarely;
     private int seconds;
     private int unansweredSeconds;
+    private long sentAwayAt = Integer.MIN_VALUE;
 
     private record Link(VirtualNode node, int starts, GrpcClient client) {
         boolean hasOutlivedNode() {
@@ -81,6 +82,15 @@ final class NacosRpcClient {
         return needsRedo;
     }
 
+    /** Whether a node has asked the client to move, and the push after its next redo is not yet due. */
+    boolean isSentAway() {
+        return secondsSinceSentAway() <= REDO_SECONDS;
+    }
+
+    long secondsSinceSentAway() {
+        return seconds - sentAwayAt;
+    }
+
     /** Empty without a connection. */
     Optional<VirtualNode> node() {
         return Optional.ofNullable(link).map(Link::node);
@@ -109,6 +119,7 @@ final class NacosRpcClient {
                     case "NotifySubscriberRequest" -> pushes.accept(request.path("serviceInfo"));
                     case "ConnectResetRequest" -> {
                         nodes.cluster.note(open.node + " asks a Nacos client to move");
+                        sentAwayAt = seconds;
                         return false;
                     }
                     default -> {}

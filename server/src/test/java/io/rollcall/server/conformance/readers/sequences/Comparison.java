@@ -3,6 +3,7 @@ package io.rollcall.server.conformance.readers.sequences;
 import io.rollcall.server.conformance.readers.clients.Dialect;
 import io.rollcall.server.conformance.readers.clients.InstanceRoute;
 import io.rollcall.server.conformance.readers.clients.ListReader;
+import io.rollcall.server.conformance.readers.clients.OperatorView;
 import io.rollcall.server.conformance.readers.clients.Shown;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
@@ -16,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the readers and the routes for one instance with the model. */
+/** Compares the readers, the routes for one instance and the routes for operators with the model. */
 final class Comparison {
     final Tally tally = new Tally();
 
@@ -27,6 +28,7 @@ final class Comparison {
     private final VirtualCluster cluster;
     private final Collection<Address> addresses;
     private final List<String> namespaces;
+    private final SkipModel skips;
     private final Map<ListReader, String> readers = new LinkedHashMap<>();
     private final Map<ListReader, ListReader.Listing> lastLists = new HashMap<>();
 
@@ -44,6 +46,7 @@ final class Comparison {
         this.cluster = cluster;
         this.addresses = addresses;
         this.namespaces = namespaces;
+        skips = new SkipModel(addresses);
         for (String namespace : namespaces) {
             ListReader.ofEachKind(cluster, namespace, 1).forEach(reader -> readers.put(reader, namespace));
         }
@@ -51,6 +54,7 @@ final class Comparison {
 
     /** Must follow each change of the model. */
     void noteUsable() {
+        skips.update(cluster.second(), split);
         if (split != null) {
             addresses.forEach(split::note);
         }
@@ -64,7 +68,17 @@ final class Comparison {
     }
 
     private Set<Answer> answers(Address address, VirtualNode node) {
+        Set<Answer> own = ownAnswers(address, node);
+        return split != null && split.isCutOff(node) ? own : skips.apply(address, own);
+    }
+
+    /** The answers if no instance is skipped. */
+    private Set<Answer> ownAnswers(Address address, VirtualNode node) {
         return split == null ? address.model.answers() : split.answers(address, node);
+    }
+
+    private Set<Answer> answers(Address address) {
+        return skips.apply(address, address.model.answers());
     }
 
     /** Passes one second, and up to {@code mostSeconds} while a reader differs from the model. */
@@ -80,7 +94,8 @@ final class Comparison {
             }
             behind.forEach(this::read);
             behind.removeIf(reader -> mismatch(reader).isEmpty());
-            Optional<Mismatch> mismatch = behind.isEmpty() ? mismatchOfRoutes() : mismatch(behind.get(0));
+            Optional<Mismatch> mismatch =
+                    behind.isEmpty() ? mismatchOfRoutes().or(this::mismatchOfOperator) : mismatch(behind.get(0));
             if (mismatch.isEmpty()) {
                 addresses.stream().filter(address -> address.number > 0).forEach(address -> runningNodes()
                         .forEach(node -> tally.count(answers(address, node))));
@@ -95,7 +110,7 @@ final class Comparison {
     }
 
     private List<Set<Answer>> expected() {
-        return addresses.stream().map(address -> address.model.answers()).toList();
+        return addresses.stream().map(this::answers).toList();
     }
 
     /** A list may be a round late, but must not offer an instance that was never usable in that time. */
@@ -120,7 +135,7 @@ final class Comparison {
                 .flatMap(address -> compare(
                         address,
                         reader,
-                        list.node(),
+                        answers(address, list.node()),
                         name(reader, list),
                         Optional.ofNullable(list.instances().get(address.ip)))
                         .stream())
@@ -135,16 +150,18 @@ final class Comparison {
     private Optional<Mismatch> mismatchOfRoutes() {
         List<VirtualNode> nodes = runningNodes();
         for (Address address : addresses) {
-            if (address.model.answers().equals(confirmed.get(address))) {
+            if (answers(address).equals(confirmed.get(address))) {
                 continue;
             }
             for (String namespace : namespaces) {
                 for (InstanceRoute route : InstanceRoute.values()) {
                     VirtualNode node = nodes.get(turn++ % nodes.size());
+                    // Clients edit and register what this route returns, so it must not show a skip.
+                    boolean showsOwn = route == InstanceRoute.NATIVE && namespace.equals("public");
                     Optional<Mismatch> mismatch = compare(
                             address,
                             route,
-                            node,
+                            showsOwn ? ownAnswers(address, node) : answers(address, node),
                             "the route " + route + " of " + namespace + " at " + node,
                             route.read(node, namespace, address.ip));
                     if (mismatch.isPresent()) {
@@ -152,7 +169,20 @@ final class Comparison {
                     }
                 }
             }
-            confirmed.put(address, address.model.answers());
+            confirmed.put(address, answers(address));
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Mismatch> mismatchOfOperator() {
+        for (VirtualNode node : split == null ? runningNodes() : List.<VirtualNode>of()) {
+            OperatorView view = OperatorView.at(node);
+            for (Address address : addresses) {
+                OperatorView.State state = view.states().get(address.ip);
+                if (!skips.allows(address, state)) {
+                    return Optional.of(mismatch(address, node, "node " + node, "an operator " + state));
+                }
+            }
         }
         return Optional.empty();
     }
@@ -179,19 +209,21 @@ final class Comparison {
     }
 
     private Optional<Mismatch> compare(
-            Address address, Dialect dialect, VirtualNode node, String who, Optional<Shown> seen) {
-        Set<Answer> answers = answers(address, node);
+            Address address, Dialect dialect, Set<Answer> answers, String who, Optional<Shown> seen) {
         return answers.isEmpty() || answers.stream().anyMatch(answer -> answer.matches(dialect, seen))
                 ? Optional.empty()
-                : Optional.of(
-                        mismatch(address, node, who, seen.map(Shown::toString).orElse("nothing")));
+                : Optional.of(mismatch(
+                        address, answers, who, seen.map(Shown::toString).orElse("nothing")));
     }
 
     private Mismatch mismatch(Address address, VirtualNode node, String who, String seen) {
+        return mismatch(address, answers(address, node), who, seen);
+    }
+
+    private Mismatch mismatch(Address address, Set<Answer> answers, String who, String seen) {
         return new Mismatch(
                 address.number,
-                "in second %d, %s shows %s; the model has %s"
-                        .formatted(cluster.second(), who, seen, answers(address, node)));
+                "in second %d, %s shows %s; the model has %s".formatted(cluster.second(), who, seen, answers));
     }
 
     /** The readers keep their lists, and resume with their next read. */

@@ -156,8 +156,16 @@ public final class FixedSequences {
                 cut short; cut at=b; cut; heal; restart at=a new-disk
                 """);
         all.put(
-                "a drain leaves Nacos clients only a held instance",
-                "1 regions; register 3; register 4; many-die west; crash 3; drain 4");
+                "a drain leaves a remote only a skipped instance",
+                "1 regions; register 3; register 4; many-die west; crash 3; drain 4; remove-override 4");
+        all.put(
+                "drains and versions end a skip, and begin it again",
+                """
+                2 public dev
+                register 2; register 3 by=NACOS_HTTP; register 4 at=b; register 5 version=2; register 6 version=2 at=b
+                wait seconds=45; many-die; crash 2; crash 3; crash 5; wait seconds=55
+                drain 4; set 6 version=3; remove-override 4; wait seconds=8; wait seconds=10; register 2
+                """);
         all.put(
                 "a Nacos client registers at another node, a minute after the eviction of its held instance",
                 """

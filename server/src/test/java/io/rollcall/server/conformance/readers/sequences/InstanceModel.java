@@ -42,6 +42,7 @@ final class InstanceModel implements InstanceWriter.Listener {
     /** Until when a node that has renewed the lease for an operator may refute the end of a connection. */
     private long refutedUntil;
 
+    private boolean mayLackHome;
     private boolean isSplit;
     private boolean areAllStopped;
 
@@ -71,9 +72,9 @@ final class InstanceModel implements InstanceWriter.Listener {
         }
         Set<Answer> answers = new LinkedHashSet<>();
         if (isListed()) {
-            answers.add(new Answer(status.shown(), status.isDrained(), isHeld()));
+            answers.add(new Answer(status.shown(), status.isDrained()));
             if (verdict.isNear(now())) {
-                answers.add(new Answer(status.shown(!status.failsCheck()), status.isDrained(), isHeld()));
+                answers.add(new Answer(status.shown(!status.failsCheck()), status.isDrained()));
             }
         }
         if (!isListed() || !unlisted().isAhead(now())) {
@@ -98,8 +99,26 @@ final class InstanceModel implements InstanceWriter.Listener {
         return presence != Presence.ABSENT;
     }
 
-    boolean isHeld() {
-        return presence == Presence.PROTECTED && !gone.isAhead(now());
+    boolean mayBeHeld() {
+        return isListed() && !isRemembered() && !gone.isAhead(now());
+    }
+
+    boolean mustBeHeld() {
+        return presence == Presence.PROTECTED && gone.hasPassed(now());
+    }
+
+    /** Whether the instance is persistent, or its lease certainly runs at a running node. */
+    boolean isConfirmed() {
+        return status.isPersistent || (!isRemembered() && !mayBeHeld() && !mayLackHome);
+    }
+
+    int lease() {
+        return lease;
+    }
+
+    /** Without a connection, the instance of a gRPC client may have the lease of a client that sends beats. */
+    int shortestLease() {
+        return kind == InstanceWriter.Kind.NACOS_GRPC ? lease / 2 : lease;
     }
 
     boolean isRemembered() {
@@ -178,7 +197,7 @@ final class InstanceModel implements InstanceWriter.Listener {
         boolean setsReport = status.isPersistent || kind.isNacos() || kind == InstanceWriter.Kind.NATIVE;
         awaitVerdict();
         boolean resists = isListed() && !isRemembered() && !setsReport && status.resists(claim);
-        isOpen |= resists && isHeld();
+        isOpen |= resists && presence == Presence.PROTECTED && mayBeHeld();
         status.register(claim, resists && !isNewProcess);
         leaseBegins();
     }
@@ -187,6 +206,7 @@ final class InstanceModel implements InstanceWriter.Listener {
         presence = Presence.REGISTERED;
         goesAt(Moment.at(now() + lease));
         hasRenewedFirst = false;
+        mayLackHome = false;
         awaitVerdict();
     }
 
@@ -194,6 +214,7 @@ final class InstanceModel implements InstanceWriter.Listener {
     public void renewed(boolean isAccepted) {
         hasRenewedFirst = !isAccepted;
         if (isAccepted) {
+            mayLackHome = false;
             if (isRemembered()) {
                 leaseBegins();
             }
@@ -225,10 +246,7 @@ final class InstanceModel implements InstanceWriter.Listener {
         status.changeMode();
         refutedUntil = now() + lease;
         leaseBegins();
-        if (kind == InstanceWriter.Kind.NACOS_GRPC) {
-            // Without a connection, the instance may have the lease of a client that sends beats.
-            goesAt(gone.or(now() + lease / 2));
-        }
+        goesAt(gone.or(now() + shortestLease()));
     }
 
     /**
@@ -294,6 +312,7 @@ final class InstanceModel implements InstanceWriter.Listener {
 
     /** The other nodes do not know the last renewal, so they count a whole lease. */
     void homeMayChange() {
+        mayLackHome = true;
         awaitVerdict();
         if (presence == Presence.REGISTERED) {
             goesAt(gone.or(now() + lease));

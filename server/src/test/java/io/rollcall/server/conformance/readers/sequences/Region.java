@@ -3,6 +3,7 @@ package io.rollcall.server.conformance.readers.sequences;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.server.conformance.readers.clients.InstanceWriter;
 import io.rollcall.server.conformance.readers.clients.ListReader;
+import io.rollcall.server.conformance.readers.clients.OperatorView;
 import io.rollcall.server.conformance.readers.sequences.RegionModel.State;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
@@ -43,6 +44,8 @@ final class Region implements AutoCloseable {
     /** What the model has let callers use since all readers last agreed with it. */
     private final Set<Set<String>> recent = new LinkedHashSet<>();
 
+    private String fallback = "";
+
     Region(String name, int nodes, Path folder, VirtualTime time) {
         this.name = name;
         try {
@@ -55,6 +58,7 @@ final class Region implements AutoCloseable {
     }
 
     void startWithFallback(Region other) {
+        fallback = other.name;
         String urls = other.cluster.members().stream().map(VirtualNode::url).collect(Collectors.joining(" "));
         cluster.set(
                 "remotes=" + other.name + "=" + urls,
@@ -132,16 +136,38 @@ final class Region implements AutoCloseable {
         for (ListReader reader : model.isDown ? List.<ListReader>of() : readers) {
             Set<String> seen =
                     lastLists.containsKey(reader) ? lastLists.get(reader).addresses() : Set.of();
-            // Nacos marks held instances while others of the service renew.
-            boolean isMarked = reader.isNacos() && !seen.isEmpty() && seen.equals(model.with(State.LIVING));
-            if (!seen.equals(model.callable()) && !isMarked) {
+            if (!seen.equals(model.callable())) {
                 throw mismatch(reader, model.callable());
             }
         }
         if (!model.isDown) {
+            requireOperatorsAgree();
             recent.clear();
         }
         noteCallable();
+    }
+
+    /** Without own instances, the cause of the last removal decides whether borrowing is a failover. */
+    private void requireOperatorsAgree() {
+        Map<String, OperatorView.State> states = new TreeMap<>();
+        model.own.forEach((ip, state) -> states.put(
+                ip,
+                switch (state) {
+                    case LIVING, REMEMBERED -> OperatorView.State.LIVING;
+                    case DRAINED -> OperatorView.State.NOT_UP;
+                    case HELD -> model.isSkipping ? OperatorView.State.SKIPPED : OperatorView.State.HELD;
+                }));
+        List<OperatorView> views =
+                cluster.members().stream().map(OperatorView::at).toList();
+        boolean hasFailedOver =
+                model.borrows() && !(states.isEmpty() && views.get(0).fallback().isEmpty());
+        OperatorView expected = new OperatorView(states, hasFailedOver ? fallback : "");
+        if (!views.stream().allMatch(expected::equals)) {
+            throw new Mismatch(
+                    0,
+                    "in second %d, the nodes of the %s show %s; the model has %s"
+                            .formatted(cluster.second(), name, views, expected));
+        }
     }
 
     private Mismatch mismatch(ListReader reader, Object expected) {

@@ -24,6 +24,9 @@ final class RegionModel {
 
     boolean isDown;
 
+    /** Whether the nodes have ended their wait, so that held instances get no calls. */
+    boolean isSkipping;
+
     /** The addresses that were UP in the other region at the last reading. */
     private Set<String> copy = Set.of();
 
@@ -37,7 +40,17 @@ final class RegionModel {
         }
     }
 
+    /** Whether some instances are held, and at least as many renew. */
+    boolean canSkip() {
+        return !with(State.HELD).isEmpty()
+                && with(State.LIVING).size()
+                        >= with(State.HELD, State.REMEMBERED).size();
+    }
+
     Set<String> callable() {
+        if (isSkipping) {
+            return with(State.LIVING, State.REMEMBERED);
+        }
         return borrows() ? offered() : with(State.LIVING, State.REMEMBERED, State.HELD);
     }
 

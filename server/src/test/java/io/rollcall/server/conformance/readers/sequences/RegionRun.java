@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +76,11 @@ final class RegionRun implements Run {
         System.out.printf("%4d s  %s%n", east.cluster.second(), step);
         List<VirtualNode> nodes = region.cluster.members();
         VirtualNode node = nodes.get((step.text("at", "a").charAt(0) - 'a') % nodes.size());
+        if (Set.of(Step.Verb.SPLIT, Step.Verb.RESTART, Step.Verb.RESTART_ALL).contains(step.verb())) {
+            // A cut-off node skips nothing, and an instance is not confirmed while its home is away.
+            region.model.isSkipping = false;
+            follow(region);
+        }
         int seconds =
                 switch (step.verb()) {
                     case CRASH -> crash(region, ip);
@@ -228,14 +234,26 @@ final class RegionRun implements Run {
         }
     }
 
-    /** Lets the models read each other, beginning with the changed region, and gives the nodes that time to follow. */
+    /** Gives the nodes that time to follow a change, and half a lease more if a skip begins. */
     private void settle(Region changed, int seconds) {
+        RegionModel model = changed.model;
+        model.isSkipping &= model.canSkip();
+        follow(changed);
+        boolean beginsSkip = model.canSkip() && !model.isSkipping && !model.isDown;
+        if (beginsSkip) {
+            model.isSkipping = true;
+            follow(changed);
+        }
+        pass(seconds + (beginsSkip ? LEASE / 2 : 0));
+        compare();
+    }
+
+    /** Lets the models read each other, beginning with the changed region. */
+    private void follow(Region changed) {
         changed.noteCallable();
         for (Region region : List.of(changed, other(changed), changed, other(changed))) {
             region.follow(other(region));
         }
-        pass(seconds);
-        compare();
     }
 
     private void pass(int seconds) {

@@ -216,7 +216,7 @@ final class SequenceRun implements Run {
     private void split(VirtualNode node) {
         pass(RENEWAL);
         cluster.isolate(node);
-        comparison.split = new Split(node, addresses.values(), lastStart);
+        comparison.split = new Split(node, addresses.values(), lastStart, cluster.second());
         models().forEach(InstanceModel::splitBegins);
     }
 

@@ -26,6 +26,7 @@ final class Split {
             EnumSet.of(Step.Verb.DRAIN, Step.Verb.SET, Step.Verb.REMOVE_OVERRIDE);
 
     private final VirtualNode isolated;
+    private final long begin;
 
     /**
      * For each address, the side of the partition that receives its steps: true for the isolated node, false for the
@@ -43,7 +44,8 @@ final class Split {
     private final List<Address> strangers;
 
     /** @param lastStart the second in which a node last started */
-    Split(VirtualNode isolated, Collection<Address> addresses, long lastStart) {
+    Split(VirtualNode isolated, Collection<Address> addresses, long lastStart, long now) {
+        begin = now;
         this.isolated = isolated;
         strangers = addresses.stream()
                 .filter(address -> !address.model.status.isPersistent
@@ -51,6 +53,21 @@ final class Split {
                                 .filter(writer -> writer.mayRenewAtUnusedNode(lastStart))
                                 .isPresent())
                 .toList();
+    }
+
+    boolean isCutOff(VirtualNode node) {
+        return node.equals(isolated);
+    }
+
+    /** Whether the larger side may have got no renewal for a whole lease. Clients renew three times in a lease. */
+    boolean mayHold(Address address, long now) {
+        InstanceModel model = address.model;
+        boolean isHeard = address.process()
+                .flatMap(InstanceWriter::node)
+                .filter(node -> !isCutOff(node))
+                .isPresent();
+        return model.mayBeHeld()
+                || (!isHeard && !model.status.isPersistent && now - begin >= 2L * model.shortestLease() / 3);
     }
 
     /** Records the answers that the model now allows for an address. Call this after each change of the model. */
