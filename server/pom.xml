@@ -819,6 +819,46 @@
                   </arguments>
                 </configuration>
               </execution>
+              <execution>
+                <id>fuzz-answers</id>
+                <phase>integration-test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <arguments>
+                    <argument>-Xmx1g</argument>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>com.code_intelligence.jazzer.Jazzer</argument>
+                    <argument>--target_class=io.rollcall.client.internal.net.AnswerFuzz</argument>
+                    <argument>--instrumentation_includes=io.rollcall.**</argument>
+                    <argument>-max_total_time=${fuzz.seconds}</argument>
+                    <argument>-max_len=8192</argument>
+                    <argument>${fuzz.directory}/answers</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>fuzz-protobuf</id>
+                <phase>integration-test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <arguments>
+                    <argument>-Xmx1g</argument>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>com.code_intelligence.jazzer.Jazzer</argument>
+                    <argument>--target_class=io.rollcall.server.protocol.nacos.grpc.ProtobufFuzz</argument>
+                    <argument>--instrumentation_includes=io.rollcall.**</argument>
+                    <argument>-max_total_time=${fuzz.seconds}</argument>
+                    <argument>-max_len=8192</argument>
+                    <argument>${fuzz.directory}/protobuf</argument>
+                  </arguments>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
         </plugins>

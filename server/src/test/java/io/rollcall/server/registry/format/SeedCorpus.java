@@ -1,6 +1,8 @@
 package io.rollcall.server.registry.format;
 
+import io.rollcall.client.internal.net.AnswerFuzz;
 import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.server.protocol.nacos.grpc.ProtobufFuzz;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,11 +58,13 @@ final class SeedCorpus {
     /**
      * Writes the seeds to the directories of a fuzzer.
      *
-     * @param args the directory in which to create {@code json} and {@code xml}
+     * @param args the directory in which to create one for each target
      */
     public static void main(String[] args) throws IOException {
         write(Path.of(args[0], "json"), json());
         write(Path.of(args[0], "xml"), xml());
+        write(Path.of(args[0], "answers"), AnswerFuzz.seeds());
+        write(Path.of(args[0], "protobuf"), ProtobufFuzz.seeds());
     }
 
     private static void write(Path directory, Map<String, byte[]> seeds) throws IOException {

@@ -1,5 +1,7 @@
 package io.rollcall.server.registry.format;
 
+import io.rollcall.client.internal.net.AnswerFuzz;
+import io.rollcall.server.protocol.nacos.grpc.ProtobufFuzz;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -10,14 +12,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks {@link RegistrationProperties} for each seed of the fuzzer and for random changes of each. */
+/** Checks the properties of the fuzz targets for each seed, and for random changes of each. */
 class SeedCorpusTest {
     private static final int CHANGES = 50 * Integer.getInteger("repeat", 1);
 
     static Stream<Arguments> seeds() {
-        return Stream.concat(
-                arguments("JSON", SeedCorpus.json(), RegistrationProperties::holdForJson),
-                arguments("XML", SeedCorpus.xml(), RegistrationProperties::holdForXml));
+        return Stream.of(
+                        arguments("JSON", SeedCorpus.json(), RegistrationProperties::holdForJson),
+                        arguments("XML", SeedCorpus.xml(), RegistrationProperties::holdForXml),
+                        arguments("HTTP", AnswerFuzz.seeds(), AnswerFuzz::fuzzerTestOneInput),
+                        arguments("protobuf", ProtobufFuzz.seeds(), ProtobufFuzz::fuzzerTestOneInput))
+                .flatMap(each -> each);
     }
 
     private static Stream<Arguments> arguments(String format, Map<String, byte[]> seeds, Consumer<byte[]> property) {
