@@ -48,8 +48,8 @@ class FailoverReportsTest {
         assertThat(east.json("/api/v1/cluster").path("failovers")).isEmpty();
 
         east.override(own, InstanceStatus.OUT_OF_SERVICE);
-        east.get("/eureka/apps");
-        east.pass(Duration.ofSeconds(3));
+        // The verdicts notice the failover within a second.
+        east.pass(Duration.ofSeconds(4));
 
         String failovers = "[{\"namespace\":\"public\",\"app\":\"ORDERS\",\"origin\":\"west\",\"ownInstances\":1,"
                 + "\"sinceMillisAgo\":3000}]";

@@ -20,7 +20,8 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the nodes once a second which held instances Nacos clients see as unhealthy. It never blocks. Not thread-safe.
+ * Asks the nodes once a second which held instances Nacos clients see as unhealthy, because the watch of a node up to
+ * 9d7bd99d lists them as UP. It never blocks. Not thread-safe.
  */
 final class UnhealthyPoll {
     private static final Duration INTERVAL = Duration.ofSeconds(1);

@@ -124,12 +124,13 @@ final class WantedCopies implements AutoCloseable {
     }
 
     /**
-     * Returns one copy for each address. As in a node's lists, an instance that is not held is preferred, and then the
+     * Returns one copy for each address. As in a node's lists, a healthy instance is preferred, and then the
      * smallest id.
      */
     Map<ServiceName, List<NacosInstance>> byService() {
         Map<ServiceName, Map<String, Export>> services = new HashMap<>();
-        BinaryOperator<Export> preferred = BinaryOperator.minBy(Comparator.comparing(this::isHeld)
+        BinaryOperator<Export> preferred = BinaryOperator.minBy(Comparator.comparing(
+                        (Export each) -> isHeld(each) || !each.copy().healthy())
                 .thenComparing(export -> export.key().id()));
         Stream.concat(listed.values().stream(), retained.values().stream())
                 .filter(export -> export.copy().enabled())

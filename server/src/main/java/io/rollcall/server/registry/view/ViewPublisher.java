@@ -125,6 +125,9 @@ public final class ViewPublisher implements ChangeListener {
 
     /** Puts unchanged instances into the deltas and the feed again, because callers now see them differently. */
     public void republish(StoredName application, Set<String> ids) {
+        if (ids.isEmpty()) {
+            return;
+        }
         Namespace namespace = application.namespace();
         synchronized (writing) {
             RegistryView view = own(namespace);

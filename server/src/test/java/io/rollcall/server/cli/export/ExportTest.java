@@ -174,7 +174,7 @@ class ExportTest {
         List<InstanceKey> keys = IntStream.range(10, 30)
                 .mapToObj(port -> source.register(instance("shop", port)))
                 .toList();
-        for (int round = 0; round < 4; round++) {
+        for (int round = 0; round < 5; round++) {
             keys.subList(0, 11).forEach(source::renew);
             source.pass(Duration.ofSeconds(30));
         }
@@ -182,6 +182,7 @@ class ExportTest {
                 .hasSize(20)
                 .filteredOn(NacosInstance::healthy)
                 .hasSize(11);
+        assertThat(source.json("/api/v1/nacos/unhealthy").path("SHOP")).hasSize(9);
         assertThat(source.json("/ns/other/api/v1/nacos/unhealthy")).isEmpty();
 
         try (RunningExport export = follow()) {

@@ -172,11 +172,11 @@ class NacosClusterTest {
         GrpcClient subscriber = b.connect();
         subscriber.subscribe("fleet");
 
-        passWithBeats(25, 18, 25, subscriber);
+        passWithBeats(30, 18, 25, subscriber);
         assertHealthyAtBothNodes(18, 25);
         assertThat(healthy(subscriber.nextPush())).hasSize(8);
 
-        passWithBeats(25, 19, 25);
+        passWithBeats(30, 19, 25);
         assertHealthyAtBothNodes(10, 25);
     }
 
@@ -185,7 +185,7 @@ class NacosClusterTest {
         register(a, 10, 19);
         register(b, 20, 25);
 
-        passWithBeats(25, 18, 25);
+        passWithBeats(30, 18, 25);
 
         String fleet = "?namespaceId=laptop&serviceName=fleet";
         assertThat(healthy(b.json("/ns/instance/list" + fleet))).containsExactly(18, 19, 20, 21, 22, 23, 24, 25);
@@ -197,7 +197,7 @@ class NacosClusterTest {
     void a_held_instance_that_renews_again_is_healthy_again() {
         register(a, 10, 19);
         register(b, 20, 25);
-        passWithBeats(25, 17, 25);
+        passWithBeats(30, 17, 25);
         assertHealthyAtBothNodes(17, 25);
 
         passWithBeats(5, 16, 25);
@@ -212,7 +212,7 @@ class NacosClusterTest {
         a.pass(1);
 
         cluster.member("b").pause();
-        a.pass(25);
+        a.pass(30);
 
         assertThat(a.local.registry.protection().held()).hasSize(7);
         assertThat(a.ids("FLEET")).hasSize(16);

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Lists the skipped instances, for {@code rollcall export} up to 9d7bd99d. This route is on the main port. */
+/** Lists the skipped instances, for {@code rollcall export}. This route is on the main port. */
 @Path("/" + UnhealthyResource.PATH)
 public record UnhealthyResource(RegistryReader reader) {
     public static final String PATH = "api/v1/nacos/unhealthy";
