@@ -7,6 +7,8 @@ import io.rollcall.replication.replica.state.ReplicationCounters;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Leases that were renewed, that ended, and those that self-preservation keeps. */
 record LeaseMetrics(Replica replica) implements MetricGroup {
@@ -39,7 +41,12 @@ record LeaseMetrics(Replica replica) implements MetricGroup {
                 "registry_instances_held",
                 "Instances that stay listed without renewals, by the node that received their renewals",
                 "home");
-        held.add(protection.held().size(), replica.self().name());
-        protection.silentHomes().forEach(home -> held.add(home.held().size(), home.node()));
+        // An earlier run of a node can be a silent home with the same name.
+        Map<String, Integer> byHome =
+                new TreeMap<>(Map.of(replica.self().name(), protection.held().size()));
+        protection
+                .silentHomes()
+                .forEach(home -> byHome.merge(home.node(), home.held().size(), Integer::sum));
+        byHome.forEach((home, count) -> held.add(count, home));
     }
 }
