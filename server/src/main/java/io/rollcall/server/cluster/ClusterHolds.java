@@ -39,12 +39,16 @@ public final class ClusterHolds {
     private static final PeerQuestion<PeerQuestion.None, HeldReport> QUESTION =
             PeerQuestion.withoutParameters("held-anywhere", HeldReport.CODEC);
 
+    /** The stamp of an answer to {@link #QUESTION} from a node that skips instances. */
+    private static final String SKIPPING = "skipping";
+
     private final RegistryCore core;
     private final boolean skipsHeld;
     private final BooleanSupplier isCutOff;
     private final List<Consumer<Set<StoredName>>> followers = new ArrayList<>();
 
     private volatile boolean isKnown;
+    private boolean peersSkip;
     private final List<BooleanSupplier> followersHaveWork = new ArrayList<>();
 
     /** What {@link #wake} needs to resume the loop; null while the loop is running. */
@@ -106,9 +110,11 @@ public final class ClusterHolds {
         core.replica().expiry().onChange(tracker::note);
         core.reader().changes().subscribe(tracker::note);
         peers.questions().answer(HeldReports.QUESTION, reports::answer);
-        peers.questions().answer(QUESTION, none -> Optional.of(tracker.heldByHomes())
-                .filter(held -> !held.isEmpty())
-                .map(held -> HeldReport.of("", held, any -> false)));
+        peers.questions()
+                .answer(
+                        QUESTION,
+                        none -> Optional.of(
+                                HeldReport.of(skipsAny() ? SKIPPING : "", tracker.heldByHomes(), any -> false)));
 
         loop.execute(() -> askWhenSynced(peers, reports, tracker, loop));
     }
@@ -127,6 +133,8 @@ public final class ClusterHolds {
                                 .ifPresent(home -> byHome.computeIfAbsent(home, first -> new HashSet<>())
                                         .add(key)));
                 byHome.forEach(reports::assume);
+                peersSkip = answers.byNode().values().stream()
+                        .anyMatch(report -> report.stamp().equals(SKIPPING));
                 tick(tracker, loop);
             });
         }
@@ -157,6 +165,11 @@ public final class ClusterHolds {
         if (!skipsHeld || isCutOff.getAsBoolean()) {
             return Skipping.NEVER;
         }
-        return isKnown ? Skipping.AFTER_WAIT : Skipping.AT_ONCE;
+        return !isKnown && peersSkip ? Skipping.AT_ONCE : Skipping.AFTER_WAIT;
+    }
+
+    private boolean skipsAny() {
+        return core.reader().holds().byApplication().values().stream()
+                .anyMatch(held -> !held.skipped().isEmpty());
     }
 }

@@ -4,6 +4,6 @@ package io.rollcall.server.registry.holds;
 public enum Skipping {
     NEVER,
     AFTER_WAIT,
-    /** For the holds that a starting node learns from its peers, which have already waited. */
+    /** For the holds that a starting node learns from peers that already skip. */
     AT_ONCE
 }
