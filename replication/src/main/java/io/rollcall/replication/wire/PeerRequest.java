@@ -253,7 +253,7 @@ public sealed interface PeerRequest {
         }
     }
 
-    /** A question of an operator about the receiver's state. It changes nothing, and only the server reads its text. */
+    /** A question or a request between two servers. Only the server reads its text. */
     record Inquiry(String question) implements PeerRequest {
         private static Inquiry read(MessageReader in) throws IOException {
             return new Inquiry(in.document("question"));

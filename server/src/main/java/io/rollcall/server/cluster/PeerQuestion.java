@@ -3,7 +3,7 @@ package io.rollcall.server.cluster;
 import java.util.Optional;
 
 /**
- * A type of request that asks about the state of another node, and changes no instance. On the wire, a question
+ * A type of request to the other nodes. Most only ask about their state. On the wire, a question
  * consists of its name, a space and its parameters. Nodes of the last release use the same format, so the name and the
  * codecs must stay compatible.
  */
