@@ -133,6 +133,12 @@ public record ClientOperations(
     private StatusState status(RegisteredInstance incoming, @Nullable LiveInstance before, boolean setsStatus) {
         InstanceStatus reported = incoming.instance().status();
         InstanceStatus stated = before == null ? reported : before.encoded().status();
+        if (before != null
+                && stated != reported
+                && StatusState.markOf(before.encoded()).isPresent()) {
+            // An override wrote that status, and may since have lost against a concurrent removal.
+            stated = reported;
+        }
         return new StatusState(stated, stated, state.table().overrideStatus(incoming.key()))
                 .registered(reported, incoming.registration().overriddenStatus(), setsStatus);
     }

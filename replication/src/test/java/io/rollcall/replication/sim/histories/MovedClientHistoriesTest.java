@@ -11,6 +11,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.sim.Machine;
 import io.rollcall.replication.sim.SimSettings;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +47,25 @@ class MovedClientHistoriesTest {
                         .extracting(LiveInstance::status)
                         .isEqualTo(expected));
         story.allAgree();
+    }
+
+    @Test
+    void a_status_that_a_lost_override_has_written_ends_with_the_next_registration() {
+        story.cutOff(first);
+        first.replica().setStatus(KEY, InstanceStatus.DOWN, OptionalLong.empty(), CLIENT);
+        first.replica().clearStatus(KEY, InstanceStatus.UNKNOWN, OptionalLong.empty(), CLIENT);
+        first.replica().setStatus(KEY, OUT_OF_SERVICE, OptionalLong.empty(), CLIENT);
+        story.pass(7);
+        next.replica().clearOverride(KEY, CLIENT);
+        story.network.heal();
+        story.pass(25);
+        assertThat(next.replica().get(KEY))
+                .returns(OUT_OF_SERVICE, LiveInstance::status)
+                .returns(InstanceStatus.UNKNOWN, LiveInstance::overriddenStatus);
+
+        story.register(next, "k", Story.START + 9_000, "again");
+
+        healsTo(UP);
     }
 
     @Test
