@@ -6,8 +6,11 @@ import static io.rollcall.testkit.Instances.registered;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.settings.Settings;
+import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.request.RequestOutcome;
+import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import java.time.Duration;
 import java.util.HashSet;
@@ -295,6 +298,18 @@ public final class FleetClient {
     /** Whether nodes can determine the newest of its statements, even after they have lost some. */
     public boolean tellsNewest() {
         return nature.sendsStamp && nature.stamps != Stamps.STANDING;
+    }
+
+    /** Whether its clock was set back below a plausible earlier timestamp. Its statement then looks like a late one. */
+    public boolean looksOlderThan(@Nullable InstanceRecord stored) {
+        return isSetRight()
+                && stored != null
+                && stored.version().dirty() > dirty
+                && stored.version().dirty() - stored.version().life()
+                        <= Settings.defaults(ReplicaSettings.class)
+                                .maxClockSkew()
+                                .toMillis()
+                && stored.version().dirty() == stored.requireEncoded().lastDirtyTimestamp();
     }
 
     public boolean isSetRight() {

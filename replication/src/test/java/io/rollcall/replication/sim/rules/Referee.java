@@ -13,6 +13,7 @@ import io.rollcall.replication.sim.Kernel;
 import io.rollcall.replication.sim.Machine;
 import io.rollcall.replication.sim.NodeLife;
 import io.rollcall.replication.wire.RecordName;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -153,13 +154,20 @@ public final class Referee {
 
     /** Requires that no node shows an instance for long after its client fell silent. */
     public void silentAreGone(long afterNanos) {
+        silentAreGone(afterNanos, Duration.ZERO);
+    }
+
+    /** @param heldFor how much longer a node may show it as held for a silent home */
+    public void silentAreGone(long afterNanos, Duration heldFor) {
         for (FleetClient client : fleet) {
             if (!client.isAlive() && kernel.now() - client.heardAt() > afterNanos) {
                 for (NodeLife life : lives()) {
                     // A node that has just started, and received no answer yet, gives an unknown home one lease.
                     boolean settled = life.age().compareTo(FleetClient.LEASE.plusSeconds(10)) > 0;
                     LiveInstance shown = life.replica().get(client.key());
-                    if (settled && shown != null && !(shown.isRemembered() && mayBeInStay())) {
+                    boolean mayBeHeld = kernel.now() - client.heardAt() <= afterNanos + heldFor.toNanos()
+                            && isHeldForSilence(life, client);
+                    if (settled && shown != null && !mayBeHeld && !(shown.isRemembered() && mayBeInStay())) {
                         throw broken(
                                 Rule.GONE_AFTER_ITS_LEASE,
                                 client,
@@ -169,6 +177,15 @@ public final class Referee {
                 }
             }
         }
+    }
+
+    public boolean isAnyDeadHeldForSilence() {
+        return fleet.stream().filter(client -> !client.isAlive()).anyMatch(client -> lives().stream()
+                .anyMatch(life -> isHeldForSilence(life, client)));
+    }
+
+    private static boolean isHeldForSilence(NodeLife life, FleetClient client) {
+        return life.replica().expiry().untilHeldForSilence(client.key()).isPresent();
     }
 
     /** No node can know whether an instance of a last list died during the downtime, so each start may begin a stay. */
@@ -267,7 +284,10 @@ public final class Referee {
                 }
                 // Without a timestamp, no node can know that the newest statement was lost with the node that accepted
                 // it.
-                if (shown != null && client.tellsNewest() && !client.says().equals(said(shown))) {
+                if (shown != null
+                        && client.tellsNewest()
+                        && !client.looksOlderThan(life.record(client.key()))
+                        && !client.says().equals(said(shown))) {
                     throw broken(
                             Rule.SHOWN_AS_SAID,
                             client,

@@ -2,6 +2,7 @@ package io.rollcall.replication.sim.rules;
 
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.sim.Machine;
 import io.rollcall.replication.sim.NodeLife;
 import io.rollcall.replication.sim.RequestObserver;
@@ -24,13 +25,14 @@ import java.util.stream.Stream;
  * at a time, whose requests ask one peer for different parts.
  */
 public final class TrafficRules implements RequestObserver {
-    /** The longest first sync, including a pause. */
+    /** The longest first sync, without pauses. */
     private static final Duration FIRST_SYNC = Duration.ofSeconds(100);
 
     private final boolean readsBatches;
     /** The unanswered requests of each node's pull. */
     private final Map<NodeLife, Set<PullRequest>> pulling = new HashMap<>();
 
+    private final Map<NodeLife, NodeId> incarnations = new HashMap<>();
     private final Set<Delivery> delivered = new HashSet<>();
 
     private record Delivery(Dot dot, Machine to) {}
@@ -53,9 +55,15 @@ public final class TrafficRules implements RequestObserver {
     public void sent(NodeLife sender, Machine to, PeerRequest.Kind kind, byte[] request) {
         if (kind == PeerRequest.Kind.PULL) {
             // When the time for the first sync is over, its last pull may still be in flight.
-            boolean first = sender.age().compareTo(FIRST_SYNC) < 0;
+            boolean first =
+                    sender.age().minusNanos(sender.machine().stoodStillNanos()).compareTo(FIRST_SYNC) < 0;
             PullRequest pull = pull(to, request);
             Set<PullRequest> others = pulling.computeIfAbsent(sender, unseen -> new HashSet<>());
+            NodeId self = sender.replica().self();
+            if (!self.equals(incarnations.put(sender, self))) {
+                // A new incarnation abandons its pull, but cannot recall the requests.
+                others.clear();
+            }
             if (!first && !others.stream().allMatch(pull::belongsTo)) {
                 throw new RuleBroken(Rule.ONE_PULL, sender + " pulls from " + to + " while it pulls already");
             }

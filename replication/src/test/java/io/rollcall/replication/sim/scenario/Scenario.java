@@ -230,7 +230,8 @@ final class Scenario {
         fleet.stream().filter(FleetClient::isSetRight).forEach(FleetClient::update);
         kernel.runUntil(calm + Duration.ofSeconds(200).toNanos());
         if (!plan.selfPreservation()) {
-            referee.silentAreGone(Duration.ofSeconds(98).plus(plan.silentHome()).toNanos());
+            // A home that spares a lease for a silent node may fall silent itself, and a client may wait for both.
+            referee.silentAreGone(Duration.ofSeconds(98).plus(plan.silentHome()).toNanos(), plan.silentHome());
         } else {
             // Self-preservation prefers a stale instance to a missing one, but this test knows that the instances are
             // gone.
@@ -240,6 +241,10 @@ final class Scenario {
         if (plan.selfPreservation()) {
             referee.lives().forEach(Scenario::releaseProtection);
             kernel.runFor(Duration.ofSeconds(100));
+        }
+        // A node cannot trust its clock about its own downtime, so a silence may count from its start.
+        while (referee.isAnyDeadHeldForSilence() && cluster.sinceLastSettled().compareTo(plan.silentHome()) < 0) {
+            kernel.runFor(Duration.ofSeconds(1));
         }
         becomesSame(5);
         referee.shownAsSaid();
