@@ -11,11 +11,13 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import de.codecentric.boot.admin.server.services.InstanceRegistry;
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Links;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.model.Vips;
+import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.spring.test.SmallApplications.Admin;
 import io.rollcall.spring.test.SmallApplications.Listening;
 import io.rollcall.spring.test.SmallApplications.Manual;
@@ -28,6 +30,7 @@ import io.rollcall.testkit.TcpProxy;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -421,6 +424,52 @@ class ContractIT {
         rig.await("checked", DOWN);
         AvailabilityChangeEvent.publish(application, LivenessState.CORRECT);
         rig.await("checked", UP);
+    }
+
+    /** The application renews too rarely, but still reads the list. Its namespace keeps the hold away from other tests. */
+    @Test
+    void a_skipped_application_stays_healthy_for_its_probes() {
+        HttpTarget namespace =
+                HttpTarget.of(URI.create(registry.url()).resolve("/ns/skips").toString());
+        Instance other = Instance.of("late", "other", "localhost", "127.0.0.1", new Port(1, true));
+        register(namespace, other.withVips(new Vips("late", "late")).withLease(new LeaseTerms(30, 600)));
+        for (int i = 0; i < 10; i++) {
+            register(namespace, other.withKey(new InstanceKey("DEAD", "i" + i)).withLease(new LeaseTerms(1, 2)));
+        }
+        ConfigurableApplicationContext application = rig.start(
+                Plain.class,
+                "late",
+                ContractRig.URL + namespace.url() + "/eureka/",
+                "eureka.instance.instance-id=one",
+                "eureka.instance.lease-renewal-interval-in-seconds=600",
+                "eureka.instance.lease-expiration-duration-in-seconds=2",
+                "eureka.client.healthcheck.enabled=true",
+                "management.endpoint.health.probes.enabled=true");
+
+        Eventually.asserted(() ->
+                assertThat(namespace.getJson("/eureka/apps/LATE/one").text()).contains("\"status\":\"UNKNOWN\""));
+        // A client that lists this later instance has also read the skip.
+        register(namespace, other.withKey(new InstanceKey("MARK", "one")).withVips(new Vips("mark", null)));
+        DiscoveryClient discovery = application.getBean(DiscoveryClient.class);
+        Eventually.until(() -> discovery.getInstances("mark").size() == 1
+                && discovery.getInstances("late").size() == 1);
+
+        for (String probe : List.of("", "/liveness", "/readiness")) {
+            assertThat(HttpTarget.at(ContractRig.port(application))
+                            .json("/actuator/health" + probe)
+                            .path("status")
+                            .asText())
+                    .isEqualTo("UP");
+        }
+        assertThat(namespace.json("/api/v1/instances/LATE/one").path("stated").asText())
+                .isEqualTo("UP");
+    }
+
+    private static void register(HttpTarget node, Instance instance) {
+        node.post(
+                        "/eureka/apps/" + instance.app(),
+                        new String(EurekaJson.registration(instance), StandardCharsets.UTF_8))
+                .expect(204);
     }
 
     @Test

@@ -148,6 +148,11 @@ final class HostNetwork implements AutoCloseable {
         host(to).run("nft \"$1\"", "add rule ip faults input ip saddr " + address(from) + " " + match + " drop");
     }
 
+    /** Disconnects a host without a last packet. For all other hosts, that is a loss of power. */
+    void unplug(String host) {
+        host(DESK).run("ip link set to-$1 down", host);
+    }
+
     void dropBothWays(String one, String other, String match) {
         drop(one, other, match);
         drop(other, one, match);

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Spring applications in processes of their own. Each call through one goes to ORDERS, and gives the id of the backend. */
-final class SpringCallers implements AutoCloseable {
+public final class SpringCallers implements AutoCloseable {
 
     private final Path folder;
     private final String alibabaClasses;
@@ -32,7 +32,7 @@ final class SpringCallers implements AutoCloseable {
 
     Supplier<String> withStarter(List<RollcallProcess> nodes) throws URISyntaxException {
         return start(
-                starterInPlaceOfAlibaba(),
+                starterInPlaceOfAlibaba(alibabaClasses),
                 "starter",
                 "spring.cloud.rollcall.instance.register=false",
                 nodes.stream()
@@ -50,7 +50,7 @@ final class SpringCallers implements AutoCloseable {
                 "spring.cloud.nacos.discovery.server-addr=" + String.join(",", nacosAddresses));
     }
 
-    private String starterInPlaceOfAlibaba() throws URISyntaxException {
+    public static String starterInPlaceOfAlibaba(String alibabaClasses) throws URISyntaxException {
         Path starter = Needs.file(Path.of("..", "client", "spring", "target", "classes"), "mvn package -DskipTests");
         Path client = Path.of(Instance.class
                 .getProtectionDomain()
