@@ -35,12 +35,10 @@ public final class ClusterHolds {
     /**
      * A starting node sends this question to learn which instances are held. A peer answers with the held instances of
      * all nodes, because the starting node may itself have held some before its restart.
+     * The answer's stamp is the peer's longest wait for a skip, in seconds. Releases up to 9d7bd99d leave it empty.
      */
     private static final PeerQuestion<PeerQuestion.None, HeldReport> QUESTION =
             PeerQuestion.withoutParameters("held-anywhere", HeldReport.CODEC);
-
-    /** The stamp of an answer to {@link #QUESTION} from a node that skips instances. */
-    private static final String SKIPPING = "skipping";
 
     private final RegistryCore core;
     private final boolean skipsHeld;
@@ -48,7 +46,7 @@ public final class ClusterHolds {
     private final List<Consumer<Set<StoredName>>> followers = new ArrayList<>();
 
     private volatile boolean isKnown;
-    private boolean peersSkip;
+    private long peersWaitedSeconds;
     private final List<BooleanSupplier> followersHaveWork = new ArrayList<>();
 
     /** What {@link #wake} needs to resume the loop; null while the loop is running. */
@@ -113,8 +111,10 @@ public final class ClusterHolds {
         peers.questions()
                 .answer(
                         QUESTION,
-                        none -> Optional.of(
-                                HeldReport.of(skipsAny() ? SKIPPING : "", tracker.heldByHomes(), any -> false)));
+                        none -> Optional.of(HeldReport.of(
+                                Long.toString(core.reader().longestWait().toSeconds()),
+                                tracker.heldByHomes(),
+                                any -> false)));
 
         loop.execute(() -> askWhenSynced(peers, reports, tracker, loop));
     }
@@ -133,8 +133,12 @@ public final class ClusterHolds {
                                 .ifPresent(home -> byHome.computeIfAbsent(home, first -> new HashSet<>())
                                         .add(key)));
                 byHome.forEach(reports::assume);
-                peersSkip = answers.byNode().values().stream()
-                        .anyMatch(report -> report.stamp().equals(SKIPPING));
+                peersWaitedSeconds = answers.byNode().values().stream()
+                        .map(HeldReport::stamp)
+                        .filter(stamp -> stamp.matches("[0-9]{1,9}"))
+                        .mapToLong(Long::parseLong)
+                        .max()
+                        .orElse(0);
                 tick(tracker, loop);
             });
         }
@@ -165,11 +169,6 @@ public final class ClusterHolds {
         if (!skipsHeld || isCutOff.getAsBoolean()) {
             return Skipping.NEVER;
         }
-        return !isKnown && peersSkip ? Skipping.AT_ONCE : Skipping.AFTER_WAIT;
-    }
-
-    private boolean skipsAny() {
-        return core.reader().holds().byApplication().values().stream()
-                .anyMatch(held -> !held.skipped().isEmpty());
+        return new Skipping(true, Duration.ofSeconds(isKnown ? 0 : peersWaitedSeconds));
     }
 }

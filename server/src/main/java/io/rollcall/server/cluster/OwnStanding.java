@@ -47,6 +47,11 @@ public final class OwnStanding {
         return Collections.max(results);
     }
 
+    /** Ignores a brief fault, such as the start of one peer while another is silent. */
+    public boolean isCutOff() {
+        return announced() == Standing.CUT_OFF;
+    }
+
     public boolean mayBeCutOff() {
         return offered() == Standing.CUT_OFF;
     }

@@ -1,7 +1,6 @@
 package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
-import io.rollcall.client.model.Standing;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.server.cluster.ClusterHolds;
@@ -162,7 +161,7 @@ public final class Node implements NodeContext, AutoCloseable {
         }
 
         grace = new RestartGrace(config, environment::nanos);
-        holds = new ClusterHolds(core, config, standing::mayBeCutOff);
+        holds = new ClusterHolds(core, config, standing::isCutOff);
         parts = this.features.stream().map(feature -> feature.open(this)).toList();
         peers = parts.stream()
                 .flatMap(part -> part.peers().stream())
@@ -264,7 +263,7 @@ public final class Node implements NodeContext, AutoCloseable {
     }
 
     private boolean mayLackRegistrations() {
-        return pauses.isRecovering() || !isSynchronized() || standing.offered() == Standing.CUT_OFF;
+        return pauses.isRecovering() || !isSynchronized() || standing.mayBeCutOff();
     }
 
     private boolean trusts(Sender sender) {

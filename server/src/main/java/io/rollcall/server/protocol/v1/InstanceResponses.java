@@ -101,7 +101,7 @@ public final class InstanceResponses {
         if (!node.config().get(Keys.SKIP_HELD)) {
             return "It still gets calls, because self-preservation.skip-held is false.";
         }
-        if (node.standing().mayBeCutOff()) {
+        if (node.standing().isCutOff()) {
             return "It still gets calls, because this node is cut off from most nodes.";
         }
         return "It still gets calls. They stop once it has been held for "

@@ -13,6 +13,7 @@ import io.rollcall.server.registry.view.Block;
 import io.rollcall.server.registry.view.Composition;
 import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.ViewPublisher;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +80,10 @@ public final class ComposedViews {
         return borrows(namespace)
                 ? Optional.of(borrowed.explain(namespace, InstanceKey.appName(application)))
                 : Optional.empty();
+    }
+
+    public Duration longestWait() {
+        return skipping.longestWait();
     }
 
     public Holds holds() {

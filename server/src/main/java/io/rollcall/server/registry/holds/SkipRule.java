@@ -8,6 +8,7 @@ import io.rollcall.server.registry.view.ApplicationChange;
 import io.rollcall.server.registry.view.ApplicationView;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -35,8 +36,8 @@ final class SkipRule {
     /** The instances that are UP and certainly held, by id. */
     private final Map<String, Candidate> candidates = new HashMap<>();
 
-    /** The end of the wait for each candidate whose group can do without it, in nanoseconds. */
-    private final Map<String, Long> skippedFrom = new HashMap<>();
+    /** The start of the wait for each candidate whose group can do without it, in nanoseconds. */
+    private final Map<String, Long> waitingSince = new HashMap<>();
 
     private @Nullable ApplicationView application;
     private HoldEvidence evidence = HoldEvidence.NONE;
@@ -52,23 +53,31 @@ final class SkipRule {
         return skipped;
     }
 
+    long longestWaitNanos(long nanos) {
+        return waitingSince.values().stream()
+                .mapToLong(since -> nanos - since)
+                .max()
+                .orElse(0);
+    }
+
     /** Begins and ends waits and skips. */
-    void advance(@Nullable ApplicationView now, HoldEvidence nowKnown, long nanos, Skipping skipping) {
+    void advance(@Nullable ApplicationView now, HoldEvidence nowKnown, long nanos, Duration waited) {
         count(now, nowKnown);
         if (isSettled) {
             return;
         }
         candidates.forEach((id, candidate) -> {
             if (maySkip(id)) {
-                skippedFrom.putIfAbsent(id, nanos + (skipping == Skipping.AT_ONCE ? 0 : candidate.waitNanos));
+                waitingSince.putIfAbsent(id, nanos - waited.toNanos());
             }
         });
-        Set<String> due = skippedFrom.entrySet().stream()
-                .filter(each -> nanos - each.getValue() >= 0)
+        Set<String> due = waitingSince.entrySet().stream()
+                .filter(each ->
+                        nanos - each.getValue() >= Objects.requireNonNull(candidates.get(each.getKey())).waitNanos)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         skipped = due.equals(skipped) ? skipped : due;
-        isSettled = skipped.size() == skippedFrom.size();
+        isSettled = skipped.size() == waitingSince.size();
     }
 
     /** Ends the skips that a changed list no longer allows, so that no reader gets less than half of a group. */
@@ -86,8 +95,8 @@ final class SkipRule {
             application = now;
             evidence = nowKnown;
             changed.forEach(id -> count(id, 1));
-            if (skippedFrom.keySet().removeIf(id -> !maySkip(id))) {
-                skipped = skipped.stream().filter(skippedFrom::containsKey).collect(Collectors.toSet());
+            if (waitingSince.keySet().removeIf(id -> !maySkip(id))) {
+                skipped = skipped.stream().filter(waitingSince::containsKey).collect(Collectors.toSet());
             }
             isSettled = false;
         }

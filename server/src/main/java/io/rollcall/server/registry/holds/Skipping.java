@@ -1,9 +1,12 @@
 package io.rollcall.server.registry.holds;
 
-/** When a node may skip held instances. */
-public enum Skipping {
-    NEVER,
-    AFTER_WAIT,
-    /** For the holds that a starting node learns from peers that already skip. */
-    AT_ONCE
+import java.time.Duration;
+
+/**
+ * Whether a node may skip held instances now.
+ *
+ * @param waited how much of each new wait counts as over. A starting node takes it from its peers
+ */
+public record Skipping(boolean isOn, Duration waited) {
+    public static final Skipping NEVER = new Skipping(false, Duration.ZERO);
 }

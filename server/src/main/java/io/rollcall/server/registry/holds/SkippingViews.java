@@ -4,6 +4,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.ViewPublisher;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,6 +42,15 @@ public final class SkippingViews {
 
     public Holds holds() {
         return holds;
+    }
+
+    /** The longest time for which a group has been able to do without one of its held instances. */
+    public synchronized Duration longestWait() {
+        long now = publisher.nanos();
+        return Duration.ofNanos(rules.values().stream()
+                .mapToLong(rule -> rule.longestWaitNanos(now))
+                .max()
+                .orElse(0));
     }
 
     public RegistryView own(Namespace namespace) {
@@ -96,11 +106,10 @@ public final class SkippingViews {
         Holds before = holds;
         Map<StoredName, HeldIds> next = new HashMap<>();
         synchronized (this) {
-            rules.keySet().removeIf(name -> skipping == Skipping.NEVER || !evidence.containsKey(name));
+            rules.keySet().removeIf(name -> !skipping.isOn() || !evidence.containsKey(name));
         }
         evidence.forEach((name, known) -> next.put(
-                name,
-                new HeldIds(known.held(), skipping == Skipping.NEVER ? Set.of() : advance(name, known, skipping))));
+                name, new HeldIds(known.held(), skipping.isOn() ? advance(name, known, skipping.waited()) : Set.of())));
         Holds now = next.equals(before.byApplication()) ? before : new Holds(next);
         List<StoredName> changed = now.changedSince(before)
                 .sorted(Comparator.comparing(StoredName::text))
@@ -117,10 +126,9 @@ public final class SkippingViews {
     }
 
     /** Takes the monitor for one application only, because a new rule decodes all instances. */
-    private synchronized Set<String> advance(StoredName name, HoldEvidence known, Skipping skipping) {
+    private synchronized Set<String> advance(StoredName name, HoldEvidence known, Duration waited) {
         SkipRule rule = rules.computeIfAbsent(name, first -> new SkipRule());
-        rule.advance(
-                publisher.own(name.namespace()).applications().get(name.text()), known, publisher.nanos(), skipping);
+        rule.advance(publisher.own(name.namespace()).applications().get(name.text()), known, publisher.nanos(), waited);
         return rule.skipped();
     }
 }

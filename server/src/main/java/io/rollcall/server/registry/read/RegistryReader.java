@@ -15,6 +15,7 @@ import io.rollcall.server.registry.holds.Skipping;
 import io.rollcall.server.registry.view.BlockCache;
 import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.server.registry.view.changes.ChangeFeed;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,6 +81,11 @@ public final class RegistryReader {
     /** The namespaces that show the copies of a remote, sorted. */
     public List<Namespace> remotes() {
         return views.remotes();
+    }
+
+    /** See {@code SkippingViews.longestWait}. */
+    public Duration longestWait() {
+        return views.longestWait();
     }
 
     public Holds holds() {

@@ -41,6 +41,7 @@ class FirstExamplesIT {
             entry("http-api.md", "HttpApiPageTest"),
             entry("install.md", "ReleaseArchiveIT"),
             entry("java-client.md", "JavaProgramsIT"),
+            entry("dead-hosts.md", "HeldInstancesTest"),
             entry("known-issues.md", "no example"),
             entry("kubernetes.md", "a Kubernetes cluster"),
             entry("leave-nacos.md", "a Nacos server"),

@@ -235,6 +235,53 @@ class DeadHostsTest {
     }
 
     @Test
+    void a_node_that_restarts_during_the_wait_does_not_skip_before_its_peers() {
+        startWithHalfAtC(90);
+        fleet.kill(atA);
+        fleet.pass(93);
+
+        node("b").stop();
+        node("b").start();
+        fleet.pass(4);
+
+        fleet.assertOperatorsSee(HELD, atA);
+    }
+
+    @Test
+    void a_restarted_node_has_one_metric_for_itself_and_its_silent_earlier_run() {
+        start(LEASE);
+        fleet.kill(atA);
+        fleet.cutPower("a");
+        fleet.pass(BOUND);
+
+        node("a").start();
+        fleet.cluster.heal();
+        fleet.pass(LEASE);
+
+        assertThat(node("a").send("GET /metrics").expect(200).text()).contains("registry_instances_held{home=\"a\"} 6");
+    }
+
+    @Test
+    void skips_go_on_while_a_peer_starts_beside_a_silent_node() {
+        startWithHalfAtC(LEASE);
+        fleet.kill(atA);
+        fleet.cutPower("a");
+        fleet.pass(BOUND);
+        node("b").stop();
+        fleet.pass(6);
+
+        // A starting node answers before it calls.
+        fleet.cluster.blockCalls(node("b"), node("c"));
+        node("b").start();
+        fleet.pass(2);
+        fleet.cluster.heal();
+        fleet.cluster.isolate(node("a"));
+        fleet.pass(3);
+
+        fleet.assertOperatorsSee(SKIPPED, atA, "c");
+    }
+
+    @Test
     void a_node_that_cannot_call_a_home_stops_skipping_its_instances() {
         skipInstancesOfA();
 

@@ -177,7 +177,7 @@ final class Truth {
 
     /**
      * Runs once a second for each node on the larger side of a split. Such a node cannot tell a dead host from the other
-     * side. After a restart, it does not know for how long an instance has been held, and skips it without a wait.
+     * side. After a restart, it takes its peers' longest wait for all held instances.
      */
     void missesRenewals(VirtualNode node) {
         for (Facts facts : byAddress.values()) {

@@ -49,7 +49,7 @@ class SkippingViewsTest {
     private final RegistryReader reader = new RegistryReader(publisher, views, lease -> 7, 1 << 20);
     private final Set<String> held = new HashSet<>();
     private final Set<String> uncertain = new HashSet<>();
-    private Skipping skipping = Skipping.AFTER_WAIT;
+    private Skipping skipping = new Skipping(true, Duration.ZERO);
 
     private void put(InstanceStatus status, String... ids) {
         Stream.of(ids).forEach(id -> publisher.changed(ViewFixtures.shown("ORDERS", id, status)));
@@ -176,7 +176,7 @@ class SkippingViewsTest {
     @Test
     void with_eureka_peers_only_the_lists_of_eureka_skip_nothing() {
         views.replicatesToEureka(true);
-        skipping = Skipping.AT_ONCE;
+        skipping = new Skipping(true, Duration.ofHours(1));
         put(UP, "a", "b");
         hold("a");
 
@@ -218,7 +218,7 @@ class SkippingViewsTest {
     @Test
     void after_random_changes_the_list_follows_the_rule_and_the_deltas_lead_to_it() {
         RandomGenerator random = ViewFixtures.seeded(1);
-        skipping = Skipping.AT_ONCE;
+        skipping = new Skipping(true, Duration.ofHours(1));
         Set<String> up = new TreeSet<>();
         Map<InstanceKey, RegisteredInstance> cached = Map.of();
         for (int step = 0; step < 500; step++) {

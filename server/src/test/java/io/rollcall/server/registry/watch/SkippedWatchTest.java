@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.holds.Skipping;
 import io.rollcall.server.registry.view.ViewFixtures;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +23,9 @@ class SkippedWatchTest {
     }
 
     private void skip(String... ids) {
-        rig.views.updateHolds(ViewFixtures.held(Map.of(new StoredName("ORDERS"), Set.of(ids))), Skipping.AT_ONCE);
+        rig.views.updateHolds(
+                ViewFixtures.held(Map.of(new StoredName("ORDERS"), Set.of(ids))),
+                new Skipping(true, Duration.ofHours(1)));
         rig.settle();
     }
 
