@@ -154,11 +154,20 @@ public final class EvictCommand extends NodeCommand {
     }
 
     private void warn(EvictionDocument preview, Console console) {
+        if (preview.cutOff()) {
+            console.err()
+                    .println(
+                            "rollcall: this node is cut off from most nodes, so these instances may renew there; name another node with --at");
+        }
         if (!preview.otherNamespaces().isEmpty()) {
             console.err()
                     .println("rollcall: instances stay held in other namespaces: "
                             + EvictionReport.some(preview.otherNamespaces())
                             + (allNamespaces ? "" : "; see --all-namespaces"));
+        }
+        if (preview.silentNodes() == SilentNodes.INCLUDED
+                && !preview.applications().isEmpty()) {
+            console.err().println("rollcall: the instances of a silent node return if that node answers again");
         }
         String advice =
                 switch (preview.silentNodes()) {

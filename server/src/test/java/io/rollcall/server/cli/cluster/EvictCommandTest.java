@@ -172,6 +172,17 @@ class EvictCommandTest {
     }
 
     @Test
+    void a_cut_off_node_warns_that_the_instances_may_live() {
+        fleet.addLiving("b", "SHOP", 1);
+        fleet.pass(2);
+        cluster.isolate(cluster.member("a"));
+        fleet.pass(40);
+
+        assertThat(run("ops", "evict --dry-run").expect(0).err())
+                .contains("this node is cut off from most nodes", "return if that node answers again");
+    }
+
+    @Test
     void a_node_that_has_just_fallen_silent_keeps_its_instances() {
         fleet.addDead("b", "SHOP", 6);
         fleet.addLiving("c", "CART", 1);

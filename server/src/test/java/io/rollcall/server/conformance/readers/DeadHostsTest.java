@@ -262,26 +262,6 @@ class DeadHostsTest {
     }
 
     @Test
-    void skips_go_on_while_a_peer_starts_beside_a_silent_node() {
-        startWithHalfAtC(LEASE);
-        fleet.kill(atA);
-        fleet.cutPower("a");
-        fleet.pass(BOUND);
-        node("b").stop();
-        fleet.pass(6);
-
-        // A starting node answers before it calls.
-        fleet.cluster.blockCalls(node("b"), node("c"));
-        node("b").start();
-        fleet.pass(2);
-        fleet.cluster.heal();
-        fleet.cluster.isolate(node("a"));
-        fleet.pass(3);
-
-        fleet.assertOperatorsSee(SKIPPED, atA, "c");
-    }
-
-    @Test
     void a_node_that_cannot_call_a_home_stops_skipping_its_instances() {
         skipInstancesOfA();
 

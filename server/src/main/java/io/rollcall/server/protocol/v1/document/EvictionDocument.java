@@ -9,12 +9,14 @@ import java.util.List;
  *
  * @param otherNamespaces those with held instances that the request leaves out, as far as the caller may read them
  * @param notReached the peers that have not confirmed the request; empty in a preview
+ * @param cutOff whether this node is cut off from most nodes, where the held instances may renew
  */
 public record EvictionDocument(
         List<Application> applications,
         SilentNodes silentNodes,
         List<String> otherNamespaces,
-        List<String> notReached) {
+        List<String> notReached,
+        boolean cutOff) {
 
     /**
      * An application with the ids of its held instances.
@@ -32,7 +34,7 @@ public record EvictionDocument(
     }
 
     public EvictionDocument withNotReached(List<String> peers) {
-        return new EvictionDocument(applications, silentNodes, otherNamespaces, peers);
+        return new EvictionDocument(applications, silentNodes, otherNamespaces, peers, cutOff);
     }
 
     /** The held instances by their stored keys. */

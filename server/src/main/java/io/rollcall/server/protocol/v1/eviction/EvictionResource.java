@@ -115,7 +115,8 @@ public record EvictionResource(NodeContext node) {
                         .distinct()
                         .sorted()
                         .toList(),
-                List.of());
+                List.of(),
+                node.standing().mayBeCutOff());
     }
 
     private Application application(StoredName name, Holds holds) {
