@@ -108,13 +108,10 @@ public final class ClusterHolds {
         core.replica().expiry().onChange(tracker::note);
         core.reader().changes().subscribe(tracker::note);
         peers.questions().answer(HeldReports.QUESTION, reports::answer);
-        peers.questions()
-                .answer(
-                        QUESTION,
-                        none -> Optional.of(HeldReport.of(
-                                Long.toString(core.reader().longestWait().toSeconds()),
-                                tracker.heldByHomes(),
-                                any -> false)));
+        peers.questions().answer(QUESTION, none -> Optional.of(tracker.heldByHomes())
+                .filter(held -> !held.isEmpty())
+                .map(held ->
+                        HeldReport.of(Long.toString(core.reader().longestWait().toSeconds()), held, any -> false)));
 
         loop.execute(() -> askWhenSynced(peers, reports, tracker, loop));
     }

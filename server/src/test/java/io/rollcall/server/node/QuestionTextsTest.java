@@ -87,7 +87,7 @@ class QuestionTextsTest {
         assertThat(report).matches("\\{\"stamp\":\"<97[.]\\d+[.]\\d+>" + rest);
         assertThat(answerOfSent("nacos-held " + report.replaceAll(".*(<.*>).*", "$1")))
                 .isEqualTo("unchanged");
-        assertThat(answer("held-anywhere")).matches("\\{\"stamp\":\"" + rest);
+        assertThat(answer("held-anywhere")).matches("\\{\"stamp\":\"0" + rest);
     }
 
     @Test

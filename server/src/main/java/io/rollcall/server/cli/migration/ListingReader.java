@@ -109,11 +109,13 @@ public record ListingReader(RegistryHttp http) {
                 || listed.instances().anyMatch(each -> each.instance().status() == InstanceStatus.UNKNOWN)) {
             RegistryHttp.Answer own =
                     http.send(address, request(address, base.resolve("apps?own=true")), RegistryHttp.MAX_BYTES);
-            if (own.status() != 200) {
+            if (own.status() == 200) {
+                unusable.clear();
+                listed = parse(base, own, unusable);
+            } else if (own.status() != 404 || !borrowed.isEmpty()) {
+                // Only another kind of registry may lack this route.
                 throw RegistryHttp.refused(address, own);
             }
-            unusable.clear();
-            listed = parse(base, own, unusable);
         }
         return new Listing(base, registered(listed), unusable, borrowed);
     }
