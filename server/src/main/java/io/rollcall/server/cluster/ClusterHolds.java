@@ -10,6 +10,7 @@ import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.registry.RegistryCore;
+import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.holds.Skipping;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -108,12 +109,18 @@ public final class ClusterHolds {
         core.replica().expiry().onChange(tracker::note);
         core.reader().changes().subscribe(tracker::note);
         peers.questions().answer(HeldReports.QUESTION, reports::answer);
-        peers.questions().answer(QUESTION, none -> Optional.of(tracker.heldByHomes())
-                .filter(held -> !held.isEmpty())
-                .map(held ->
-                        HeldReport.of(Long.toString(core.reader().longestWait().toSeconds()), held, any -> false)));
+        peers.questions().answer(QUESTION, none -> answer(tracker));
 
         loop.execute(() -> askWhenSynced(peers, reports, tracker, loop));
+    }
+
+    /** A report without instances still has the wait for those of silent homes. */
+    private Optional<HeldReport> answer(HoldTracker tracker) {
+        if (core.reader().holds().equals(Holds.NONE)) {
+            return Optional.empty();
+        }
+        String waited = Long.toString(core.reader().longestWait().toSeconds());
+        return Optional.of(HeldReport.of(waited, tracker.heldByHomes(), any -> false));
     }
 
     private void askWhenSynced(Peers peers, HeldReports reports, HoldTracker tracker, Loop loop) {
