@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import de.codecentric.boot.admin.server.services.InstanceRegistry;
 import io.rollcall.client.model.Instance;
-import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Links;
@@ -431,10 +430,9 @@ class ContractIT {
     void a_skipped_application_stays_healthy_for_its_probes() {
         HttpTarget namespace =
                 HttpTarget.of(URI.create(registry.url()).resolve("/ns/skips").toString());
-        Instance other = Instance.of("late", "other", "localhost", "127.0.0.1", new Port(1, true));
-        register(namespace, other.withVips(new Vips("late", "late")).withLease(new LeaseTerms(30, 600)));
+        register(namespace, "late", "other", 600);
         for (int i = 0; i < 10; i++) {
-            register(namespace, other.withKey(new InstanceKey("DEAD", "i" + i)).withLease(new LeaseTerms(1, 2)));
+            register(namespace, "dead", "i" + i, 2);
         }
         ConfigurableApplicationContext application = rig.start(
                 Plain.class,
@@ -449,7 +447,7 @@ class ContractIT {
         Eventually.asserted(() ->
                 assertThat(namespace.getJson("/eureka/apps/LATE/one").text()).contains("\"status\":\"UNKNOWN\""));
         // A client that lists this later instance has also read the skip.
-        register(namespace, other.withKey(new InstanceKey("MARK", "one")).withVips(new Vips("mark", null)));
+        register(namespace, "mark", "one", 600);
         DiscoveryClient discovery = application.getBean(DiscoveryClient.class);
         Eventually.until(() -> discovery.getInstances("mark").size() == 1
                 && discovery.getInstances("late").size() == 1);
@@ -465,7 +463,10 @@ class ContractIT {
                 .isEqualTo("UP");
     }
 
-    private static void register(HttpTarget node, Instance instance) {
+    private static void register(HttpTarget node, String app, String id, int leaseSeconds) {
+        Instance instance = Instance.of(app, id, "localhost", "127.0.0.1", new Port(1, true))
+                .withVips(new Vips(app, app))
+                .withLease(new LeaseTerms(1, leaseSeconds));
         node.post(
                         "/eureka/apps/" + instance.app(),
                         new String(EurekaJson.registration(instance), StandardCharsets.UTF_8))
