@@ -157,7 +157,7 @@ public final class Referee {
         silentAreGone(afterNanos, Duration.ZERO);
     }
 
-    /** @param heldFor how much longer a node may show it as held for a silent home */
+    /** The same, but a node may show it for {@code heldFor} longer while its home is silent. */
     public void silentAreGone(long afterNanos, Duration heldFor) {
         for (FleetClient client : fleet) {
             if (!client.isAlive() && kernel.now() - client.heardAt() > afterNanos) {
