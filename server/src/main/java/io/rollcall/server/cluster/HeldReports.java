@@ -45,7 +45,7 @@ final class HeldReports {
      */
     private static final int OUTDATED_AFTER = 3;
 
-    /** What this node can tell about the leases of a home. */
+    /** This node's knowledge of the leases of a home. */
     enum Contact {
         /** Each lease that the home does not report is running. */
         CURRENT,

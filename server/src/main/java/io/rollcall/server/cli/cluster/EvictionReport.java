@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What has become of the instances that were held before an eviction. */
+/** The outcome for each instance that was held before an eviction. */
 record EvictionReport(List<Name> removed, List<Name> renewed, List<Name> stillHeld, List<String> notReached) {
     private static final int MOST_PRINTED = 3;
 

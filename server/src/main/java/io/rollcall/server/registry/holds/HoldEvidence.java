@@ -3,7 +3,7 @@ package io.rollcall.server.registry.holds;
 import java.util.Set;
 
 /**
- * What this node has learned about the leases of an application with held instances. Immutable.
+ * This node's knowledge of the leases of an application with held instances. Immutable.
  *
  * @param held ids, as in {@link HeldIds#all}
  * @param uncertain the ids of the instances of which this node cannot tell whether they renew. They are not skipped, and

@@ -48,7 +48,7 @@ final class SkipRule {
 
     private record Candidate(long group, long waitNanos) {}
 
-    /** The same object until its content changes. */
+    /** The result never changes, so callers may keep it. */
     Set<String> skipped() {
         return skipped;
     }

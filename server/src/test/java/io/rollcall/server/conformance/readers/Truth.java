@@ -54,7 +54,7 @@ final class Truth {
         /** For each node, the last renewal on its side of any split. */
         private final Map<VirtualNode, Renewal> renewals = new HashMap<>();
 
-        /** The nodes that have missed the renewals for so long in this fault that they may skip the instance. */
+        /** The nodes that have missed the renewals in this fault, and may therefore skip the instance. */
         private final Set<VirtualNode> skippers = new HashSet<>();
 
         Facts(InstanceWriter writer, Deadline listed) {

@@ -41,7 +41,7 @@ public record ListedInstance(
         Map<String, String> metadata,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SetValue> values) {
 
-    /** What operators read in place of the status of a skipped instance. */
+    /** The text that replaces the status of a skipped instance. */
     public static final String SKIPPED = "held, gets no calls";
 
     /** Earlier releases send no {@code values}. */
