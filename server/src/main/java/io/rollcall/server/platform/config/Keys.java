@@ -90,6 +90,13 @@ public final class Keys {
     public static final Key<Optional<Path>> TLS_CLIENT_TRUSTED_FILE = file(
             "tls.client-trusted-file",
             "CA certificates (PEM) whose client certificates the conditions of the access file can match.");
+    public static final Key<String> TLS_PROVIDER = add(Key.word(
+            "tls.provider",
+            "auto",
+            "auto or jdk",
+            "With `jdk`, the node uses only Java's own cryptography, and new TLS connections cost more CPU time.",
+            "auto",
+            "jdk"));
     public static final Key<List<String>> BROWSER_ORIGINS = add(Key.parts(
             "browser.origins",
             "",
