@@ -32,7 +32,9 @@ record FileCheck(Config config) implements Check {
     public List<Finding> run() {
         List<Finding> found = new ArrayList<>();
         open(found, () -> config.get(Keys.CLUSTER_SECRET_FILE).ifPresent(ClusterSecret::read));
-        open(found, () -> config.get(Keys.ACCESS_FILE).ifPresent(AccessFile::read));
+        open(found, () -> config.get(Keys.ACCESS_FILE)
+                .ifPresent(
+                        file -> AccessFile.read(file).warnings(file).forEach(line -> found.add(Finding.note(line)))));
         open(found, () -> TlsFiles.open(config));
         open(found, this::openRaftFiles);
         open(found, () -> TlsFiles.trusted(config, Keys.RAFT_TRUSTED_FILE));

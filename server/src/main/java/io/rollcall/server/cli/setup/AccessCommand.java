@@ -123,7 +123,9 @@ public final class AccessCommand {
             SecureRandom random = new SecureRandom();
             try {
                 if (condition != null) {
-                    add(rule(Condition.parse(condition)), console);
+                    Condition when = Condition.parse(condition);
+                    add(rule(when), console);
+                    when.warning().ifPresent(why -> console.err().println("rollcall: " + why));
                     return 0;
                 }
                 Identity identity = Identity.parse(name, scopedRole());

@@ -88,7 +88,11 @@ public final class AccessFile {
          * Returns the rights that this line gives to a caller whose claim has this value; empty if the value does not
          * match.
          */
-        Optional<RoleGrant> grant(String value) {
+        List<RoleGrant> grants(String value) {
+            return condition.parts(value).flatMap(part -> grant(part).stream()).toList();
+        }
+
+        private Optional<RoleGrant> grant(String value) {
             try {
                 return condition.fill(role, value).map(RoleGrant::parse);
             } catch (IllegalArgumentException nameTooLong) {
@@ -209,6 +213,18 @@ public final class AccessFile {
             }
         }
         return this;
+    }
+
+    /** Returns the warnings about conditions, each with its line. */
+    public List<String> warnings(Path file) {
+        List<String> warnings = new ArrayList<>();
+        for (int i = 0; i < lines.size(); i++) {
+            if (lines.get(i).permit instanceof Rule rule) {
+                String place = file + ", line " + (i + 1) + ": ";
+                rule.condition.warning().ifPresent(why -> warnings.add(place + why));
+            }
+        }
+        return warnings;
     }
 
     public List<Permit> permits() {

@@ -45,6 +45,11 @@ final class AccessFileReloads {
         this.changed = changed;
         decided = new Reading(first.lines(), "");
         last = decided;
+        logWarnings(first);
+    }
+
+    private void logWarnings(AccessFile version) {
+        version.warnings(file).forEach(line -> log.warn("access.file: {}", line));
     }
 
     void start() {
@@ -82,6 +87,7 @@ final class AccessFileReloads {
             }
             AccessFile next = AccessFile.parse(file, now.lines);
             changed.accept(next);
+            logWarnings(next);
             warning = Optional.empty();
             log.info(
                     "access.file: {} was read again; it has {} passwords{}",

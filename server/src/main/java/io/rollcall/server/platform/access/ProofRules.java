@@ -45,7 +45,7 @@ final class ProofRules {
         for (AccessFile.Rule rule : of(proof.source())) {
             Set<RoleGrant> grants = new HashSet<>();
             for (String value : proof.values(rule.condition().claim())) {
-                if (rule.grant(value).filter(grants::add).isPresent()) {
+                if (grants.addAll(rule.grants(value))) {
                     needed.add(Map.entry(rule.condition().claim(), value));
                 }
             }
@@ -59,9 +59,9 @@ final class ProofRules {
         String name = proof.name();
         for (AccessFile.Rule rule : of(proof.source())) {
             for (String value : proof.values(rule.condition().claim())) {
-                Optional<RoleGrant> grant = rule.grant(value);
-                if (grant.isPresent()) {
-                    grants.add(grant.get());
+                List<RoleGrant> given = rule.grants(value);
+                if (!given.isEmpty()) {
+                    grants.addAll(given);
                     name = name.isEmpty() ? value : name;
                 }
             }

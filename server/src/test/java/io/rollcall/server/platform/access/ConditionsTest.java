@@ -41,7 +41,11 @@ class ConditionsTest {
             read sso:c=CN=ops,O=shop                | CN=ops,O=shop       | read
             read sso:c=staff                        | Staff               | none
             read sso:c=staff                        | staff2              | none
-            read sso:c=st*                          | staff               | none
+            read sso:c=b                            | a b                 | none
+                    read sso:c={word:b}                     | a b                 | read
+                    read sso:c={word:b}                     | ab bc               | none
+                    read@{ns} sso:c={word:r.{ns}}           | r.a x r.b           | read@a and read@b
+                    read sso:c=st*                          | staff               | none
             read sso:c=*                            | any thing           | read
             read sso:other=*                        | any                 | none
             read kube:c=*                           | any                 | none
@@ -105,5 +109,20 @@ class ConditionsTest {
         List<byte[]> secrets = List.of(new byte[32]);
         assertThat(AccessFileDigests.of(file("read sso:sub=a"), secrets))
                 .isNotEqualTo(AccessFileDigests.of(file("read sso:sub=b"), secrets));
+    }
+
+    @Test
+    void a_spelling_that_probably_matches_nobody_causes_a_warning() {
+        Map.of("c=\"a\"", "quotes", "c=*@example.org", "only a star", "scope=a", "scope={word:VALUE}")
+                .forEach((condition, words) -> assertThat(
+                                file("read sso:" + condition).warnings(Path.of("access")))
+                        .singleElement()
+                        .asString()
+                        .startsWith("access, line 1: ")
+                        .contains(words));
+        for (String condition : List.of("scope=*", "scope={word:a}", "c=o'neil")) {
+            assertThat(file("read sso:" + condition).warnings(Path.of("access")))
+                    .isEmpty();
+        }
     }
 }

@@ -14,6 +14,9 @@ public final class Condition {
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\s\\p{Cntrl}]", Pattern.UNICODE_CHARACTER_CLASS);
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(app|ns)}");
 
+    /** Release 9d7bd99d refuses these braces, so no line of its files can gain a match. */
+    private static final Pattern ONE_WORD = Pattern.compile("\\{word:([^ ]+)}");
+
     /** The characters that a placeholder matches. They exclude stars and commas, so a claim cannot widen its role. */
     private static final String CHARACTER = "[A-Za-z0-9_-]";
 
@@ -22,8 +25,13 @@ public final class Condition {
     private final String claim;
     private final List<String> placeholders;
     private final Pattern values;
+    private final String value;
+    private final boolean matchesWords;
 
-    private Condition(String text, String source, String claim, String value) {
+    private Condition(String text, String source, String claim, String written) {
+        Matcher word = ONE_WORD.matcher(written);
+        matchesWords = word.matches();
+        value = matchesWords ? word.group(1) : written;
         this.text = text;
         this.source = source;
         this.claim = claim;
@@ -84,6 +92,28 @@ public final class Condition {
         }
     }
 
+    /** Returns the parts of a claim's value that {@link #fill} must get. */
+    public Stream<String> parts(String claimed) {
+        return matchesWords ? Stream.of(claimed.split(" ", -1)) : Stream.of(claimed);
+    }
+
+    /** Says why the condition probably matches fewer callers than its author meant. */
+    public Optional<String> warning() {
+        if (value.matches("[\"'].*|.*[\"']")) {
+            return Optional.of("quotes are part of the value, so the condition probably matches nobody; remove them");
+        }
+        if (value.equals("*")) {
+            return Optional.empty();
+        }
+        if (value.contains("*")) {
+            return Optional.of("a * within a value matches only a star; name each value, or use {app} or {ns}");
+        }
+        return !matchesWords && (claim.equals("scope") || claim.equals("scp"))
+                ? Optional.of("the condition does not match one of several scopes with spaces between; write " + claim
+                        + "={word:VALUE} for that")
+                : Optional.empty();
+    }
+
     public String source() {
         return source;
     }
@@ -96,8 +126,8 @@ public final class Condition {
      * Matches a claim value against this condition, and fills the template's placeholders with the matched parts.
      * Returns empty if the value does not match.
      */
-    public Optional<String> fill(String template, String value) {
-        Matcher match = values.matcher(value);
+    public Optional<String> fill(String template, String claimed) {
+        Matcher match = values.matcher(claimed);
         return match.matches()
                 ? Optional.of(PLACEHOLDER
                         .matcher(template)
