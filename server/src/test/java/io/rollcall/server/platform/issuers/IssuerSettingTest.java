@@ -72,7 +72,8 @@ class IssuerSettingTest {
             a=https://a.test | no audience
             a=http://a.test audience=b | must begin with https
             a=https://me:hunter2@a.test audience=b | no user
-            a=https://a.test audience=b secret=hunter2 | word 3
+            a=https://a.test audience=b secret=hunter2 | it has the unknown option secret
+            a=https://a.test audience=b hunter2 | the word after the value of audience
             a=https://a.test audience=b audience=c | given twice
             a=https://a.test audience=b keys=http://a.test | must begin with https
             a=https://a.test audience=b grace=soon | grace must be

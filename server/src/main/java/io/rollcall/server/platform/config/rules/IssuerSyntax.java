@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses the setting {@code issuers}. No message quotes an unknown word, because it may be a secret. */
+/** Parses the setting {@code issuers}. No message quotes an unknown value, because it may be a secret. */
 public final class IssuerSyntax {
     public static final String FORM = "NAME=URL audience=AUDIENCE, with the options name=, keys=, trusted-file=,"
             + " token-file=, grace=, sign-in=, secret-file= and scopes= after blanks, and semicolons between issuers";
@@ -67,21 +67,19 @@ public final class IssuerSyntax {
     private static Map<String, String> options(String text) {
         Map<String, String> options = new HashMap<>();
         String key = "";
-        int number = 0;
+
         for (String word : text.split("[\\s,]+", -1)) {
             if (word.isEmpty()) {
                 continue;
             }
-            number++;
+
             Matcher option = OPTION.matcher(word);
             String value = word;
             if (option.matches()) {
                 key = option.group(1).toLowerCase(Locale.ROOT);
                 value = option.group(2);
             } else if (!key.equals("scopes") || word.contains("=")) {
-                require(
-                        word.matches("https?://.*"),
-                        "word " + number + " is neither an option nor a URL with https://");
+                require(word.matches("https?://.*"), unknown(word, key));
                 key = "url";
             }
             require(!value.isEmpty(), key + " has no value");
@@ -89,6 +87,15 @@ public final class IssuerSyntax {
             options.merge(key, value, (earlier, next) -> earlier + " " + next);
         }
         return options;
+    }
+
+    /** Names a key instead of a position, because the text may have been a mapping in a file. */
+    private static String unknown(String word, String lastKey) {
+        if (word.matches("[A-Za-z_-]{1,24}=[^=].*")) {
+            return "it has the unknown option " + word.substring(0, word.indexOf('='));
+        }
+        return (lastKey.isEmpty() ? "its first word" : "the word after the value of " + lastKey)
+                + " is neither an option nor a URL with https://";
     }
 
     private static Issuer issuer(String name, Map<String, String> options) {
