@@ -10,7 +10,6 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -44,7 +43,7 @@ public final class InitCommand implements Subcommand {
             names = "--renew",
             description =
                     "Writes new keys and certificates, signed by the CA in DIR, for all of its nodes or for those that"
-                            + " are named. A new node is also added, as by --add. No file of a node is overwritten.")
+                            + " are named. No file of a node is overwritten.")
     private boolean renews;
 
     @Override
@@ -56,7 +55,7 @@ public final class InitCommand implements Subcommand {
         }
         try {
             if (renews) {
-                renew(CertificateRenewal.plan(folder, nodes), instructions, console);
+                renew(CertificateRenewal.plan(folder, nodes), console);
             } else if (adds) {
                 add(Addition.plan(folder, nodes), instructions, console);
             } else {
@@ -84,8 +83,7 @@ public final class InitCommand implements Subcommand {
         instructions.afterAddition(addition).forEach(console.out()::println);
     }
 
-    private static void renew(CertificateRenewal renewal, Instructions instructions, Console console)
-            throws IOException {
+    private static void renew(CertificateRenewal renewal, Console console) throws IOException {
         RenewalFolders renewals = new RenewalFolders(renewal.folder());
         Path target = renewals.next(LocalDate.ofInstant(console.wall().instant(), ZoneId.systemDefault()));
         try (NewFolder made = newFolder(target)) {
@@ -96,11 +94,6 @@ public final class InitCommand implements Subcommand {
             console.out()
                     .println("Copy the files of each node in " + target
                             + " over those in its directory. A running node reads them within 10 s.");
-        }
-        Optional<Addition> addition = renewal.addition();
-        if (addition.isPresent()) {
-            console.out().println("A new node has a complete directory of its own, and joins in four steps.");
-            add(addition.get(), instructions, console);
         }
     }
 

@@ -33,7 +33,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("system")
 class InitCommandTest {
@@ -183,12 +182,19 @@ class InitCommandTest {
         return copy;
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"--add", "--renew"})
-    void a_new_node_gets_a_complete_folder_and_the_others_stay_as_they_are(String option) throws Exception {
+    @Test
+    void a_renewal_refuses_an_unknown_name_and_writes_nothing() throws Exception {
+        Path own = copyOfCluster();
+        assertThat(init(own, "--renew", "d=10.0.0.8").expect(2).err())
+                .contains("has no node d; check the name, or add a node with --add");
+        assertThat(in(own)).hasSameSizeAs(in(cluster));
+    }
+
+    @Test
+    void a_new_node_gets_a_complete_folder_and_the_others_stay_as_they_are() throws Exception {
         Path own = copyOfCluster();
 
-        CommandRun added = init(own, option, "d=[2001:db8::8]").expect(0);
+        CommandRun added = init(own, "--add", "d=[2001:db8::8]").expect(0);
 
         assertThat(in(own.resolve("d"))).hasSameSizeAs(in(own.resolve("a")));
         assertThat(own.resolve("d/cluster-secret")).hasSameTextualContentAs(own.resolve("a/cluster-secret"));
