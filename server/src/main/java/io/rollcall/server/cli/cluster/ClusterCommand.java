@@ -115,6 +115,9 @@ public final class ClusterCommand extends NodeCommand {
                 return "does not answer";
             }
         }
+        if (peers.stream().noneMatch(peer -> node.name().equals(peer.node()))) {
+            return "not a peer";
+        }
         return node.behind() > 0 ? node.behind() + " changes not here yet" : "up to date";
     }
 

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualCluster;
+import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.Ports;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +84,18 @@ class ClusterCommandTest {
                         .contains("The other nodes list a copy", "No problem is known."));
                 assertOnlyTheHomeKnowsTheRenewals(a, b);
             }
+        }
+    }
+
+    @Test
+    void a_node_without_a_link_is_not_a_peer() {
+        try (VirtualCluster nodes = new VirtualCluster(folder, 3)) {
+            nodes.member("a").set("peers=" + nodes.member("b").url());
+            nodes.members().forEach(VirtualNode::start);
+            nodes.time.pass(Duration.ofSeconds(20));
+            assertThat(cluster(nodes.node("a")))
+                    .containsPattern("(?m)^b .* up to date$")
+                    .containsPattern("(?m)^c .* not a peer$");
         }
     }
 }
