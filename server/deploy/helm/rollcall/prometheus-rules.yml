@@ -7,7 +7,7 @@ groups:
   - name: rollcall
     rules:
       - alert: RollcallApplicationUnavailable
-        # One node's verdict is enough, because the only caller may use that node. A node that sees a living instance
+        # One node's verdict is enough, because the others may have forgotten the outage. A node that sees a living instance
         # overrules it. While a node is silent, the alert waits longer for an application with held instances, because
         # Spring's client takes 3 minutes to leave such a node.
         expr: |-
@@ -29,7 +29,32 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.application }} in {{ $labels.registry_namespace }} has no living instance"
+          description: >-
+            If it need not run, use "rollcall retire". The settings outages.required and outages.optional say which
+            applications must run.
           runbook: docs/runbook.md#an-application-is-unavailable
+
+      - alert: RollcallApplicationStopped
+        # The ranges cover a process that is up for a moment at each start. Such a loop can keep the critical alert from
+        # firing, so "unavailable" counts here too. A retired application loses its gauge, which ends the alert at once.
+        expr: |-
+          max by (job, namespace, registry_namespace, application) (label_replace(
+            max_over_time(registry_application_verdict{job=~".*rollcall.*", verdict=~"stopped|unavailable"}[1m])
+            and ignoring (verdict) registry_application_up_instances{job=~".*rollcall.*"},
+            "application", "$1", "exported_application", "(.+)"))
+          unless max by (job, namespace, registry_namespace, application) (label_replace(
+            min_over_time(registry_application_up_instances{job=~".*rollcall.*"}[1m]) > 0,
+            "application", "$1", "exported_application", "(.+)"))
+          unless on (job, namespace, registry_namespace, application)
+            ALERTS{alertname="RollcallApplicationUnavailable", alertstate="firing"}
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.application }} in {{ $labels.registry_namespace }} has stopped"
+          description: >-
+            If it need not run, use "rollcall retire". The settings outages.required and outages.optional say which
+            applications must run.
+          runbook: docs/runbook.md#an-application-has-stopped
 
       - alert: RollcallApplicationFlapping
         # Most nodes must agree, because a node with unstable links also sees instances flap. The range covers the
@@ -110,10 +135,14 @@ groups:
           runbook: docs/runbook.md#nodes-show-different-lists
 
       - alert: RollcallListsDiffer
-        expr: >-
-          max by (job, namespace) (sum by (job, namespace, instance) (registry_instances{job=~".*rollcall.*"}))
-          - min by (job, namespace) (sum by (job, namespace, instance) (registry_instances{job=~".*rollcall.*"}))
-          > 0.05 * max by (job, namespace) (sum by (job, namespace, instance) (registry_instances{job=~".*rollcall.*"}))
+        # Subtract the copies of remotes, because each node reads them by itself.
+        expr: |-
+          max by (job, namespace) (sum by (job, namespace, instance) (
+            registry_instances{job=~".*rollcall.*"} or -registry_remote_instances{job=~".*rollcall.*"}))
+          - min by (job, namespace) (sum by (job, namespace, instance) (
+            registry_instances{job=~".*rollcall.*"} or -registry_remote_instances{job=~".*rollcall.*"}))
+          > 0.05 * max by (job, namespace) (sum by (job, namespace, instance) (
+            registry_instances{job=~".*rollcall.*"} or -registry_remote_instances{job=~".*rollcall.*"}))
         for: 5m
         labels: { severity: warning }
         annotations:

@@ -46,7 +46,10 @@ type Unlisted = InstanceName & {
   says: string;
 };
 type UnlistedInstances = { instances: Unlisted[]; isCut: boolean };
+type LastingDrain = { host: string; namespace: string; reason: string; by: string; since: string; until: string | null };
+
 type HostChange = {
+  lasting?: { namespaces: string[]; staying: LastingDrain[]; warnings: string[] };
   host: string; plan: string; lastOf: string[]; steps: Record<string, number>; remaining: number;
   seesAllNamespaces: boolean; deliveries: Record<string, DrainReport>;
   instances: {

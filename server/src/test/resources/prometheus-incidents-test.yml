@@ -179,7 +179,7 @@ tests:
         eval_time: 15m
         exp_samples: []
 
-  - name: a stopped application has its caller at one node
+  - name: only one node remembers an outage
     interval: 1m
     input_series:
       - { series: 'registry_application_verdict{job="rollcall", instance="a", registry_namespace="prod", application="PAY", verdict="unavailable"}', values: '1x20' }

@@ -54,6 +54,15 @@ tests:
               summary: http://b:8761 lacks writes of a:8761, although it answers
               runbook: docs/runbook.md#nodes-show-different-lists
 
+  - name: lists do not differ by the copy of a remote
+    interval: 1m
+    input_series:
+      - { series: 'registry_instances{job="rollcall", instance="a", mode="ephemeral", status="UP"}', values: '100x9' }
+      - { series: 'registry_instances{job="rollcall", instance="b", mode="ephemeral", status="UP"}', values: '40x9' }
+      - { series: 'registry_remote_instances{job="rollcall", instance="a", remote="west"}', values: '60x9' }
+    alert_rule_test:
+      - { eval_time: 7m, alertname: RollcallListsDiffer, exp_alerts: [] }
+
   - name: lists differ if one lacks a twentieth for five minutes
     interval: 15s
     input_series:
@@ -324,7 +333,39 @@ tests:
           - exp_labels: { severity: critical, job: rollcall, registry_namespace: prod, application: PAY }
             exp_annotations:
               summary: PAY in prod has no living instance
+              description: &advice >-
+                If it need not run, use "rollcall retire". The settings outages.required and outages.optional say which
+                applications must run.
               runbook: docs/runbook.md#an-application-is-unavailable
+
+  - name: a stop and a loop of starts warn, but neither a restart, a retirement nor a critical outage
+    interval: 30s
+    input_series:
+      - { series: 'registry_application_verdict{job="rollcall", instance="a", registry_namespace="prod", application="PAY", verdict="stopped"}', values: '1x12' }
+      - { series: 'registry_application_up_instances{job="rollcall", instance="a", registry_namespace="prod", application="PAY"}', values: '0x12' }
+      - { series: 'registry_application_verdict{job="rollcall", instance="a", registry_namespace="prod", application="LOOP", verdict="unavailable"}', values: '1 stale 1 stale 1 stale 1 stale 1 stale 1 stale 1' }
+      - { series: 'registry_application_up_instances{job="rollcall", instance="a", registry_namespace="prod", application="LOOP"}', values: '0 1 0 1 0 1 0 1 0 1 0 1 0' }
+      - { series: 'registry_application_verdict{job="rollcall", instance="a", registry_namespace="prod", application="BACK", verdict="stopped"}', values: '1x3 stale' }
+      - { series: 'registry_application_up_instances{job="rollcall", instance="a", registry_namespace="prod", application="BACK"}', values: '0x3 1x9' }
+      - { series: 'registry_application_verdict{job="rollcall", instance="a", registry_namespace="prod", application="RETIRED", verdict="stopped"}', values: '1x9 stale' }
+      - { series: 'registry_application_up_instances{job="rollcall", instance="a", registry_namespace="prod", application="RETIRED"}', values: '0x9 stale' }
+      - { series: 'registry_application_verdict{job="rollcall", instance="a", registry_namespace="prod", application="DEAD", verdict="unavailable"}', values: '1x12' }
+      - { series: 'registry_application_up_instances{job="rollcall", instance="a", registry_namespace="prod", application="DEAD"}', values: '0x12' }
+    alert_rule_test:
+      - { eval_time: 4m45s, alertname: RollcallApplicationStopped, exp_alerts: [] }
+      - eval_time: 5m
+        alertname: RollcallApplicationStopped
+        exp_alerts:
+          - exp_labels: { severity: warning, job: rollcall, registry_namespace: prod, application: PAY }
+            exp_annotations:
+              summary: PAY in prod has stopped
+              description: *advice
+              runbook: docs/runbook.md#an-application-has-stopped
+          - exp_labels: { severity: warning, job: rollcall, registry_namespace: prod, application: LOOP }
+            exp_annotations:
+              summary: LOOP in prod has stopped
+              description: *advice
+              runbook: docs/runbook.md#an-application-has-stopped
 
   - name: an application flaps, with another verdict in between
     interval: 1m

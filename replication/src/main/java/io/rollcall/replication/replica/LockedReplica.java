@@ -96,7 +96,8 @@ public final class LockedReplica {
 
     /** Positions with another basis cannot be compared. A node with remembered instances may have lost writes for good. */
     private long basis() {
-        return hash(coverage.retired().toString() + (live.rememberedCount() == 0 ? "" : table.self()));
+        return hash(coverage.retired().toString() + (live.rememberedCount() == 0 ? "" : table.self()))
+                ^ live.drainedHosts().digest();
     }
 
     private boolean isBelowFloor(ReaderPosition past) {

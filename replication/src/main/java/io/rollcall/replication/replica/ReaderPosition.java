@@ -15,7 +15,8 @@ import java.util.TreeSet;
  * @param unnamed number of changes without a write that this node had made by then
  * @param writers the node's progress with each writer
  * @param silent homes that had hidden instances; other nodes may show these instances
- * @param retired a hash of the retired incarnations, and of the node if it listed remembered instances
+ * @param retired a hash of the retired incarnations, of the drained hosts, and of the node if it listed
+ *     remembered instances
  */
 public record ReaderPosition(
         long node, long unnamed, SortedMap<Long, Reach> writers, SortedSet<Long> silent, long retired) {

@@ -22,6 +22,7 @@ import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.ReplicationCounters;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.replica.state.Shortfall;
+import io.rollcall.replication.replica.status.DrainedHosts;
 import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.ValueEdit;
 import java.time.InstantSource;
@@ -94,6 +95,11 @@ public final class Replica {
     /** Sets the limits for all later changes. */
     public void limitBy(GrowthLimits limits) {
         parts.admission = limits;
+    }
+
+    /** Replaces the drained hosts, for the present instances and all later ones. */
+    public synchronized void drainHosts(DrainedHosts hosts) {
+        state.live().drainHosts(hosts).forEach(parts.publisher::republish);
     }
 
     public Peering peering() {

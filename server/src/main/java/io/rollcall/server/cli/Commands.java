@@ -3,6 +3,7 @@ package io.rollcall.server.cli;
 import io.rollcall.server.cli.cluster.ClusterCommand;
 import io.rollcall.server.cli.cluster.EvictCommand;
 import io.rollcall.server.cli.cluster.RaftCommand;
+import io.rollcall.server.cli.cluster.RetireCommand;
 import io.rollcall.server.cli.cluster.SnapshotCommand;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
@@ -73,7 +74,7 @@ public final class Commands {
             Instances:
               ls, list, namespaces       list applications, instances and namespaces
               get, watch                 show an instance, follow changes
-              why, callers               say why an instance is not seen, and who calls it
+              why, callers, retire       explain an outage, list callers, end an outage
               register                   registers a program, or a persistent entry
               drain, undrain             take an instance or host out of service, and back
               override, set              set a status, or a weight and metadata
@@ -110,6 +111,7 @@ public final class Commands {
                 UndrainCommand.class,
                 CancelCommand.class,
                 EvictCommand.class,
+                RetireCommand.class,
                 ImportCommand.class,
                 DiffCommand.class,
                 ExportCommand.class,

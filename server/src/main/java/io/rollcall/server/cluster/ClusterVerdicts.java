@@ -4,7 +4,9 @@ import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.registry.verdict.OutageNews;
+import io.rollcall.server.registry.verdict.Retirement;
 import io.rollcall.server.registry.verdict.VerdictUpdates;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -13,7 +15,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /**
  * Updates the verdicts on the loop of {@link ClusterHolds}, and exchanges {@link OutageNews} with the peers. A node
  * asks its peers for their outages only once, at its start. After that, each node pushes its own news. A stopped
- * application without callers therefore causes no messages.
+ * application therefore causes no messages.
  */
 public final class ClusterVerdicts {
     private static final OutageNewsCodec CODEC = new OutageNewsCodec();
@@ -22,6 +24,14 @@ public final class ClusterVerdicts {
 
     /** A one-way notification: peers send no answer. */
     private static final PeerQuestion<OutageNews, OutageNews> NEWS = new PeerQuestion<>("outage-news", CODEC, CODEC);
+
+    /** Tells the peers of a retirement. The sender has checked the operator's rights. */
+    public static final PeerQuestion<Retirement, Retirement.Result> RETIRE = new PeerQuestion<>(
+            "outage-end",
+            TextCodec.of(
+                    one -> CODEC.encode(new OutageNews(List.of(), List.of(), List.of(one))), text -> CODEC.decode(text)
+                            .flatMap(news -> news.retirements().stream().findFirst())),
+            TextCodec.ofNames(Retirement.Result.class));
 
     private final VerdictUpdates updates;
     private final PeerQuestions questions;

@@ -4,6 +4,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.verdict.Absence;
 import io.rollcall.server.registry.verdict.OutageNews;
+import io.rollcall.server.registry.verdict.Retirement;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +25,10 @@ final class OutageNewsCodec implements TextCodec<OutageNews> {
 
     private static final String ABSENT = "absent";
     private static final String ENDED = "ended";
-    private static final int FIRST_ALIAS = 7;
+    private static final String RETIRED = "retired";
+
+    /** Release 9d7bd99d has a time for callers in the sixth word, and aliases after the seventh. Both are ignored. */
+    private static final int ABSENCE_WORDS = 7;
 
     @Override
     public String encode(OutageNews news) {
@@ -34,12 +38,15 @@ final class OutageNewsCodec implements TextCodec<OutageNews> {
                     ABSENT,
                     each.application().text(),
                     Long.toString(each.since().toEpochMilli())));
-            Stream.of(each.length(), each.crashedFor(), each.askedFor(), each.keptFor())
+            Stream.of(each.length(), each.failedFor(), Duration.ZERO, each.keptFor())
                     .forEach(time -> words.add(Long.toString(time.toSeconds())));
-            words.addAll(each.aliases());
+
             addLine(text, words);
         }
         news.cancels().forEach(key -> addLine(text, List.of(ENDED, key.app(), key.id())));
+        news.retirements()
+                .forEach(each ->
+                        addLine(text, List.of(RETIRED, each.application().text(), Long.toString(each.atMillis()))));
         return text.toString();
     }
 
@@ -55,31 +62,32 @@ final class OutageNewsCodec implements TextCodec<OutageNews> {
     public Optional<OutageNews> decode(String text) {
         List<Absence> absences = new ArrayList<>();
         List<InstanceKey> ends = new ArrayList<>();
+        List<Retirement> retirements = new ArrayList<>();
         try {
             for (String line : text.lines().toList()) {
                 List<String> words = Stream.of(line.split(" ", -1))
                         .map(word -> URLDecoder.decode(word, StandardCharsets.UTF_8))
                         .toList();
-                if (words.get(0).equals(ABSENT) && words.size() >= FIRST_ALIAS) {
+                if (words.get(0).equals(ABSENT) && words.size() >= ABSENCE_WORDS) {
                     absences.add(absence(words));
                 } else if (words.get(0).equals(ENDED) && words.size() == 3) {
                     ends.add(new InstanceKey(words.get(1), words.get(2)));
+                } else if (words.get(0).equals(RETIRED) && words.size() == 3) {
+                    retirements.add(new Retirement(new StoredName(words.get(1)), Long.parseLong(words.get(2))));
                 }
             }
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
-        return Optional.of(new OutageNews(absences, ends));
+        return Optional.of(new OutageNews(absences, ends, retirements));
     }
 
     private static Absence absence(List<String> words) {
         return new Absence(
                 new StoredName(words.get(1)),
-                words.subList(FIRST_ALIAS, words.size()),
                 Instant.ofEpochMilli(Long.parseLong(words.get(2))),
                 seconds(words.get(3)),
                 seconds(words.get(4)),
-                seconds(words.get(5)),
                 seconds(words.get(6)));
     }
 

@@ -77,6 +77,12 @@ public final class PeerQuestions {
                 .filter(text -> !text.isEmpty())
                 .flatMap(question.answer()::decode)
                 .ifPresentOrElse(answer -> byNode.put(node, answer), () -> missing.add(node)));
-        return new PeerAnswers<>(byNode, missing);
+        return new PeerAnswers<>(
+                byNode,
+                missing,
+                missing.stream()
+                        .filter(node ->
+                                texts.getOrDefault(node, Optional.empty()).isPresent())
+                        .toList());
     }
 }

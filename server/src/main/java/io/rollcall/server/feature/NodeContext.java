@@ -1,5 +1,6 @@
 package io.rollcall.server.feature;
 
+import io.rollcall.server.cluster.ClusterDrains;
 import io.rollcall.server.cluster.ClusterHolds;
 import io.rollcall.server.cluster.ClusterReport;
 import io.rollcall.server.cluster.OwnStanding;
@@ -57,6 +58,8 @@ public interface NodeContext extends NodeState {
     RestartGrace grace();
 
     ClusterHolds holds();
+
+    ClusterDrains drains();
 
     /** Why the node cannot write its last list; empty if it can, or keeps none. */
     Optional<String> lastListWarning();

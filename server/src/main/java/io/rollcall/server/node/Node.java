@@ -3,6 +3,7 @@ package io.rollcall.server.node;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.server.cluster.ClusterDrains;
 import io.rollcall.server.cluster.ClusterHolds;
 import io.rollcall.server.cluster.ClusterReport;
 import io.rollcall.server.cluster.ClusterVerdicts;
@@ -79,6 +80,7 @@ public final class Node implements NodeContext, AutoCloseable {
     private final Peers peers;
     private final RestartGrace grace;
     private final ClusterHolds holds;
+    private final ClusterDrains drains;
 
     private final Restart restart;
     private final Referral referral;
@@ -162,6 +164,7 @@ public final class Node implements NodeContext, AutoCloseable {
 
         grace = new RestartGrace(config, environment::nanos);
         holds = new ClusterHolds(core, config, standing::isCutOff);
+        drains = new ClusterDrains(core.registry().lastingDrains(), config, environment, this::peers);
         parts = this.features.stream().map(feature -> feature.open(this)).toList();
         peers = parts.stream()
                 .flatMap(part -> part.peers().stream())
@@ -169,10 +172,18 @@ public final class Node implements NodeContext, AutoCloseable {
                 .orElseThrow();
         drainPeers.answerWith(deliveries);
         receipts.answerPeers();
+        drains.load();
         restart = new Restart(this, parts, this::hasCopiedAll);
         restart.loadSoon();
         referral = new Referral(this, persistence, clockLoop);
-        readiness = new Readiness(parts, persistence, restart, referral, holds, shortage, environment.wall());
+        readiness = new Readiness(
+                parts,
+                persistence,
+                restart,
+                referral,
+                () -> holds.mayBeRead() && drains.mayBeRead(),
+                shortage,
+                environment.wall());
         core.registry().lateWrites().refuseWhile(this::mayLackRegistrations);
         List<Object> endpoints = new ArrayList<>(List.of(new ProblemMapper()));
         parts.forEach(part -> endpoints.addAll(part.routes()));
@@ -193,6 +204,7 @@ public final class Node implements NodeContext, AutoCloseable {
             clock.start();
             startVerdicts();
             holds.start(peers(), environment);
+            drains.start(core.replica()::isSynced);
             restart.start();
             // Only now: if another process has this address, a second node must not speak to peers under the same name.
             for (int i = 0; i < parts.size(); i++) {
@@ -212,7 +224,10 @@ public final class Node implements NodeContext, AutoCloseable {
 
     private void startVerdicts() {
         VerdictUpdates updates = core.verdicts()
-                .start(core.reader(), core.watches().callers(), this::isSynchronized, standing::mayBeCutOff);
+                .start(
+                        this::isSynchronized,
+                        standing::mayBeCutOff,
+                        () -> !core.replica().expiry().silences().isEmpty());
         new ClusterVerdicts(updates, peers.questions(), config).follow(holds);
     }
 
@@ -257,6 +272,7 @@ public final class Node implements NodeContext, AutoCloseable {
         }
 
         holds.wake(view);
+        drains.check(view);
         referral.check(entries);
         readiness.check(entries);
         recompressor.check();
@@ -327,6 +343,11 @@ public final class Node implements NodeContext, AutoCloseable {
     }
 
     @Override
+    public ClusterDrains drains() {
+        return drains;
+    }
+
+    @Override
     public Optional<String> lastListWarning() {
         return restart.listWarning();
     }
@@ -339,7 +360,10 @@ public final class Node implements NodeContext, AutoCloseable {
                 return false;
             }
         }
-        return !core.replica().shortfall().isSinceFirstSync() && persistence.mayBeRead() && holds.mayBeRead();
+        return !core.replica().shortfall().isSinceFirstSync()
+                && persistence.mayBeRead()
+                && holds.mayBeRead()
+                && drains.mayBeRead();
     }
 
     /** Returns the part of a feature that is on, for example to ask for its port. */

@@ -1,6 +1,5 @@
 package io.rollcall.server.node;
 
-import io.rollcall.server.cluster.ClusterHolds;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.http.NotReadyReason.Cause;
@@ -12,6 +11,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,7 +26,7 @@ final class Readiness {
 
     private final Restart restart;
     private final Referral referral;
-    private final ClusterHolds holds;
+    private final BooleanSupplier hasAskedPeers;
     private final HeapShortage shortage;
     private final InstantSource wall;
     /** When each current cause was noticed. Guarded by this. */
@@ -46,14 +46,14 @@ final class Readiness {
             Persistence persistence,
             Restart restart,
             Referral referral,
-            ClusterHolds holds,
+            BooleanSupplier hasAskedPeers,
             HeapShortage shortage,
             InstantSource wall) {
         this.parts = parts;
         this.persistence = persistence;
         this.restart = restart;
         this.referral = referral;
-        this.holds = holds;
+        this.hasAskedPeers = hasAskedPeers;
         this.shortage = shortage;
         this.wall = wall;
     }
@@ -110,8 +110,12 @@ final class Readiness {
         add(reasons, Cause.HEAP, shortage.notReadyBecause(), "-Xmx of this node and of its peers");
         add(reasons, Cause.PERSISTENT_ENTRIES, lackOfEntries(entries), "GET /api/v1/raft: do most members run?");
         parts.forEach(part -> reasons.addAll(part.notReadyBecause()));
-        if (reasons.isEmpty() && !holds.mayBeRead()) {
-            add(reasons, Cause.STARTING, "this node asks its peers which instances are held", "its log, if that lasts");
+        if (reasons.isEmpty() && !hasAskedPeers.getAsBoolean()) {
+            add(
+                    reasons,
+                    Cause.STARTING,
+                    "this node asks its peers which instances are held or drained",
+                    "its log, if that lasts");
         }
         if (reasons.isEmpty() && !restart.isSettled()) {
             add(

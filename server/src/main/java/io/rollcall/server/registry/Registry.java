@@ -20,6 +20,7 @@ import io.rollcall.server.registry.history.EventType;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.persistent.EntryValues;
 import io.rollcall.server.registry.persistent.PersistentEntries;
+import io.rollcall.server.registry.restart.drains.LastingDrains;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +51,7 @@ public final class Registry {
     private final InstanceHistory history;
     private final AddressGuard addresses;
     private final HeapBudget budget;
+    private final LastingDrains lastingDrains;
 
     private volatile boolean hasEurekaPeers;
 
@@ -63,6 +65,10 @@ public final class Registry {
             HeapBudget budget) {
         this.addresses = addresses;
         this.budget = budget;
+        this.lastingDrains = new LastingDrains(budget.heapBytes(), hosts -> {
+            entries.drainHosts(hosts);
+            replica.drainHosts(hosts);
+        });
         this.replica = replica;
         this.entries = entries;
         this.rules = rules;
@@ -309,6 +315,10 @@ public final class Registry {
     /** Declares that Eureka servers get the ephemeral instances of {@code public}, without an operator's values. */
     void replicatesToEureka(boolean hasPeers) {
         hasEurekaPeers = hasPeers;
+    }
+
+    public LastingDrains lastingDrains() {
+        return lastingDrains;
     }
 
     public LateWriteGuard lateWrites() {

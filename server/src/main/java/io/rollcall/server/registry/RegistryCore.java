@@ -18,6 +18,7 @@ import io.rollcall.server.registry.history.RegistrationSources;
 import io.rollcall.server.registry.history.ReplicaHistory;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.read.RegistryReader;
+import io.rollcall.server.registry.verdict.OutagePolicy;
 import io.rollcall.server.registry.verdict.Verdicts;
 import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.server.registry.watch.CallerTable;
@@ -100,7 +101,7 @@ public record RegistryCore(
                 DigestKey.drawn(self.incarnation(), env.random),
                 publisher,
                 entries);
-        Verdicts verdicts = new Verdicts(publisher, views, env.wall);
+        Verdicts verdicts = new Verdicts(publisher, views, env.wall, OutagePolicy.of(config));
         ReplicaHistory recorder =
                 new ReplicaHistory(history, sources, new LossLog(env.entryLoop), replica, entries::entry);
         history.readOverridesFrom(recorder::overrideEvent);
@@ -123,6 +124,7 @@ public record RegistryCore(
                 history,
                 new AddressGuard(config.get(Keys.ADDRESSES_ALLOW), replica, history, sources),
                 budget);
+        budget.report(Share.REGISTRY, registry.lastingDrains()::bytes);
         registry.replicatesToEureka(!config.get(Keys.EUREKA_PEERS).isEmpty());
         views.replicatesToEureka(!config.get(Keys.EUREKA_PEERS).isEmpty());
         registry.permissions().protectCopies(views::isInRemote);

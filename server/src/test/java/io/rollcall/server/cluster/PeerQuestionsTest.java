@@ -23,7 +23,8 @@ class PeerQuestionsTest {
     @Test
     void a_peer_without_a_readable_answer_is_missing() {
         assertThat(questions.ask(STATUS, PeerQuestion.None.NONE, Runnable::run))
-                .isCompletedWithValue(new PeerAnswers<>(Map.of("b", InstanceStatus.UP), List.of("c", "d", "e")));
+                .isCompletedWithValue(
+                        new PeerAnswers<>(Map.of("b", InstanceStatus.UP), List.of("c", "d", "e"), List.of("c", "d")));
     }
 
     @Test

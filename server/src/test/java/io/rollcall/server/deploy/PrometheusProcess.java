@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The program {@code prometheus} on a free loopback port. */
-record PrometheusProcess(TestProcess process, String url) implements HttpTarget, AutoCloseable {
-    /** @param folder has the file prometheus.yml, and gets the data */
-    static PrometheusProcess start(Path folder) {
+public record PrometheusProcess(TestProcess process, String url) implements HttpTarget, AutoCloseable {
+    /** Starts Prometheus in a folder that has the file prometheus.yml. */
+    public static PrometheusProcess start(Path folder) {
         String address = "127.0.0.1:" + Ports.free();
         ProcessBuilder program = new ProcessBuilder(
                 "prometheus",
@@ -28,7 +28,7 @@ record PrometheusProcess(TestProcess process, String url) implements HttpTarget,
     }
 
     /** Returns the current samples that a query selects. */
-    JsonNode query(String query) {
+    public JsonNode query(String query) {
         return get("/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8))
                 .expect(200)
                 .json()

@@ -10,23 +10,29 @@ import java.util.List;
 import java.util.Map;
 
 /** Instances that renew every second. Each prefers one node, and uses the next while that one fails. */
-final class Workload implements AutoCloseable {
+public final class Workload implements AutoCloseable {
     private final BackgroundTasks tasks = new BackgroundTasks(4);
     private final List<Client> clients = new ArrayList<>();
     private final List<? extends HttpTarget> nodes;
     private final Duration lease;
 
-    Workload(List<? extends HttpTarget> nodes, Duration lease) {
+    public Workload(List<? extends HttpTarget> nodes, Duration lease) {
         this.nodes = nodes;
         this.lease = lease;
     }
 
     /** Starts an instance, and waits until it is UP. */
-    Client start(String namespace, String application, String host) {
+    public Client start(String namespace, String application, String host) {
+        Client client = starting(namespace, application, host);
+        client.report("UP");
+        return client;
+    }
+
+    /** Starts an instance that stays STARTING. */
+    public Client starting(String namespace, String application, String host) {
         Client client = new Client(namespace, application, host, clients.size());
         clients.add(client);
         client.report("STARTING");
-        client.report("UP");
         tasks.pausing(Duration.ofSeconds(1), client::renew);
         return client;
     }
@@ -46,7 +52,7 @@ final class Workload implements AutoCloseable {
     }
 
     /** The client of one instance, whose id is its host. */
-    final class Client {
+    public final class Client {
         private final String application;
         private final String host;
         private final String path;
@@ -63,7 +69,7 @@ final class Workload implements AutoCloseable {
         }
 
         /** Registers with this status, also after a crash. */
-        synchronized void report(String status) {
+        public synchronized void report(String status) {
             dirtyTimestamp = Math.max(dirtyTimestamp + 1, System.currentTimeMillis());
             String body = InstanceBody.up(application, host)
                     .with("hostName", host)
@@ -77,12 +83,12 @@ final class Workload implements AutoCloseable {
             isRunning = true;
         }
 
-        synchronized void crash() {
+        public synchronized void crash() {
             isRunning = false;
         }
 
         /** Reports DOWN and cancels, as a Spring application does at shutdown. */
-        synchronized void stop() {
+        public synchronized void stop() {
             report("DOWN");
             isRunning = false;
             send("DELETE", path + "/" + host, "");

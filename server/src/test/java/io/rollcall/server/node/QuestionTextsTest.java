@@ -125,7 +125,22 @@ class QuestionTextsTest {
 
         assertThat(answer("outage-news absent BROKEN x x x x x")).isEmpty();
         assertThat(answer("outage-news later kind\nended CART 1\n" + absence)).isEmpty();
-        assertThat(answerOfSent("outages")).isEqualTo(absence);
+        assertThat(answerOfSent("outages")).isEqualTo("absent DEV%2FORDERS 1000 60 50 0 900\n");
+
+        cluster.node("b").post("/ns/dev/api/v1/applications/orders/retire", "").expect(200);
+        String retired = "retired DEV%2FORDERS " + cluster.time.millis() + "\n";
+        assertThat(answerOfSent("outage-end " + retired)).isEqualTo("RETIRED");
+        assertThat(answer("outages")).isEqualTo(retired);
+    }
+
+    @Test
+    void lasting_drains_travel_as_a_checksum_and_lines() throws MalformedMessageException {
+        cluster.start();
+        String row = "\nweb-3 * 1000 9223372036854775807 anna new+disk";
+
+        assertThat(answer("host-drains 1\nweb-3 broken")).isEmpty();
+        assertThat(answerOfSent("host-drains 0")).isEqualTo("0");
+        assertThat(answer("host-drains 1" + row + " later-word")).isEqualTo("-8310805473108081907" + row);
     }
 
     @Test

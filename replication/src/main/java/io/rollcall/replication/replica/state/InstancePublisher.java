@@ -76,7 +76,8 @@ public record InstancePublisher(
                 override == null ? InstanceStatus.UNKNOWN : override,
                 lease,
                 state.wallMillis(),
-                action);
+                action,
+                state.live().drainedHosts().covers().test(key, encoded));
     }
 
     /** Starts the retention time of a tombstone or override that was stored. */

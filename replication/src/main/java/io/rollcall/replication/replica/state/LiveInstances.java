@@ -3,7 +3,9 @@ package io.rollcall.replication.replica.state;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.status.DrainedHosts;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +38,8 @@ public final class LiveInstances {
     private long unnamedChanges;
 
     private long lastUnnamedAt;
+
+    private DrainedHosts drainedHosts = DrainedHosts.NONE;
 
     /** A live instance that is not listed, hidden since a time of the running clock. */
     public record Hidden(LiveInstance instance, NodeId home, long since) {}
@@ -80,6 +85,20 @@ public final class LiveInstances {
 
     public Map<InstanceKey, Hidden> allHidden() {
         return hidden;
+    }
+
+    public DrainedHosts drainedHosts() {
+        return drainedHosts;
+    }
+
+    /** Returns the instances that the caller must publish again. */
+    public List<InstanceKey> drainHosts(DrainedHosts next) {
+        drainedHosts = next;
+        return Stream.concat(listed.values().stream(), hidden.values().stream().map(Hidden::instance))
+                .filter(each -> each.isChangedBy(next))
+                .map(LiveInstance::key)
+                .sorted(Comparator.comparing(InstanceKey::app).thenComparing(InstanceKey::id))
+                .toList();
     }
 
     public int hiddenOf(NodeId home) {

@@ -44,7 +44,7 @@ public final class ShownInstances implements ChangeListener {
         if (keeps || before != null) {
             bytes.addAndGet((keeps ? footprint(now) : 0) - (before == null ? 0 : footprint(before)));
         }
-        readers.changed(now);
+        readers.changed(now.withHostDrain());
     }
 
     private static LiveInstance overlaid(LiveInstance stated, List<OperatorValue> over) {
@@ -62,12 +62,13 @@ public final class ShownInstances implements ChangeListener {
                 override,
                 stated.lease(),
                 stated.lastUpdatedMillis(),
-                stated.action());
+                stated.action(),
+                stated.isHostDrained());
     }
 
     /** Returns a listed instance as readers see it. */
     public LiveInstance of(LiveInstance stated) {
-        return shown.getOrDefault(stated.key(), stated);
+        return shown.getOrDefault(stated.key(), stated).withHostDrain();
     }
 
     /** The heap of the second copy that an instance with values has. */

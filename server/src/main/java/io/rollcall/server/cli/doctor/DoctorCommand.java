@@ -18,14 +18,17 @@ import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.AddressesDocument;
 import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.document.LastingDrainDocument;
 import io.rollcall.server.protocol.v1.document.VerdictDocument;
 import io.rollcall.server.protocol.v1.findings.AddressFindings;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -97,6 +100,7 @@ public final class DoctorCommand extends SettingsCommand {
         List<AddressesDocument> addresses = new ArrayList<>();
         List<String> earlier = new ArrayList<>();
         List<VerdictDocument> inTrouble = new ArrayList<>();
+        Set<Finding> drains = new LinkedHashSet<>();
         SortedMap<String, NodeClient> ready = new TreeMap<>();
         for (NodeClient node : nodes.each()) {
             try {
@@ -106,6 +110,13 @@ public final class DoctorCommand extends SettingsCommand {
                         .ifPresentOrElse(addresses::add, () -> earlier.add(running.name()));
                 node.findIfServed("verdicts/trouble", VerdictDocument.Listing.class)
                         .ifPresent(listing -> inTrouble.addAll(listing.applications()));
+                node.findIfServed("host-drains", LastingDrainDocument.Listing.class)
+                        .ifPresent(listing -> {
+                            listing.problems().forEach(problem -> drains.add(Finding.problem(problem)));
+                            listing.drains()
+                                    .forEach(drain -> drains.add(
+                                            Finding.note("Host " + drain.describe() + ".", drain.undrainCommand())));
+                        });
                 clocks.add(ClockReading.of(node.http(), node.addresses().get(0), console.wall()));
                 if (running.cluster().ready()) {
                     ready.putIfAbsent(running.name(), node);
@@ -120,6 +131,7 @@ public final class DoctorCommand extends SettingsCommand {
         found.addAll(doctor.examineNodes(reports, AddressFindings.of(addresses, earlier), clocks));
         found.addAll(new ListCheck(ready, console::sleep).run());
         found.addAll(new ApplicationCheck(inTrouble).run());
+        found.addAll(drains);
         return found;
     }
 

@@ -8,6 +8,7 @@ import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.protocol.v1.document.DrainDocument;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -26,6 +27,27 @@ public final class DrainCommand extends InstanceOrHostCommand {
     private boolean takesLast;
 
     @Option(
+            names = "--lasting",
+            description = "With --host: lasts until the undrain, also through a reboot, and covers new instances.")
+    private boolean isLasting;
+
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "With --lasting: tells others why the host is drained.")
+    private @Nullable String reason;
+
+    private @Nullable Duration length;
+
+    @Option(
+            names = "--for",
+            paramLabel = "DURATION",
+            description = "With --lasting: ends the drain after this time, such as 2h.")
+    void setLength(String typed) {
+        length = OptionValue.duration("for", typed, "1s", "365d");
+    }
+
+    @Option(
             names = "--wait",
             paramLabel = "TIME",
             description = "How long to wait for clients that do not know yet. Default 30s.")
@@ -35,11 +57,22 @@ public final class DrainCommand extends InstanceOrHostCommand {
 
     @Override
     int run(HostChange change) {
-        return change.drain(takesLast, wait);
+        requireLastingForTerms();
+        return (isLasting ? change.with(change.client().lasting(reason, length)) : change).drain(takesLast, wait);
+    }
+
+    private void requireLastingForTerms() {
+        if (!isLasting && (reason != null || length != null)) {
+            throw new CommandFailedException((reason != null ? "--reason" : "--for") + " needs --lasting");
+        }
     }
 
     @Override
     int run(InstanceClient instance, Console console) {
+        requireLastingForTerms();
+        if (isLasting) {
+            throw new CommandFailedException("--lasting needs --host");
+        }
         long start = console.nanos().getAsLong();
         JsonNode answer = instance.ask("POST", REQUEST);
         DrainReport report = report(instance, answer);

@@ -9,6 +9,7 @@ import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.why.InstanceFacts;
 import java.io.PrintWriter;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 @Command(name = "get", description = "Shows an instance: status, address, lease, metadata.")
@@ -30,6 +31,7 @@ public final class GetCommand extends InstanceCommand {
                 ? ListedInstance.SKIPPED
                 : facts.document().status();
         line(out, "status", PrintedText.status(status) + whose(facts));
+        Optional.ofNullable(facts.listed().hostDrain()).ifPresent(drain -> line(out, "host", drain.describe()));
         line(out, "address", address(facts.listed()));
         line(out, "registered", facts.registeredWhen(console.wall().instant()));
         line(out, "lease", lease(facts));

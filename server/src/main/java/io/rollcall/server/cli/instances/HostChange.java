@@ -27,6 +27,10 @@ record HostChange(HostClient client, NodeOptions at, JsonOption json, Console co
     /** How many previews the command tries while the instances of the host change. */
     private static final int MAX_PREVIEWS = 3;
 
+    HostChange with(HostClient other) {
+        return new HostChange(other, at, json, console, isDryRun);
+    }
+
     int undrain() {
         if (isDryRun) {
             return dryRun(UNDRAIN);
@@ -54,6 +58,9 @@ record HostChange(HostClient client, NodeOptions at, JsonOption json, Console co
         DrainReport deliveries = new DrainReport(result.deliveries().values());
         if (!json.isWanted()) {
             deliveries.lines().forEach(console.out()::println);
+            if (result.lasting() == null) {
+                console.out().println("A reboot of the host can end this drain. To keep it, add --lasting.");
+            }
             console.out().println("To put the host back: " + at.suggest(UNDRAIN, client));
         }
         int exitCode = exitCode(DRAIN, result);
@@ -150,6 +157,8 @@ record HostChange(HostClient client, NodeOptions at, JsonOption json, Console co
             throw CommandFailedException.refused("the " + action + " has failed for " + HostReport.instances(failed)
                     + ". The other changes stay, and you can repeat the command");
         }
-        return result.remaining() > 0 ? OTHERS_REMAIN : 0;
+        boolean staysDrained =
+                result.lasting() != null && !result.lasting().staying().isEmpty();
+        return result.remaining() > 0 || staysDrained ? OTHERS_REMAIN : 0;
     }
 }

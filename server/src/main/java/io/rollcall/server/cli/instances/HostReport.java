@@ -36,7 +36,9 @@ record HostReport(String action, HostChangeDocument document) {
                     PrintedText.of(instance.address()),
                     PrintedText.of(change(row)));
         }
-        table.print(out);
+        if (!document.instances().isEmpty()) {
+            table.print(out);
+        }
         int unlisted = document.steps().values().stream().reduce(0, Integer::sum)
                 - document.instances().size();
         if (unlisted > 0) {
@@ -54,15 +56,17 @@ record HostReport(String action, HostChangeDocument document) {
         return Stream.of(Step.values())
                 .filter(row::has)
                 .findFirst()
-                .map(step -> change(step, row.instance()))
+                .map(step -> step == Step.ALREADY && row.remains()
+                        ? "none: keeps a lasting drain"
+                        : change(step, row.instance()))
                 .orElse(Words.words(row.step()));
     }
 
     private String change(Step step, Located instance) {
         String override = instance.overriddenStatus();
         return switch (step) {
-            case CHANGE -> "UP".equals(override) ? "drain, which ends its override up" : action;
-            case ALREADY -> override == null ? "none: not drained at this node" : "none: already drained";
+            case CHANGE -> "UP".equals(override) && !changesLasting() ? "drain, which ends its override up" : action;
+            case ALREADY -> action.equals("undrain") ? "none: not drained at this node" : "none: already drained";
             case OTHER_OVERRIDE -> "none: keeps its override " + Words.words(String.valueOf(override));
             case FORBIDDEN -> "none: this login may not change it";
             case OTHER_NAMESPACE -> "none: in another namespace";
@@ -72,15 +76,26 @@ record HostReport(String action, HostChangeDocument document) {
         };
     }
 
+    private boolean changesLasting() {
+        return document.lasting() != null && !document.lasting().namespaces().isEmpty();
+    }
+
     void printResult(PrintWriter out) {
         out.println(Words.printable("The " + action + " has changed " + instances(document.count(Step.CHANGE)) + " on "
                 + document.host() + "."));
+        if (changesLasting()) {
+            out.println(
+                    action.equals("drain")
+                            ? "The drain lasts through a reboot, and covers instances that register later."
+                            : "The lasting drain has ended.");
+        }
         for (Row row : document.instances()) {
             Located instance = row.instance();
             String name = instance.app() + " " + instance.id();
             if (row.problem() != null) {
                 out.println(Words.printable(name + " has failed: " + row.problem()));
             } else if (row.has(Step.CHANGE)
+                    && action.equals("undrain")
                     && instance.overriddenStatus() == null
                     && !instance.status().equals("UP")) {
                 out.println(Words.printable(name + " is " + Words.words(instance.status()) + " without an override."));
@@ -107,6 +122,18 @@ record HostReport(String action, HostChangeDocument document) {
                 .ifPresent(names ->
                         lines.add(action + " the host at these remotes too, if it is the same machine: " + names));
         hiddenNamespaces().ifPresent(lines::add);
+        HostChangeDocument.Lasting lasting = document.lasting();
+        if (lasting != null) {
+            lines.addAll(lasting.warnings());
+            lasting.staying()
+                    .forEach(drain -> lines.add("host " + drain.describe() + "; to end it: " + drain.undrainCommand()));
+            names(
+                            row -> row.has(Step.OTHER_OVERRIDE)
+                                    && "OUT_OF_SERVICE".equals(row.instance().overriddenStatus()),
+                            Located::id)
+                    .ifPresent(ids ->
+                            lines.add("these instances have drains of their own, which a second undrain ends: " + ids));
+        }
         return lines;
     }
 

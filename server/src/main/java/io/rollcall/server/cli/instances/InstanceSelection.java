@@ -9,6 +9,8 @@ import io.rollcall.server.cli.remote.HostClient;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.platform.network.Placement;
+import io.rollcall.server.protocol.v1.document.LastingDrainDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.SelectionDocument;
 import io.rollcall.server.protocol.v1.document.SelectionDocument.Located;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -50,6 +53,12 @@ final class InstanceSelection {
         return all;
     }
 
+    private Stream<String> hosts() {
+        return conditions().stream()
+                .filter(condition -> condition.startsWith(HOST))
+                .map(condition -> condition.substring(HOST.length()));
+    }
+
     boolean isGiven() {
         return !conditions().isEmpty();
     }
@@ -57,9 +66,13 @@ final class InstanceSelection {
     int show(NodeClient node, @Nullable String app, JsonOption json, Console console) {
         MetadataOption.warnOfLists("--where", where, console);
         List<Located> found = find(node, app);
-        List<String> notes = conditions().stream()
-                .filter(condition -> condition.startsWith(HOST))
-                .map(condition -> new HostClient(node, condition.substring(HOST.length()), false).preview("drain"))
+        for (LastingDrainDocument drain : HostClient.lastingDrains(node)) {
+            if (found.stream().anyMatch(each -> each.host().equals(drain.host()))
+                    || hosts().map(Placement::normalize).anyMatch(drain.host()::equals)) {
+                console.err().println("rollcall: host " + drain.describe());
+            }
+        }
+        List<String> notes = hosts().map(named -> new HostClient(node, named, false).preview("drain"))
                 .flatMap(preview -> new HostReport("drain", preview).otherPlaces(node.namespace()).stream())
                 .toList();
         if (found.isEmpty()) {

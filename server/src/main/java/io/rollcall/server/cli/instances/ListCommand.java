@@ -9,6 +9,7 @@ import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.console.TextTable;
+import io.rollcall.server.cli.remote.HostClient;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.KnownNames;
 import io.rollcall.server.cli.remote.NodeClient;
@@ -81,6 +82,7 @@ public final class ListCommand extends NodeCommand {
         List<VerdictDocument> verdicts = served.orElse(List.of());
         new ApplicationTable(node, node.as(OverviewDocument.class, found), verdicts)
                 .print(showsVerdicts, console.out());
+        HostClient.lastingDrains(node).forEach(drain -> console.err().println("rollcall: host " + drain.describe()));
         if (!showsVerdicts) {
             verdicts.forEach(verdict -> warnOfTrouble(verdict, console));
         } else if (served.isEmpty()) {
@@ -144,6 +146,10 @@ public final class ListCommand extends NodeCommand {
                         .map(cell -> cell.apply(instance))
                         .toArray(PrintedText[]::new)));
         table.print(out);
+        application.instances().stream()
+                .flatMap(instance -> Stream.ofNullable(instance.hostDrain()))
+                .distinct()
+                .forEach(drain -> out.println("Host " + drain.describe() + "."));
         List<ListedInstance> up = application.instances().stream()
                 .filter(instance -> instance.status().equals("UP"))
                 .toList();

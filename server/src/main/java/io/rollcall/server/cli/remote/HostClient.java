@@ -4,10 +4,17 @@ import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.feature.http.Parameters;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.HostChangeDocument;
+import io.rollcall.server.protocol.v1.document.LastingDrainDocument;
 import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Requests about all instances of a host. An action is {@code drain} or {@code undrain}. */
-public record HostClient(NodeClient node, String host, boolean allNamespaces) {
+/**
+ * Requests about all instances of a host. An action is {@code drain} or {@code undrain}.
+ *
+ * @param terms the query parameters of a lasting drain; empty for other requests
+ */
+public record HostClient(NodeClient node, String host, boolean allNamespaces, String terms) {
     /** A node answers a drain only after its wait for watchers. */
     public static final Duration TIMEOUT = NodeClient.TIMEOUT.plus(Parameters.LONGEST_DRAIN);
 
@@ -19,8 +26,34 @@ public record HostClient(NodeClient node, String host, boolean allNamespaces) {
         }
     }
 
+    public HostClient(NodeClient node, String host, boolean allNamespaces) {
+        this(node, host, allNamespaces, "");
+    }
+
+    public HostClient lasting(@Nullable String reason, @Nullable Duration length) {
+        return new HostClient(
+                node,
+                host,
+                allNamespaces,
+                "&lasting=true" + (reason == null ? "" : "&reason=" + NodeClient.path(reason))
+                        + (length == null ? "" : "&for=" + length.toSeconds() + "s"));
+    }
+
+    /** Returns the lasting drains that apply in the client's namespace; none at a node of an earlier release. */
+    public static List<LastingDrainDocument> lastingDrains(NodeClient node) {
+        return node.findIfServed("host-drains", LastingDrainDocument.Listing.class).stream()
+                .flatMap(listing -> listing.drains().stream())
+                .filter(drain -> drain.target().covers(node.namespace()))
+                .toList();
+    }
+
     public HostChangeDocument preview(String action) {
-        return ask("GET", action, "");
+        HostChangeDocument preview = ask("GET", action, "");
+        if (!terms.isEmpty() && preview.lasting() == null) {
+            throw new CommandFailedException(
+                    node + " runs a release without lasting drains; upgrade all nodes, or leave out --lasting");
+        }
+        return preview;
     }
 
     /** Applies exactly the previewed changes, even if the preview drains an application's last instance. */
@@ -41,7 +74,7 @@ public record HostClient(NodeClient node, String host, boolean allNamespaces) {
     }
 
     private HostChangeDocument ask(String method, String action, String parameters) {
-        String path = NodeClient.path("hosts", host, action) + "?all-namespaces=" + allNamespaces + parameters;
+        String path = NodeClient.path("hosts", host, action) + "?all-namespaces=" + allNamespaces + terms + parameters;
         return node.as(
                 HostChangeDocument.class,
                 node.askOrAdvise(method, path, "use rollcall " + action + " APP ID for each instance"));

@@ -2,6 +2,7 @@ package io.rollcall.server.cli.why;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.cli.remote.HostClient;
 import io.rollcall.server.cli.remote.KnownNames;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.platform.logging.Words;
@@ -9,6 +10,7 @@ import io.rollcall.server.protocol.v1.document.ApplicationDocument;
 import io.rollcall.server.protocol.v1.document.CallersDocument;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
+import io.rollcall.server.protocol.v1.document.LastingDrainDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.OutageDocument;
 import io.rollcall.server.protocol.v1.document.VerdictDocument;
@@ -70,14 +72,25 @@ record ApplicationReport(
                     listed.flatMap(all -> all.stream().findFirst()).flatMap(Borrowed::origin);
             story.addAll(Borrowed.story(node.namespace().stored(app), origin, WhyCommand.ranking(node, app), cluster));
             story.addAll(InstanceStory.ofMemory(history, now));
+            OutageDocument outage =
+                    node.findIfServed(path + "/outage", OutageDocument.class).orElse(null);
+            story.addAll(drains(node, listed.orElse(List.of()), outage));
             String name = Words.printable(cluster.node());
-            return new Findings(
-                    name,
-                    listed.map(List::size).orElse(0),
-                    history,
-                    story,
-                    verdict,
-                    node.findIfServed(path + "/outage", OutageDocument.class).orElse(null));
+            return new Findings(name, listed.map(List::size).orElse(0), history, story, verdict, outage);
+        }
+
+        /** Names the lasting drains on the hosts of listed and lost instances. */
+        private static List<String> drains(
+                NodeClient node, List<ListedInstance> listed, @Nullable OutageDocument outage) {
+            Stream<LastingDrainDocument> ofLost =
+                    outage == null || outage.lost().isEmpty()
+                            ? Stream.empty()
+                            : HostClient.lastingDrains(node).stream().filter(drain -> outage.lost().stream()
+                                    .anyMatch(lost -> drain.host().equals(lost.host())));
+            return Stream.concat(listed.stream().flatMap(each -> Stream.ofNullable(each.hostDrain())), ofLost)
+                    .distinct()
+                    .map(drain -> "Host " + drain.describe() + ". To end it: " + drain.undrainCommand())
+                    .toList();
         }
 
         private static String missing(

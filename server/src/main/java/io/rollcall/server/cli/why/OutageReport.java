@@ -93,6 +93,11 @@ record OutageReport(
                 lines.add("- and " + (outage.lostCount() - MOST_PRINTED) + " more");
             }
         }
+        if (verdict != null && List.of("UNAVAILABLE", "STOPPED").contains(verdict.verdict())) {
+            lines.add("If it need not run any more: rollcall retire " + Words.argument(app)
+                    + (namespace.isPublic() ? "" : " --namespace " + namespace));
+            lines.add("The settings outages.required and outages.optional say which applications must run.");
+        }
         return lines.stream().map(Words::printable).toList();
     }
 

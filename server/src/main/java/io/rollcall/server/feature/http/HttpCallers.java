@@ -3,6 +3,8 @@ package io.rollcall.server.feature.http;
 import io.rollcall.client.internal.http.HttpTransport;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.guard.ClientAddress;
 import io.rollcall.server.platform.http.reply.ProblemCode;
@@ -92,5 +94,11 @@ public final class HttpCallers {
                 ClientAddress.of(request.getConnection()),
                 Caller.HTTP,
                 () -> RawPath.line(request));
+    }
+
+    /** Whether the sender has the role operate in a namespace. An admitted sender without a login has all rights. */
+    public static boolean operates(HttpRequestPacket request, Namespace namespace) {
+        Identity sender = Admission.identity(request);
+        return sender == null || sender.has(Role.OPERATE, namespace);
     }
 }

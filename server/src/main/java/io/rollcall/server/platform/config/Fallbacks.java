@@ -44,7 +44,7 @@ public final class Fallbacks {
         return new Fallbacks(rules, List.of());
     }
 
-    /** Parses {@code fallback-except}. Blanks and semicolons separate too, as they do in {@code fallback}. */
+    /** Parses application patterns. Blanks and semicolons separate too, as they do in {@code fallback}. */
     static List<String> patterns(String text) {
         return ApplicationPattern.list(text.replaceAll("[\\s,;]+", " ").strip().replace(' ', ','));
     }

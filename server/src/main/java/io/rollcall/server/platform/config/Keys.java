@@ -166,6 +166,20 @@ public final class Keys {
             "Applications that no namespace borrows, such as databases.",
             Fallbacks::patterns,
             Key.Kind.COMMAS));
+    public static final Key<List<String>> OUTAGES_REQUIRED = add(new Key<>(
+            "outages.required",
+            "",
+            PERSISTENT_APPLICATIONS.allowed(),
+            "Applications that must run, so that even a clean stop is an outage. See docs/outages.md.",
+            Fallbacks::patterns,
+            Key.Kind.COMMAS));
+    public static final Key<List<String>> OUTAGES_OPTIONAL = add(new Key<>(
+            "outages.optional",
+            "",
+            PERSISTENT_APPLICATIONS.allowed(),
+            "Applications that may stop without an alert, such as jobs.",
+            Fallbacks::patterns,
+            Key.Kind.COMMAS));
     public static final Key<AddressRules> ADDRESSES_ALLOW = add(Key.parts(
             "addresses.allow",
             "",

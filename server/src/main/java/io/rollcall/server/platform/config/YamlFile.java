@@ -110,10 +110,13 @@ final class YamlFile {
     /** Returns the characters in the file, and the number or boolean that YAML reads, in its normal form. */
     private RawValue scalar(@Nullable Key<?> key) throws IOException {
         String text = String.valueOf(parser.getText());
-        // Without its asterisk, the pattern would let a database fail over.
-        if (parser.isCurrentAlias() && Keys.FALLBACK_EXCEPT.equals(key)) {
+        // Without its asterisk, the pattern would let a database fail over, or hide an outage.
+        if (parser.isCurrentAlias()
+                && key != null
+                && List.of(Keys.FALLBACK_EXCEPT, Keys.OUTAGES_REQUIRED, Keys.OUTAGES_OPTIONAL)
+                        .contains(key)) {
             throw new InvalidConfigException(
-                    "fallback-except (from " + source + "): YAML reads *" + text + " as an alias; put it into quotes");
+                    key.name() + " (from " + source + "): YAML reads *" + text + " as an alias; put it into quotes");
         }
         if (parser.isCurrentAlias()) {
             warnings.add(source + " has the alias *" + text + " at line "

@@ -3,9 +3,8 @@ package io.rollcall.server.protocol.v1;
 import static io.rollcall.server.protocol.v1.document.Documents.textOrNull;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.feature.http.HttpCallers;
 import io.rollcall.server.platform.access.Role;
-import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.http.route.InstanceRequest;
 import io.rollcall.server.platform.http.route.RoutePolicy;
@@ -47,8 +46,7 @@ public record HistoryResource(Registry registry, String node) {
 
     /** Whether the sender of a request may see who caused an event in the namespace of its path. */
     public static boolean showsAuthors(Request request) {
-        Identity sender = Admission.identity(request.getRequest());
-        return sender == null || sender.has(Role.OPERATE, ContextPath.namespace(request.getRequest()));
+        return HttpCallers.operates(request.getRequest(), ContextPath.namespace(request.getRequest()));
     }
 
     /** The events and the sources of one instance. */

@@ -7,8 +7,10 @@ import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.MappedList;
+import io.rollcall.server.protocol.v1.document.LastingDrainDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.compose.Origin;
 import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.holds.Liveness;
@@ -72,7 +74,13 @@ public final class InstanceReport {
                                 value.text(),
                                 showsAuthors ? value.author() : "",
                                 Instant.ofEpochMilli(value.setAtMillis()).toString()))
-                        .toList());
+                        .toList(),
+                // The reader of a borrowed instance may have no rights in its namespace.
+                registry.lastingDrains().covering(shown).stream()
+                        .filter(drain -> !instance.metadata().containsKey(Origin.KEY))
+                        .findFirst()
+                        .map(drain -> LastingDrainDocument.of(drain, showsAuthors))
+                        .orElse(null));
     }
 
     static @Nullable String override(LiveInstance shown) {

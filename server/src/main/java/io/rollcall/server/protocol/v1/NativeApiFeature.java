@@ -8,9 +8,11 @@ import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.v1.callers.CallersResource;
 import io.rollcall.server.protocol.v1.eviction.EvictionResource;
 import io.rollcall.server.protocol.v1.hosts.HostsResource;
+import io.rollcall.server.protocol.v1.hosts.LastingDrainsResource;
 import io.rollcall.server.protocol.v1.hosts.SelectionResource;
 import io.rollcall.server.protocol.v1.signin.SignInResource;
 import io.rollcall.server.protocol.v1.why.OutageResource;
+import io.rollcall.server.protocol.v1.why.RetirementResource;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.view.RegistryView.Part;
@@ -32,6 +34,7 @@ public final class NativeApiFeature implements Feature {
         PeerHistoryResource peerHistory = new PeerHistoryResource(node, history);
         CallersResource callers = new CallersResource(node);
         EvictionResource eviction = new EvictionResource(node);
+        RetirementResource retirement = new RetirementResource(node);
         List<?> routes = List.of(
                 new NativeInstanceResource(registry, new InstanceResponses(node), wall, node.deliveries(), node),
                 history,
@@ -49,8 +52,10 @@ public final class NativeApiFeature implements Feature {
                 new ValuesResource(registry, reader),
                 new ProtectionResource(registry),
                 eviction,
+                retirement,
                 new SelectionResource(node),
                 new HostsResource(node),
+                new LastingDrainsResource(node),
                 new VerdictsResource(node.verdicts(), reader),
                 new VerdictsResource.OfApplication(node.verdicts()),
                 new RaftResource(node.core().entries()),
@@ -73,6 +78,7 @@ public final class NativeApiFeature implements Feature {
             public void start() {
                 callers.answerPeers();
                 eviction.answerPeers();
+                retirement.answerPeers();
                 node.peers().questions().answer(PeerHistoryResource.QUESTION, peerHistory::answer);
             }
         };

@@ -14,6 +14,7 @@ import io.rollcall.replication.record.NamespaceBytes;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.PersistentKeys;
+import io.rollcall.replication.replica.status.DrainedHosts;
 import io.rollcall.server.registry.health.CheckScheduler;
 import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.history.EntryHistory;
@@ -43,6 +44,7 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
     private volatile @Nullable Joined joined;
     private volatile String missingBecause = "this node keeps no persistent entries";
     private volatile long seq;
+    private volatile DrainedHosts drainedHosts = DrainedHosts.NONE;
 
     /** What a change of an entry affects. None of it may block, because callers hold locks. */
     private record Joined(
@@ -105,7 +107,7 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
 
     public @Nullable LiveInstance get(InstanceKey key) {
         ShownEntry shown = entries.get(key);
-        return shown == null ? null : shown.instance();
+        return shown == null ? null : shown.forReaders();
     }
 
     /** The same without the operator's values. It decodes the entry. */
@@ -150,7 +152,7 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
     /** The number of entries by the status that clients see. Reads each entry. */
     public StatusCounts statuses() {
         return StatusCounts.of(
-                entries.values().stream().map(shown -> shown.instance().status()));
+                entries.values().stream().map(shown -> shown.forReaders().status()));
     }
 
     /** The number of the last log change that the view shows. */
@@ -165,6 +167,20 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
             return since == 0 ? Optional.of(List.of()) : Optional.empty();
         }
         return store.since(since);
+    }
+
+    /** Replaces the drained hosts, for the present entries and all later ones. */
+    public void drainHosts(DrainedHosts hosts) {
+        view.locked(() -> {
+            drainedHosts = hosts;
+            entries.forEach((key, stored) -> {
+                if (stored.instance().isChangedBy(hosts)) {
+                    ShownEntry now = ShownEntry.of(stored.entry(), stored.failsCheck(), ActionType.MODIFIED, hosts);
+                    entries.put(key, now);
+                    view.show(now.forReaders());
+                }
+            });
+        });
     }
 
     // Changes from the replica
@@ -210,12 +226,12 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         if (stored == null || stored.failsCheck() == failsCheck) {
             return;
         }
-        ShownEntry now = ShownEntry.of(stored.entry(), failsCheck, ActionType.MODIFIED);
+        ShownEntry now = ShownEntry.of(stored.entry(), failsCheck, ActionType.MODIFIED, drainedHosts);
         if (now.instance().status() == stored.instance().status()) {
             entries.put(key, new ShownEntry(stored.entry(), failsCheck, stored.instance()));
         } else {
             entries.put(key, now);
-            view.show(now.instance());
+            view.show(now.forReaders());
         }
     }
 
@@ -269,10 +285,11 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         InstanceKey key = entry.key();
         PersistentEntry before = entry(key);
         boolean known = before != null || parts.replica.get(key) != null;
-        ShownEntry now = ShownEntry.of(entry, failsCheck(key), known ? ActionType.MODIFIED : ActionType.ADDED);
+        ShownEntry now =
+                ShownEntry.of(entry, failsCheck(key), known ? ActionType.MODIFIED : ActionType.ADDED, drainedHosts);
         entries.put(key, now);
         bytes.add(key, EntryFootprint.of(entry) - EntryFootprint.of(before));
-        view.show(now.instance());
+        view.show(now.forReaders());
         // A node without entries starts no thread for checks.
         parts.checks.start();
         parts.checks.entryIs(key, entry.encoded().members(), entry::instance);
@@ -288,7 +305,9 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
             bytes.add(key, -EntryFootprint.of(gone.entry()));
             LiveInstance ephemeral = parts.replica.own(key);
             view.show(
-                    ephemeral == null ? gone.instance().deleted(gone.instance().lastUpdatedMillis()) : ephemeral);
+                    ephemeral == null
+                            ? gone.forReaders().deleted(gone.instance().lastUpdatedMillis())
+                            : ephemeral);
             parts.checks.entryGone(key);
             loop.execute(() -> {
                 // After a release, its node replaces the note by the override, which may arrive before the statement.

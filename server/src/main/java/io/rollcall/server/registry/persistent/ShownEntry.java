@@ -10,14 +10,15 @@ import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.status.DrainedHosts;
 import io.rollcall.replication.replica.status.InstanceState;
 import io.rollcall.replication.replica.status.StatusRules;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A persistent entry, and the instance that clients see of it. */
+/** A persistent entry, and its instance without the effect of a host's drain. */
 record ShownEntry(PersistentEntry entry, boolean failsCheck, LiveInstance instance) {
-    static ShownEntry of(PersistentEntry entry, boolean failsCheck, ActionType action) {
+    static ShownEntry of(PersistentEntry entry, boolean failsCheck, ActionType action, DrainedHosts hosts) {
         EncodedInstance encoded = entry.encoded();
         InstanceStatus override = entry.override();
         if (needsCopy(encoded)) {
@@ -39,7 +40,12 @@ record ShownEntry(PersistentEntry entry, boolean failsCheck, LiveInstance instan
                         Objects.requireNonNullElse(override, InstanceStatus.UNKNOWN),
                         Lease.permanent(entry.key(), entry.registeredAt(), entry.registeredAt()),
                         entry.updatedAt(),
-                        action));
+                        action,
+                        hosts.covers().test(entry.key(), encoded)));
+    }
+
+    LiveInstance forReaders() {
+        return instance.withHostDrain();
     }
 
     /** The instance with the statement that it has registered. */

@@ -1,7 +1,11 @@
 package io.rollcall.server.registry.verdict;
 
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.registry.holds.Census;
+import io.rollcall.server.registry.verdict.OutagePolicy.Expectation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,38 +17,89 @@ import org.jspecify.annotations.Nullable;
  * @param fallback the namespace or remote from which the application is borrowed; null without a failover
  * @param isCutOff whether this node is cut off from most other nodes
  */
-record Facts(Census census, Past past, @Nullable Namespace fallback, boolean isCutOff) {
+record Facts(
+        Census census,
+        Remaining remaining,
+        Past past,
+        Expectation expectation,
+        @Nullable Namespace fallback,
+        boolean isCutOff) {
+    static final Facts RETIRED = new Facts(Census.NONE, Remaining.NONE, Past.NONE, Expectation.RETIRED, null, false);
+
+    /**
+     * The listed instances of an application without a living one.
+     *
+     * @param hasFailure whether one that is not drained is DOWN, UNKNOWN or held
+     * @param isStarting whether one that is not drained is STARTING
+     */
+    record Remaining(boolean hasFailure, boolean isStarting, boolean wasUp) {
+        static final Remaining NONE = new Remaining(false, false, false);
+
+        static Remaining of(List<LiveInstance> instances) {
+            return new Remaining(
+                    instances.stream().anyMatch(each -> !each.isDrained() && each.status() != InstanceStatus.STARTING),
+                    instances.stream().anyMatch(each -> !each.isDrained() && each.status() == InstanceStatus.STARTING),
+                    instances.stream().anyMatch(each -> each.lease().serviceUpAtMillis() > 0));
+        }
+    }
+
+    /** How an application has lost its last living instance. */
+    enum Loss {
+        /** No instance was living within a day. */
+        NONE,
+        STOP,
+        CRASH,
+        /** The application was unavailable for too long to count as stopped. */
+        OUTAGE
+    }
+
     /**
      * The recent history of the application, which the current list does not show.
      *
      * @param expired how many instances have expired recently and have not returned
-     * @param hasCrashed whether the last instance to leave did so recently, and by expiry instead of a clean stop
-     * @param isAskedFor whether a caller has recently looked up the application while it had no living instance
+     * @param wasOptional whether the last instance that left or failed had the metadata {@code rollcall.optional}
      */
-    record Past(int expired, List<String> flapping, boolean hasCrashed, boolean isAskedFor) {
-        static final Past NONE = new Past(0, List.of(), false, false);
+    record Past(
+            int expired,
+            List<String> flapping,
+            Loss loss,
+            boolean isStartOverdue,
+            boolean wasOptional,
+            boolean isRetired) {
+        static final Past NONE = new Past(0, List.of(), Loss.NONE, false, false, false);
     }
 
-    /** Returns the verdict; empty if the application has no instance, no recent crash, no caller and no fallback. */
+    /** Returns the verdict by the tables of docs/outages.md; empty if the application is gone and not missed. */
     Optional<VerdictKind> verdict() {
-        boolean hasFailures = census.held() + census.down() > 0;
-        if (census.living() == 0) {
-            if (fallback != null) {
-                return Optional.of(VerdictKind.FAILED_OVER);
+        if (census.living() > 0) {
+            // A job that ends without a cancel returns at each run.
+            if (!past.flapping.isEmpty() && expectation != Expectation.OPTIONAL) {
+                return Optional.of(VerdictKind.FLAPPING);
             }
-            if (hasFailures || past.hasCrashed || past.isAskedFor) {
-                // A node that is cut off reports no outage, because the instances may be renewing at other nodes.
-                return Optional.of(isCutOff ? VerdictKind.DEGRADED : VerdictKind.UNAVAILABLE);
-            }
-            if (census.total() == 0) {
-                return Optional.empty();
-            }
+            return Optional.of(
+                    census.held() + census.down() + past.expired > 0 ? VerdictKind.DEGRADED : VerdictKind.HEALTHY);
         }
-        if (!past.flapping.isEmpty()) {
-            return Optional.of(VerdictKind.FLAPPING);
+        if (fallback != null) {
+            return Optional.of(VerdictKind.FAILED_OVER);
         }
-        return Optional.of(
-                hasFailures || past.expired > 0 || census.living() == 0 ? VerdictKind.DEGRADED : VerdictKind.HEALTHY);
+        // A node that is cut off reports no outage, because the instances may be renewing at other nodes.
+        return outage().map(kind -> isCutOff ? VerdictKind.DEGRADED : kind)
+                .or(() -> census.total() > 0 ? Optional.of(VerdictKind.DEGRADED) : Optional.empty());
+    }
+
+    private Optional<VerdictKind> outage() {
+        if (expectation == Expectation.OPTIONAL || expectation == Expectation.RETIRED) {
+            return Optional.empty();
+        }
+        if (expectation == Expectation.REQUIRED || isFailing() || past.loss == Loss.CRASH || past.loss == Loss.OUTAGE) {
+            return Optional.of(VerdictKind.UNAVAILABLE);
+        }
+        return past.loss == Loss.STOP ? Optional.of(VerdictKind.STOPPED) : Optional.empty();
+    }
+
+    /** Whether a listed instance should be living, and none is. */
+    boolean isFailing() {
+        return remaining.hasFailure || (remaining.isStarting && past.isStartOverdue);
     }
 
     String reason() {
@@ -56,7 +111,7 @@ record Facts(Census census, Past past, @Nullable Namespace fallback, boolean isC
         count(parts, census.starting(), "starting");
         count(parts, census.drained(), "out of service");
         count(parts, past.flapping.size(), "flapping");
-        if (census.living() == 0 && past.hasCrashed) {
+        if (census.living() == 0 && past.loss == Loss.CRASH) {
             parts.add("the last one expired");
         } else {
             count(parts, past.expired, "expired lately");
@@ -65,8 +120,10 @@ record Facts(Census census, Past past, @Nullable Namespace fallback, boolean isC
             parts.add("callers get the instances of " + fallback.name());
         } else if (census.living() == 0 && isCutOff) {
             parts.add("but this node is cut off from most nodes");
-        } else if (census.living() == 0 && past.isAskedFor) {
-            parts.add("and callers still ask for it");
+        } else if (census.living() == 0 && expectation != Expectation.DEFAULT) {
+            parts.add("and it is " + Words.words(expectation.name()));
+        } else if (census.living() == 0 && past.loss == Loss.OUTAGE && !isFailing()) {
+            parts.add("after a failure");
         }
         return String.join(", ", parts);
     }

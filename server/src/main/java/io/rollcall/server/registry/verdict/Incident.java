@@ -1,14 +1,14 @@
 package io.rollcall.server.registry.verdict;
 
-import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.lease.Lease;
 import io.rollcall.server.platform.StoredName;
-import io.rollcall.server.registry.holds.Census;
+import io.rollcall.server.registry.verdict.Facts.Loss;
+import io.rollcall.server.registry.verdict.OutagePolicy.Expectation;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,96 +16,125 @@ import org.jspecify.annotations.Nullable;
  * {@link Incidents}.
  */
 final class Incident {
-    /**
-     * How long a crashed application counts as unavailable if no caller looks it up. The time is limited, because the
-     * application may have been retired.
-     */
-    static final Duration CRASH_KEPT = Duration.ofHours(1);
+    /** How long an application stays unavailable after its failed instances have gone. */
+    private static final Duration FAILURE_KEPT = Duration.ofHours(1);
 
-    /**
-     * How long a look-up keeps an outage open. It spans several reviews, so that one lost message between nodes does
-     * not end the outage.
-     */
-    static final Duration CALLER_KEPT = Verdicts.REVIEW_INTERVAL.multipliedBy(3);
+    /** No cancel or drain ends an outage of this length. A normal shutdown reports DOWN for some seconds. */
+    private static final Duration LONG_OUTAGE = Duration.ofMinutes(1);
+
+    private static final Duration LONGEST_START = Duration.ofMinutes(3);
 
     /** How long a node keeps announcing an absence to its peers, which can miss messages. */
     private static final Duration ANNOUNCED = Duration.ofMinutes(10);
 
-    /** An application without instances counts as removed on purpose after this time. */
     private static final Duration ABSENCE_KEPT = Duration.ofDays(1);
-
-    private static final int MOST_ALIASES = 16;
 
     /**
      * The heap of this object with its empty collections and its entries in {@link Incidents}, without the characters.
      */
     private static final int BYTES = 650;
 
-    private static final int ALIAS_BYTES = 90;
-
     final StoredName application;
     final InstanceFailures failures = new InstanceFailures();
-    private final Set<String> aliases = new TreeSet<>();
-    private long ownBytes;
 
     /** When the application lost its last living instance; null while it has one. */
     private @Nullable Instant absentSince;
 
     private long absentAt;
     private long keptUntil;
-    private long askedUntil;
     private long announcedUntil;
-    private long crashedUntil;
+    private long failedUntil;
+    private @Nullable Long unavailableAt;
+    private @Nullable Long startingAt;
+
+    /** The instance whose expiry has set {@link #failedUntil}; empty if the failure has another cause. */
     private String crashedId = "";
 
-    /** The verdict that was last passed to {@link #judged}. */
+    /** Whether an instance was UP or has failed. Otherwise the application is new, and has not stopped. */
+    private boolean hasRun;
+
+    private boolean isListed;
+    private boolean wasOptional;
+
+    /** Wall times. The later one decides whether the application is retired. */
+    private long activeAtMillis;
+
+    private long retiredAtMillis = -1;
+
+    /** The verdict of the last {@link #update}. */
     private @Nullable VerdictKind verdict;
 
     private @Nullable Instant verdictSince;
 
     Incident(StoredName application, long now) {
         this.application = application;
-        ownBytes = BYTES + 2L * application.text().length();
-        askedUntil = now;
         announcedUntil = now;
-        crashedUntil = now;
+        failedUntil = now;
     }
 
-    void addAliases(List<String> more) {
-        for (String alias : more) {
-            if (aliases.size() < MOST_ALIASES && alias.length() <= InstanceKey.MAX_LENGTH && aliases.add(alias)) {
-                ownBytes += ALIAS_BYTES + 2L * alias.length();
-            }
-        }
+    void saw(Lease lease) {
+        hasRun |= lease.serviceUpAtMillis() > 0;
+        activeAtMillis = Math.max(activeAtMillis, lease.registeredAtMillis());
+    }
+
+    void ended(EncodedInstance statement) {
+        wasOptional = OutagePolicy.isOptional(statement);
     }
 
     void crashed(String id, long now) {
         crashedId = id;
-        crashedUntil = now + CRASH_KEPT.toNanos();
+        hasRun = true;
+        failedUntil = now + FAILURE_KEPT.toNanos();
+        keptUntil = now + ABSENCE_KEPT.toNanos();
     }
 
-    /** Stops counting the application as crashed, because an instance has outlived the crash. */
-    void survived(long now) {
-        crashedUntil = now;
+    /** Notes that an instance was cancelled or drained after the last failure. */
+    void stoppedCleanly(long now) {
+        if (!isLongOutage(now)) {
+            failedUntil = now;
+        }
+    }
+
+    /** Keeps the outage from becoming a long one. */
+    void restartOutage() {
+        unavailableAt = null;
+    }
+
+    void endFailure(long now) {
+        failedUntil = now;
+        unavailableAt = null;
     }
 
     /** Withdraws the recorded expiry of an instance that turned out to have stopped cleanly. */
     void excuse(String id, long now) {
         failures.excuse(id);
         if (crashedId.equals(id)) {
-            crashedUntil = now;
+            stoppedCleanly(now);
         }
     }
 
-    /**
-     * Extends the time for which the application counts as crashed, because clients that read the whole list may still
-     * call the application. The total time is limited, because such clients never stop reading.
-     */
-    void prolongCrash(long now) {
-        crashedUntil = later(
-                crashedUntil,
-                Duration.ofNanos(Math.min(CRASH_KEPT.toNanos(), absentAt + ABSENCE_KEPT.toNanos() - now)),
-                now);
+    private boolean isLongOutage(long now) {
+        return unavailableAt != null && now - unavailableAt >= LONG_OUTAGE.toNanos();
+    }
+
+    /** Whether only time must pass for a long outage, so that the next update must not wait for a review. */
+    boolean isYoungOutage(long now) {
+        return unavailableAt != null && !isLongOutage(now);
+    }
+
+    void retire(long atMillis, long now) {
+        retiredAtMillis = Math.max(retiredAtMillis, atMillis);
+        if (isRetired()) {
+            endFailure(now);
+        }
+    }
+
+    boolean isRetired() {
+        return retiredAtMillis >= activeAtMillis;
+    }
+
+    Optional<Retirement> retirement() {
+        return isRetired() ? Optional.of(new Retirement(application, retiredAtMillis)) : Optional.empty();
     }
 
     /**
@@ -120,24 +149,44 @@ final class Incident {
         return announcedUntil - now > 0 ? absence(now) : Optional.empty();
     }
 
-    void asked(long now) {
-        if (absentSince != null) {
-            askedUntil = now + CALLER_KEPT.toNanos();
+    void update(Facts facts, Instant wall, long now) {
+        judged(facts.verdict().orElse(null), wall);
+        failures.forgetOld(now);
+        isListed = facts.census().total() > 0;
+        hasRun |= facts.remaining().wasUp();
+        unavailableAt = start(verdict == VerdictKind.UNAVAILABLE, unavailableAt, now);
+        startingAt = start(facts.remaining().isStarting(), startingAt, now);
+        if (facts.census().living() > 0) {
+            lives(now);
+            return;
+        }
+        if (facts.isFailing() && isLongOutage(now)) {
+            crashed("", now);
+        }
+        if (absentSince == null
+                || facts.expectation() == Expectation.REQUIRED
+                || (isListed && facts.fallback() != null)) {
             keptUntil = now + ABSENCE_KEPT.toNanos();
+        }
+        if (absentSince == null) {
+            absentSince = wall;
+            absentAt = now;
         }
     }
 
-    void counted(Census census, Instant wall, long now) {
-        if (census.living() > 0) {
-            absentSince = null;
-            askedUntil = now;
-        } else if (absentSince == null) {
-            absentSince = wall;
-            absentAt = now;
-            keptUntil = now + ABSENCE_KEPT.toNanos();
-        } else if (census.total() > 0) {
-            keptUntil = now + ABSENCE_KEPT.toNanos();
+    private void lives(long now) {
+        absentSince = null;
+        activeAtMillis = Math.max(activeAtMillis, retiredAtMillis + 1);
+        // A recent crash stays, because the caller may have counted the instances just before it.
+        if (crashedId.isEmpty()
+                || failedUntil - now
+                        < FAILURE_KEPT.minus(Verdicts.REVIEW_INTERVAL).toNanos()) {
+            failedUntil = now;
         }
+    }
+
+    private static @Nullable Long start(boolean holds, @Nullable Long earlier, long now) {
+        return holds ? Objects.requireNonNullElse(earlier, now) : null;
     }
 
     void judged(@Nullable VerdictKind next, Instant wall) {
@@ -148,22 +197,24 @@ final class Incident {
     }
 
     /**
-     * Merges a peer's report of the absence. If this node saw the absence begin and does not count it as a crash, the
+     * Merges a peer's report of the absence. If this node saw the absence begin and does not count it as a failure, the
      * report cannot turn it into one.
      */
     void adopt(Absence told, long now) {
-        addAliases(told.aliases());
         long toldAt = now - told.length().toNanos();
         boolean hasMissedStart = absentSince == null || absentAt - toldAt > Verdicts.REVIEW_INTERVAL.toNanos();
+        hasRun = true;
         if (hasMissedStart) {
             absentSince = told.since();
             absentAt = toldAt;
             keptUntil = now;
+            if (!told.failedFor().isZero()) {
+                unavailableAt = toldAt;
+            }
         }
-        if (hasMissedStart || crashedUntil - now > 0) {
-            crashedUntil = later(crashedUntil, told.crashedFor(), now);
+        if (hasMissedStart || failedUntil - now > 0) {
+            failedUntil = later(failedUntil, told.failedFor(), now);
         }
-        askedUntil = later(askedUntil, told.askedFor(), now);
         keptUntil = later(keptUntil, told.keptFor(), now);
     }
 
@@ -171,15 +222,15 @@ final class Incident {
         return now + Math.max(end - now, other.toNanos());
     }
 
+    /** Empty also if a peer must not take the absence for a stop. */
     Optional<Absence> absence(long now) {
         return Optional.ofNullable(absentSince)
+                .filter(since -> !isRetired() && (isOutage() || (hasRun && !wasOptional)))
                 .map(since -> new Absence(
                         application,
-                        List.copyOf(aliases),
                         since,
                         Duration.ofNanos(now - absentAt),
-                        left(crashedUntil, now),
-                        left(askedUntil, now),
+                        left(failedUntil, now),
                         left(keptUntil, now)));
     }
 
@@ -188,7 +239,16 @@ final class Incident {
     }
 
     Facts.Past past(long now) {
-        return new Facts.Past(failures.expired(), failures.flapping(), crashedUntil - now > 0, askedUntil - now > 0);
+        boolean isStartOverdue = startingAt != null && now - startingAt >= LONGEST_START.toNanos();
+        return new Facts.Past(
+                failures.expired(), failures.flapping(), loss(now), isStartOverdue, wasOptional, isRetired());
+    }
+
+    private Loss loss(long now) {
+        if (failedUntil - now > 0) {
+            return crashedId.isEmpty() ? Loss.OUTAGE : Loss.CRASH;
+        }
+        return hasRun && (absentSince == null || keptUntil - now > 0) ? Loss.STOP : Loss.NONE;
     }
 
     /**
@@ -209,11 +269,11 @@ final class Incident {
 
     boolean isOver(long now) {
         return absentSince != null
-                ? now - keptUntil >= 0
-                : verdict == VerdictKind.HEALTHY && failures.bytes() == 0 && now - crashedUntil >= 0;
+                ? !isListed && now - keptUntil >= 0
+                : verdict == VerdictKind.HEALTHY && failures.bytes() == 0 && now - failedUntil >= 0;
     }
 
     long bytes() {
-        return ownBytes + 2L * crashedId.length() + failures.bytes();
+        return BYTES + 2L * (application.text().length() + crashedId.length()) + failures.bytes();
     }
 }

@@ -4,14 +4,16 @@ import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.replica.state.InstanceEventListener;
 import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.values.Marks;
 import io.rollcall.server.platform.StoredName;
-import io.rollcall.server.registry.routing.Services;
 import io.rollcall.server.registry.verdict.InstanceFailures.State;
+import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * replica reports why an instance has left. Both call this class while holding their locks. Renewals cause no call.
  */
 final class IncidentRecorder implements InstanceEventListener {
+    private static final int TIMESTAMP_DIGITS = 13;
+
     private final Incidents incidents;
     private final LongSupplier nanos;
     private final BooleanSupplier isRecording;
@@ -43,11 +47,9 @@ final class IncidentRecorder implements InstanceEventListener {
         long now = nanos.getAsLong();
         String id = instance.key().id();
         incidents.open(application, now, incident -> {
+            incident.saw(instance.lease());
             if (isRemoval) {
-                incident.addAliases(Services.aliasesOf(
-                        application.shown(), instance.encoded().vips()));
-                incident.addAliases(Services.aliasesOf(
-                        application.shown(), instance.encoded().secureVips()));
+                incident.ended(instance.encoded());
                 if (isPersistent) {
                     incident.failures.forget(id);
                 } else if (instance.isRemembered()) {
@@ -63,8 +65,10 @@ final class IncidentRecorder implements InstanceEventListener {
         incident.failures.listed(id, status, now);
         if (isDown(status)) {
             enter(incident, id, State.FAILED, now);
-        } else if (status != InstanceStatus.STARTING) {
-            incident.survived(now);
+        } else if (status == InstanceStatus.UP) {
+            incident.endFailure(now);
+        } else if (status == InstanceStatus.OUT_OF_SERVICE) {
+            incident.stoppedCleanly(now);
         }
     }
 
@@ -72,18 +76,48 @@ final class IncidentRecorder implements InstanceEventListener {
         return status == InstanceStatus.DOWN || status == InstanceStatus.UNKNOWN;
     }
 
-    /** Detects a process that has restarted before its lease expired: its registration changes from UP to STARTING. */
+    /** Detects a process that has restarted before its lease expired. */
     @Override
     public void replaced(@Nullable RegistryRecord before, @Nullable RegistryRecord now) {
         if (before instanceof InstanceRecord old
                 && old.isLive()
                 && now instanceof InstanceRecord next
                 && next.isLive()
-                && next.requireEncoded().status() == InstanceStatus.STARTING
-                && old.requireEncoded().status() == InstanceStatus.UP
                 && isRecording.getAsBoolean()) {
-            enter(old.key(), State.FAILED);
+            registeredAgain(old.key(), old.requireEncoded(), next.requireEncoded());
         }
+    }
+
+    private void registeredAgain(InstanceKey key, EncodedInstance old, EncodedInstance next) {
+        boolean startsAgain = old.status() == InstanceStatus.UP && next.status() == InstanceStatus.STARTING;
+        if (startsAgain || isOfNextProcess(old, next)) {
+            long now = nanos.getAsLong();
+            incidents.open(StoredName.of(key), now, incident -> {
+                incident.ended(old);
+                if (startsAgain) {
+                    enter(incident, key.id(), State.FAILED, now);
+                } else if (incident.failures.knows(key.id()) || incidents.hasRoomForFailures()) {
+                    incident.failures.restarted(key.id(), now);
+                }
+            });
+        }
+    }
+
+    /**
+     * Whether only the timestamp is new. A running client raises it only with a change of its data. Nacos instances are
+     * an exception, because a node gives them a timestamp for each connection.
+     */
+    private static boolean isOfNextProcess(EncodedInstance old, EncodedInstance next) {
+        long runMillis = next.lastDirtyTimestamp() - old.lastDirtyTimestamp();
+        int length = old.members().length;
+        if (runMillis < InstanceFailures.SHORTEST_RUN.toMillis()
+                || runMillis > InstanceFailures.KEPT.toMillis()
+                || old.status() != next.status()
+                || length != next.members().length) {
+            return false;
+        }
+        int rest = Math.min(length, Arrays.mismatch(old.members(), next.members()) + TIMESTAMP_DIGITS);
+        return Arrays.equals(old.members(), rest, length, next.members(), rest, length) && !Marks.isOfNacos(next);
     }
 
     @Override
@@ -97,8 +131,11 @@ final class IncidentRecorder implements InstanceEventListener {
         if (!departure.isFailure()) {
             incidents.ifOpen(StoredName.of(last.key()), incident -> {
                 incident.failures.forget(id);
-                if (!last.isDrained()) {
-                    incident.survived(now);
+                if (departure.cause() == Cause.DROPPED) {
+                    // The instance only seemed to fail, because this node had missed its removal.
+                    incident.endFailure(now);
+                } else if (!last.isDrained()) {
+                    incident.stoppedCleanly(now);
                 }
             });
         } else if (departure.wasListed()) {

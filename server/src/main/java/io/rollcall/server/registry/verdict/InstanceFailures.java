@@ -19,8 +19,8 @@ final class InstanceFailures {
     /** An instance is flapping once it has come back this often. A deployment and its rollback count only twice. */
     private static final int FLAPPING_RETURNS = 3;
 
-    /** Two instances at one address that expire within this time ran concurrently, so they are not a crash loop. */
-    private static final Duration SHORTEST_RUN = Duration.ofSeconds(2);
+    /** Two expiries at one address, or two registrations, within this time are not two runs of a process. */
+    static final Duration SHORTEST_RUN = Duration.ofSeconds(2);
 
     /** The heap of a trace with its entry in the map, without the characters. */
     private static final int TRACE_BYTES = 200;
@@ -64,6 +64,12 @@ final class InstanceFailures {
         if (last == null || last.state != state) {
             put(byId, id, new Trace(id, state, last == null ? 0 : last.returns, now));
         }
+    }
+
+    /** Records a return whose failure no status has shown. */
+    void restarted(String id, long now) {
+        Trace last = byId.getOrDefault(id, new Trace(id, State.BACK, 0, now));
+        put(byId, id, new Trace(id, last.state, last.returns + 1, now));
     }
 
     void endedAt(String address, String id, long now) {

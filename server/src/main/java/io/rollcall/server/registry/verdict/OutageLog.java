@@ -83,8 +83,8 @@ final class OutageLog {
         write(
                 log::info,
                 ended,
-                "application {} counts as stopped {}, and no caller asks for it",
-                "{} applications count as stopped, because no caller asks for them: {}");
+                "the outage of application {} has ended {}",
+                "the outages of {} applications have ended: {}");
     }
 
     private static void write(BiConsumer<String, Object[]> line, Map<String, String> details, String one, String many) {

@@ -8,6 +8,6 @@ import java.util.List;
  *
  * @param cancels the instances that a Eureka server has cancelled, whose tombstones look like those of expired leases
  */
-public record OutageNews(List<Absence> absences, List<InstanceKey> cancels) {
-    public static final OutageNews NONE = new OutageNews(List.of(), List.of());
+public record OutageNews(List<Absence> absences, List<InstanceKey> cancels, List<Retirement> retirements) {
+    public static final OutageNews NONE = new OutageNews(List.of(), List.of(), List.of());
 }

@@ -3,6 +3,7 @@ package io.rollcall.server.registry.verdict;
 /** How an application is doing, from best to worst. {@link Facts#verdict} has the rule. */
 public enum VerdictKind {
     HEALTHY,
+    STOPPED,
     DEGRADED,
     FLAPPING,
     FAILED_OVER,

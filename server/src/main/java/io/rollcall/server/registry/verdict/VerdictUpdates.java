@@ -2,23 +2,22 @@ package io.rollcall.server.registry.verdict;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.platform.StoredName;
-import io.rollcall.server.registry.routing.Services;
-import io.rollcall.server.registry.view.ApplicationView;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps the {@link Incidents} up to date. It records and logs when outages begin and end, and checks whether clients
- * still ask for the absent applications.
+ * Keeps the {@link Incidents} up to date. It records and logs when outages begin and end.
  *
  * <p>Each update examines the applications that have changed. Once per {@link Verdicts#REVIEW_INTERVAL}, it also
  * examines all applications that have an incident.
@@ -29,19 +28,16 @@ public final class VerdictUpdates {
     /** Peers get a cancel while it is this fresh, and at three reviews, because news may overtake a tombstone. */
     private static final Duration FRESH = Duration.ofSeconds(2);
 
-    /**
-     * While clients read the whole list, the node extends the time for which an application counts as crashed. It does
-     * so once less than this time remains. That is early, so there are several more attempts if a peer misses the
-     * message.
-     */
-    private static final Duration PROLONGED_BELOW = Incident.CRASH_KEPT.minusMinutes(10);
-
     private final Verdicts verdicts;
     private final Incidents incidents;
-    private final WaitingCallers waitingCallers;
+    private final OutagePolicy policy;
+    private final BooleanSupplier hasSilentPeer;
     private final InstantSource wall;
     private final LongSupplier nanos;
     private final OutageLog log = new OutageLog();
+
+    private final Set<StoredName> youngOutages = new HashSet<>();
+    private long readyAt;
 
     private volatile boolean hasSeenAll;
     private volatile boolean isWaiting;
@@ -50,12 +46,14 @@ public final class VerdictUpdates {
     VerdictUpdates(
             Verdicts verdicts,
             Incidents incidents,
-            WaitingCallers waitingCallers,
+            OutagePolicy policy,
+            BooleanSupplier hasSilentPeer,
             InstantSource wall,
             LongSupplier nanos) {
         this.verdicts = verdicts;
         this.incidents = incidents;
-        this.waitingCallers = waitingCallers;
+        this.policy = policy;
+        this.hasSilentPeer = hasSilentPeer;
         this.wall = wall;
         this.nanos = nanos;
         reviewedAt = nanos.getAsLong();
@@ -67,7 +65,8 @@ public final class VerdictUpdates {
     }
 
     private boolean isReviewDue() {
-        return !incidents.isEmpty() && nanos.getAsLong() - reviewedAt >= Verdicts.REVIEW_INTERVAL.toNanos();
+        return !(incidents.isEmpty() && policy.required().isEmpty())
+                && nanos.getAsLong() - reviewedAt >= Verdicts.REVIEW_INTERVAL.toNanos();
     }
 
     /**
@@ -79,29 +78,32 @@ public final class VerdictUpdates {
             return OutageNews.NONE;
         }
         long now = nanos.getAsLong();
+        readyAt = hasSeenAll ? readyAt : now;
         boolean isReview = isReviewDue();
         Set<StoredName> due = new TreeSet<>(Comparator.comparing(StoredName::text));
         due.addAll(hasSeenAll ? changed : verdicts.listed().toList());
         due.addAll(incidents.takeChanged());
         due.addAll(log.waiting());
+        due.addAll(youngOutages);
+        youngOutages.clear();
         if (isReview) {
             reviewedAt = now;
             due.addAll(incidents.applications());
+            if (!policy.required().isEmpty() && now - readyAt >= policy.grace().toNanos()) {
+                due.addAll(verdicts.findMissed());
+            }
         }
         due.forEach(application -> examine(application, now));
-        log.flush(incidents::has);
-
-        List<Absence> searched = absences(due, now).stream()
-                .filter(absence -> isReview || absence.length().isZero())
-                .toList();
-        Set<Absence> told = new LinkedHashSet<>(absences(findCallers(searched, now), now));
-        for (Absence absence : searched) {
-            incidents
-                    .read(absence.application(), incident -> incident.announcement(now))
-                    .ifPresent(told::add);
-        }
+        log.flush(application -> incidents.has(application) || verdicts.isMissed(application));
         hasSeenAll = true;
-        isWaiting = !log.waiting().isEmpty();
+        isWaiting = !log.waiting().isEmpty() || !youngOutages.isEmpty();
+        return news(due, isReview, now);
+    }
+
+    /** Each review repeats the retirements, so that they reach a peer that was cut off. */
+    private OutageNews news(Set<StoredName> due, boolean isReview, long now) {
+        List<Absence> absences = collect(due, incident -> incident.announcement(now)
+                .filter(absence -> isReview || absence.length().isZero()));
         long since = now - (isReview ? Verdicts.REVIEW_INTERVAL.multipliedBy(3) : FRESH).toNanos();
         List<InstanceKey> cancels = new ArrayList<>();
         for (StoredName each : due) {
@@ -109,65 +111,48 @@ public final class VerdictUpdates {
                     .read(each, incident -> Optional.of(incident.failures.cancelledByEureka(since)))
                     .ifPresent(ids -> ids.forEach(id -> cancels.add(new InstanceKey(each.text(), id))));
         }
-        return new OutageNews(List.copyOf(told), cancels);
-    }
-
-    /**
-     * Finds the absent applications that a client of this node may still call, extends their outages, and returns them.
-     */
-    private Set<StoredName> findCallers(List<Absence> absences, long now) {
-        Set<StoredName> found = new LinkedHashSet<>(waitingCallers.among(absences));
-        found.forEach(application -> incidents.ifOpen(application, incident -> incident.asked(now)));
-        List<Absence> aging = absences.stream()
-                .filter(each -> !each.crashedFor().isZero() && each.crashedFor().compareTo(PROLONGED_BELOW) < 0)
-                .toList();
-        for (StoredName application : waitingCallers.inWholeLists(aging)) {
-            incidents.ifOpen(application, incident -> incident.prolongCrash(now));
-            found.add(application);
-        }
-        return found;
+        return new OutageNews(absences, cancels, isReview ? collect(due, Incident::retirement) : List.of());
     }
 
     private void examine(StoredName application, long now) {
-        if (!verdicts.isOwn(application)) {
+        boolean isOwn = verdicts.isOwn(application);
+        if (!isOwn && !incidents.has(application) && !verdicts.isMissed(application)) {
             return;
         }
         Facts facts = verdicts.facts(application);
-        VerdictKind verdict = facts.verdict().orElse(null);
-        if (verdict != VerdictKind.HEALTHY || incidents.has(application)) {
-            List<String> aliases = facts.census().living() == 0 ? aliases(application) : List.of();
+        if (incidents.has(application) || (isOwn && facts.verdict().orElse(null) != VerdictKind.HEALTHY)) {
+            boolean mayLackCancel = facts.census().held() > 0 && hasSilentPeer.getAsBoolean();
             incidents.update(application, now, incident -> {
-                incident.addAliases(aliases);
-                incident.counted(facts.census(), wall.instant(), now);
-                incident.judged(verdict, wall.instant());
-                incident.failures.forgetOld(now);
+                if (mayLackCancel) {
+                    incident.restartOutage();
+                }
+
+                // The facts of a retired application may be those of a fallback's instances, which must not revive it.
+                incident.update(isOwn ? facts : Facts.RETIRED, wall.instant(), now);
+                if (incident.isYoungOutage(now)) {
+                    youngOutages.add(application);
+                }
             });
         }
         log.note(application, facts, now);
     }
 
-    private List<String> aliases(StoredName application) {
-        ApplicationView own = verdicts.own(application);
-        return own == null ? List.of() : Services.aliasesOf(application.shown(), String.join(",", own.otherVips()));
-    }
-
-    private List<Absence> absences(Collection<StoredName> applications, long now) {
+    private <T> List<T> collect(Collection<StoredName> applications, Function<Incident, Optional<T>> part) {
         return applications.stream()
-                .flatMap(each -> incidents.read(each, incident -> incident.absence(now)).stream())
+                .flatMap(each -> incidents.read(each, part).stream())
                 .toList();
     }
 
-    /**
-     * Returns all absent applications, for a peer that is starting. Those that have crashed or are still asked for come
-     * first.
-     */
+    /** Returns the absent and the retired applications, for a peer that is starting. Failed ones come first. */
     public OutageNews known() {
+        long now = nanos.getAsLong();
+        List<StoredName> all = incidents.applications();
         return new OutageNews(
-                absences(incidents.applications(), nanos.getAsLong()).stream()
-                        .sorted(Comparator.comparing(each ->
-                                each.crashedFor().isZero() && each.askedFor().isZero()))
+                collect(all, incident -> incident.absence(now)).stream()
+                        .sorted(Comparator.comparing(each -> each.failedFor().isZero()))
                         .toList(),
-                List.of());
+                List.of(),
+                collect(all, Incident::retirement));
     }
 
     /** Merges the news from a peer. */
@@ -181,6 +166,7 @@ public final class VerdictUpdates {
                 incidents.open(absence.application(), now, incident -> incident.adopt(absence, now));
             }
         }
+        news.retirements().forEach(verdicts::retire);
         news.cancels().forEach(key -> incidents.ifOpen(StoredName.of(key), incident -> incident.excuse(key.id(), now)));
     }
 

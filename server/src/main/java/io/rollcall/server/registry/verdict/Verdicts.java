@@ -2,15 +2,14 @@ package io.rollcall.server.registry.verdict;
 
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.InstanceEventListener;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.compose.FailedOver;
 import io.rollcall.server.registry.holds.Census;
-import io.rollcall.server.registry.read.RegistryReader;
-import io.rollcall.server.registry.routing.Services;
+import io.rollcall.server.registry.verdict.OutagePolicy.Expectation;
 import io.rollcall.server.registry.view.ApplicationView;
 import io.rollcall.server.registry.view.ViewPublisher;
-import io.rollcall.server.registry.watch.CallerTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * past of the other applications. Thread-safe.
  */
 public final class Verdicts {
-    /** How often a node examines its incidents, and searches for the callers of absent applications. */
+    /** How often a node examines its incidents. */
     static final Duration REVIEW_INTERVAL = Duration.ofSeconds(10);
 
     /**
@@ -45,11 +44,16 @@ public final class Verdicts {
     private final ComposedViews views;
     private final InstantSource wall;
     private final Incidents incidents;
+    private final OutagePolicy policy;
+
+    /** The required applications that had neither an instance nor an incident at the last review. */
+    private volatile Set<StoredName> missed = Set.of();
 
     private volatile BooleanSupplier isSynchronized = () -> false;
     private volatile BooleanSupplier isCutOff = () -> false;
 
-    public Verdicts(ViewPublisher publisher, ComposedViews views, InstantSource wall) {
+    public Verdicts(ViewPublisher publisher, ComposedViews views, InstantSource wall, OutagePolicy policy) {
+        this.policy = policy;
         this.publisher = publisher;
         this.views = views;
         this.wall = wall;
@@ -64,22 +68,20 @@ public final class Verdicts {
     }
 
     /**
-     * Connects the verdicts to the node's state, and returns their updater. Neither supplier may take a lock.
+     * Connects the verdicts to the node's state, and returns their updater. No supplier may take a lock.
      *
      * @param synced false while the node copies the registry or replays its log. The changes in that phase are old, and
      *     are not recorded
      */
-    public VerdictUpdates start(
-            RegistryReader reader, CallerTable callers, BooleanSupplier synced, BooleanSupplier cutOff) {
+    public VerdictUpdates start(BooleanSupplier synced, BooleanSupplier cutOff, BooleanSupplier hasSilentPeer) {
         isSynchronized = synced;
         isCutOff = cutOff;
-        return new VerdictUpdates(
-                this, incidents, new WaitingCallers(callers, reader, new Services(reader)), wall, publisher::nanos);
+        return new VerdictUpdates(this, incidents, policy, hasSilentPeer, wall, publisher::nanos);
     }
 
     /**
      * Returns the verdict of an application. Returns empty if the node is not ready, or if the application is gone and
-     * no caller asks for it.
+     * not missed.
      */
     public Optional<ApplicationVerdict> of(StoredName application) {
         if (!isReady()) {
@@ -112,8 +114,7 @@ public final class Verdicts {
     public List<ApplicationVerdict> in(Namespace namespace) {
         return judge(Stream.concat(
                 views.current(namespace).applications().names().stream().map(name -> StoredName.of(namespace, name)),
-                incidents.applications().stream()
-                        .filter(each -> each.namespace().equals(namespace))));
+                tracked().filter(each -> each.namespace().equals(namespace))));
     }
 
     /**
@@ -126,7 +127,7 @@ public final class Verdicts {
 
     /** Like {@link #all}, but unsorted and as a stream, for a caller that keeps only some of the verdicts. */
     public Stream<ApplicationVerdict> unsorted() {
-        Set<StoredName> remembered = new LinkedHashSet<>(incidents.applications());
+        Set<StoredName> remembered = new LinkedHashSet<>(tracked().toList());
         return Stream.concat(remembered.stream(), listed().filter(each -> !remembered.contains(each)))
                 .flatMap(each -> of(each).stream());
     }
@@ -168,10 +169,45 @@ public final class Verdicts {
 
     /**
      * Returns the applications with an incident: those in trouble, and those that lost an instance recently or stopped
-     * within the last day.
+     * within the last day. A retired one is left out once it is unlisted.
      */
     public List<StoredName> remembered() {
-        return incidents.applications();
+        return incidents.applications().stream().filter(this::isOwn).toList();
+    }
+
+    private Stream<StoredName> tracked() {
+        return Stream.concat(remembered().stream(), missed.stream().sorted(Comparator.comparing(StoredName::text)));
+    }
+
+    /** Searches for required applications that this node does not know, and returns them. */
+    Set<StoredName> findMissed() {
+        missed = policy.missedAmong(Stream.concat(listed(), remembered().stream()));
+        return missed;
+    }
+
+    boolean isMissed(StoredName application) {
+        return missed.contains(application);
+    }
+
+    /** Ends the outage of an application at this node, until an instance registers or is living again. */
+    public Retirement.Result retire(Retirement retirement) {
+        StoredName application = retirement.application();
+        if (census(own(application)).living() > 0) {
+            return Retirement.Result.RUNNING;
+        }
+        if (policy.names(application)) {
+            return Retirement.Result.REQUIRED;
+        }
+        if (!incidents.has(application) && !isOwn(application)) {
+            return Retirement.Result.UNKNOWN;
+        }
+        long now = publisher.nanos();
+        incidents.open(application, now, incident -> incident.retire(retirement.atMillis(), now));
+        return isRetired(application) ? Retirement.Result.RETIRED : Retirement.Result.RUNNING;
+    }
+
+    private boolean isRetired(StoredName application) {
+        return incidents.read(application, Incident::retirement).isPresent();
     }
 
     /** How often the node has forgotten an application for lack of memory. */
@@ -192,23 +228,39 @@ public final class Verdicts {
 
     /**
      * Whether the application has instances or an incident in its own namespace. This is false for an application that
-     * was always borrowed, for the copy of a remote, and for an unknown name.
+     * was always borrowed, for the copy of a remote, and for an unknown or retired name.
      */
     boolean isOwn(StoredName application) {
-        return incidents.has(application) || (own(application) != null && !views.isRemote(application.namespace()));
+        return (incidents.has(application) && !isRetired(application))
+                || (own(application) != null && !views.isRemote(application.namespace()));
     }
 
     Facts facts(StoredName application) {
-        if (!isOwn(application)) {
-            return new Facts(census(shown(application)), Facts.Past.NONE, null, isCutOff.getAsBoolean());
+        boolean isOwn = isOwn(application);
+        ApplicationView view = isOwn ? own(application) : shown(application);
+        Census census = census(view);
+        List<LiveInstance> remaining = view == null || census.living() > 0 ? List.of() : view.instances();
+        Facts.Past past = incidents
+                .read(application, incident -> Optional.of(incident.past(publisher.nanos())))
+                .filter(any -> isOwn || view == null)
+                .orElse(Facts.Past.NONE);
+        Expectation expectation = Expectation.DEFAULT;
+        if (past.isRetired()) {
+            expectation = Expectation.RETIRED;
+        } else if ((isOwn || isMissed(application))
+                && (census.living() == 0 || !past.flapping().isEmpty())) {
+            expectation = policy.expectation(
+                    application,
+                    remaining.isEmpty()
+                            ? past.wasOptional()
+                            : remaining.stream().map(LiveInstance::encoded).allMatch(OutagePolicy::isOptional));
         }
-        Census census = census(own(application));
-        ApplicationView shown = census.living() > 0 ? null : shown(application);
+        ApplicationView shown = isOwn && census.living() == 0 ? shown(application) : null;
         return new Facts(
                 census,
-                incidents
-                        .read(application, incident -> Optional.of(incident.past(publisher.nanos())))
-                        .orElse(Facts.Past.NONE),
+                Facts.Remaining.of(remaining),
+                past,
+                expectation,
                 shown == null || shown.name().equals(application.text()) ? null : Namespace.ofStored(shown.name()),
                 isCutOff.getAsBoolean());
     }

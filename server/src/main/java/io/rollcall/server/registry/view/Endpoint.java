@@ -64,7 +64,7 @@ public final class Endpoint {
         return new Endpoint(
                 instance,
                 shown.status(),
-                shown.overriddenStatus() == InstanceStatus.OUT_OF_SERVICE,
+                shown.isDrained(),
                 !shown.kind().isPersistent(),
                 isLarge ? shown.encoded() : null);
     }

@@ -72,7 +72,14 @@ public final class DeliveryTracker {
             SortedMap<String, Optional<Watching>> nodes,
             Map<String, Integer> confirmed,
             Map<String, Duration> dead,
-            Duration assumedPoll) {}
+            Duration assumedPoll) {
+        /** Returns the report as if these nodes had not answered. */
+        public Report without(List<String> names) {
+            SortedMap<String, Optional<Watching>> rest = new TreeMap<>(nodes);
+            names.forEach(name -> rest.put(name, Optional.empty()));
+            return new Report(complete && names.isEmpty(), rest, confirmed, dead, assumedPoll);
+        }
+    }
 
     /** The delivery of one change to all audiences of this node. */
     private record Check(List<Audience.Progress> parts) {

@@ -105,13 +105,13 @@ class ExplainedAddressesTest {
 
     @Test
     void a_fleet_behind_two_proxies_gets_no_note() {
-        for (String proxy : List.of("192.0.2.1", "192.0.2.2", "192.0.2.1", "192.0.2.2")) {
+        for (String proxy : List.of("192.0.2.1", "192.0.2.2", "192.0.2.1")) {
             register(node, proxy, FIRST);
             register(node, proxy, shop("t", "two.example", "10.0.3.8"));
         }
 
         assertThat(notes(node)).isEmpty();
-        assertThat(why(node)).contains("It registered from 192.0.2.2.").doesNotContain("calls may fail");
+        assertThat(why(node)).contains("It registered from 192.0.2.1.").doesNotContain("calls may fail");
     }
 
     @Test

@@ -103,6 +103,8 @@ class RouteAccessTest {
             renewals POST /api/v1/renewals
             operate  GET /api/v1/applications/{app}/callers
             operate  DELETE /api/v1/protection
+            operate POST /api/v1/applications/{app}/retire
+            read     GET /api/v1/host-drains
             operate GET /api/v1/eviction
             operate POST /api/v1/eviction
             operate  PUT /{base}/asg/{name}/status ?value=ENABLED

@@ -5,6 +5,7 @@ import static io.rollcall.server.protocol.nacos.GrpcClient.succeeded;
 import static io.rollcall.server.protocol.nacos.NacosNode.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.Pauses;
@@ -50,20 +51,19 @@ class ConnectionLeaseTest {
     }
 
     @Test
-    void a_closed_connection_is_an_outage_and_a_deregistration_only_for_a_subscriber() {
+    void a_closed_connection_is_an_outage_and_a_deregistration_is_a_stop() {
         GrpcClient client = node.connect();
         List.of("orders", "retired").forEach(service -> client.register(service, 1, ""));
         client.deregister("retired", 1, "");
         node.disconnect(List.of(client));
         node.pass(7);
-        assertThat(node.local.json("/api/v1/verdicts/trouble").findValuesAsText("name"))
-                .containsExactly("ORDERS");
-
-        GrpcClient subscriber = node.connect();
-        subscriber.subscribe("retired");
-        node.pass(400, subscriber);
-        assertThat(node.local.json("/api/v1/verdicts/trouble").findValuesAsText("name"))
-                .containsExactly("ORDERS", "RETIRED");
+        assertThat(node.local
+                        .json("/api/v1/verdicts/trouble")
+                        .valueStream()
+                        .flatMap(JsonNode::valueStream)
+                        .map(each -> each.path("name").asText() + " "
+                                + each.path("verdict").asText()))
+                .containsExactly("ORDERS UNAVAILABLE", "RETIRED STOPPED");
     }
 
     @Test

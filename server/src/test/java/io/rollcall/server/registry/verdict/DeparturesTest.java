@@ -59,7 +59,7 @@ class DeparturesTest {
     private void assertDeparture(String atHome, String atPeer, boolean isFailure) {
         assertThat(events("a")).endsWith(atHome);
         assertThat(events("b")).endsWith(atPeer);
-        assertVerdict(isFailure ? "UNAVAILABLE" : Scene.NONE);
+        assertVerdict(isFailure ? "UNAVAILABLE" : "STOPPED");
         assertIds("/api/v1/applications/ORDERS/outage", true);
 
         cluster.node("a").register("ORDERS", "next");
@@ -167,7 +167,7 @@ class DeparturesTest {
         a.replica.cancel(key, RequestOrigin.EUREKA_PEER);
         pass(3);
 
-        assertVerdict(Scene.NONE);
+        assertVerdict("STOPPED");
     }
 
     @Test
@@ -178,7 +178,7 @@ class DeparturesTest {
         cluster.heal();
         pass(25);
 
-        assertVerdict(Scene.NONE);
+        assertVerdict("STOPPED");
     }
 
     @Test
@@ -190,7 +190,7 @@ class DeparturesTest {
         pass(3);
 
         assertThat(events("b")).containsExactly("REGISTERED", "KEPT", "CANCELLED");
-        assertVerdict(Scene.NONE);
+        assertVerdict("STOPPED");
     }
 
     @Test

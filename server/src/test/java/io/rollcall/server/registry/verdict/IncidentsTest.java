@@ -6,8 +6,12 @@ import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.holds.Census;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class IncidentsTest {
     private static final StoredName ORDERS = new StoredName("ORDERS");
@@ -34,18 +38,23 @@ class IncidentsTest {
         assertThat(incidents.hasRoomForFailures()).isFalse();
     }
 
-    @Test
-    void readers_of_the_whole_list_prolong_a_crash_for_one_day_at_most() {
+    @ParameterizedTest
+    @CsvSource({"DEFAULT, NONE, true", "REQUIRED, STOP, false"})
+    void only_a_required_application_is_missed_for_more_than_a_day(
+            OutagePolicy.Expectation expectation, Facts.Loss afterDay, boolean isOver) {
         Incident incident = new Incident(ORDERS, 0);
         incident.crashed("1", 0);
-        incident.counted(Census.NONE, Instant.EPOCH, 0);
-        long day = Duration.ofDays(1).toNanos();
-        incident.prolongCrash(day - 10);
-        assertThat(incident.past(day - 1).hasCrashed()).isTrue();
-        assertThat(incident.past(day).hasCrashed()).isFalse();
-        assertThat(incident.isOver(day)).isTrue();
-
-        incident.asked(day - 10);
-        assertThat(incident.isOver(day)).isFalse();
+        long hour = Duration.ofHours(1).toNanos();
+        List<Facts.Loss> losses = new ArrayList<>();
+        for (long now : List.of(0L, hour - 1, hour, 24 * hour - 1, 24 * hour)) {
+            incident.update(
+                    new Facts(Census.NONE, Facts.Remaining.NONE, incident.past(now), expectation, null, false),
+                    Instant.EPOCH,
+                    now);
+            losses.add(incident.past(now).loss());
+        }
+        assertThat(losses)
+                .containsExactly(Facts.Loss.CRASH, Facts.Loss.CRASH, Facts.Loss.STOP, Facts.Loss.STOP, afterDay);
+        assertThat(incident.isOver(24 * hour)).isEqualTo(isOver);
     }
 }

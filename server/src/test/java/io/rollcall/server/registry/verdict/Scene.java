@@ -42,7 +42,7 @@ record Scene(LocalNode node) {
                 new Change.Disconnect(key, node.stored(key).encoded().lastDirtyTimestamp()), Caller.NODE);
     }
 
-    /** Sends a look-up as a caller, and lets enough time pass for all nodes to learn of that caller. */
+    /** Sends a look-up as a caller, and lets a review pass. */
     void ask(String path, String... headers) {
         node.get(path, headers);
         pass(13);

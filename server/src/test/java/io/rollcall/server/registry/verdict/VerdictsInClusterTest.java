@@ -4,6 +4,7 @@ import static io.rollcall.client.model.InstanceStatus.UP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
@@ -13,6 +14,7 @@ import io.rollcall.server.platform.logging.CapturedLog;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -68,19 +70,58 @@ class VerdictsInClusterTest {
     }
 
     @Test
-    void a_stopped_application_causes_no_message_until_a_caller_asks_at_any_node() {
+    void a_stopped_application_causes_no_message() {
         LongAdder questions = new LongAdder();
         cluster.observeRequests((kind, request) -> questions.add(kind == PeerRequest.Kind.INQUIRY ? 1 : 0));
         InstanceKey key = at("a").run("1", UP);
         at("b").ask();
         cluster.node("a").cancel(key);
         at("a").pass(60);
-        assertEverywhere(Scene.NONE);
+        assertEverywhere("STOPPED");
         assertThat(questions.sum()).isZero();
+    }
 
-        at("c").ask();
-        assertEverywhere("UNAVAILABLE");
-        at("a").pass(340);
+    @Test
+    void a_retirement_reaches_a_node_that_was_cut_off_and_outlasts_a_rolling_restart() {
+        at("a").run("1", InstanceStatus.DOWN);
+        at("a").pass(70);
+        cluster.isolate(cluster.member("c"));
+        at("a").pass(15);
+        assertThat(CommandRun.at(cluster.node("b"), "retire", "orders")
+                        .expect(3)
+                        .err())
+                .contains("may still report the outage: c;");
+        assertThat(at("a").verdict()).isEqualTo("DEGRADED");
+        cluster.heal();
+        at("a").pass(30);
+        assertEverywhere("DEGRADED");
+        for (VirtualNode member : cluster.members()) {
+            member.stop();
+            cluster.start();
+            at("a").pass(15);
+        }
+        assertEverywhere("DEGRADED");
+    }
+
+    @Test
+    void the_retirement_of_a_node_that_was_cut_off_ends_no_later_outage() {
+        at("a").crash("1");
+        CommandRun.at(cluster.node("b"), "retire", "orders").expect(0);
+        assertEverywhere(Scene.NONE);
+        cluster.isolate(cluster.member("c"));
+        at("a").pass(1);
+        at("a").crash("2");
+        cluster.heal();
+        at("a").pass(40);
+        assertThat(at("a").verdict()).isEqualTo("UNAVAILABLE");
+    }
+
+    @Test
+    void a_restarted_node_takes_no_optional_job_for_a_stopped_application() {
+        at("a").crash(at("a").lasting("ORDERS", "1").withMetadata(Map.of("rollcall.optional", "true")));
+        cluster.member("c").stop();
+        cluster.start();
+        at("a").pass(15);
         assertEverywhere(Scene.NONE);
     }
 
@@ -172,5 +213,18 @@ class VerdictsInClusterTest {
         InstanceKey key = cluster.node("a").register("ORDERS", "1");
         renewAtA(key, 30);
         assertThat(cluster.time.timers("held-instances", Duration.ofSeconds(1))).isZero();
+    }
+
+    @Test
+    void a_job_that_ends_at_a_silent_node_has_stopped_once_that_node_returns() {
+        InstanceKey key = cluster.node("c").register("ORDERS", "1");
+        at("a").pass(2);
+        cluster.isolate(cluster.member("c"));
+        cluster.node("c").cancel(key);
+        at("a").pass(200);
+        assertThat(at("a").verdict()).isEqualTo("UNAVAILABLE");
+        cluster.heal();
+        at("a").pass(30);
+        assertEverywhere("STOPPED");
     }
 }

@@ -1,7 +1,6 @@
 package io.rollcall.server.registry.verdict;
 
 import static io.rollcall.client.model.InstanceStatus.DOWN;
-import static io.rollcall.client.model.InstanceStatus.OUT_OF_SERVICE;
 import static io.rollcall.client.model.InstanceStatus.STARTING;
 import static io.rollcall.client.model.InstanceStatus.UP;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,7 +9,6 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
-import io.rollcall.client.model.Vips;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
@@ -92,68 +90,6 @@ class VerdictsTest {
     }
 
     @Test
-    void a_stop_after_down_is_an_outage_only_while_a_caller_asks() {
-        scene.run("1", UP);
-        scene.ask();
-        InstanceKey key = scene.run("1", DOWN);
-        scene.pass(3);
-        node.cancel(key);
-        scene.pass(30);
-        assertThat(scene.verdict()).isEqualTo(Scene.NONE);
-        assertThat(log.lines()).isEmpty();
-        assertThat(scene.series()).singleElement().asString().endsWith(" 0.0");
-
-        scene.ask();
-        assertThat(scene.verdict()).isEqualTo("UNAVAILABLE");
-        scene.pass(340);
-        assertThat(scene.verdict()).isEqualTo(Scene.NONE);
-        assertThat(log.linesWith("counts as stopped")).hasSize(1);
-    }
-
-    @Test
-    void self_look_ups_full_list_reads_and_unrelated_namespaces_do_not_count_as_callers() {
-        node.cancel(scene.run("1", UP));
-        scene.ask("/eureka/apps/ORDERS", "Rollcall-Application", "orders");
-        scene.ask("/eureka/apps");
-        scene.ask("/ns/other/eureka/apps/ORDERS");
-        assertThat(scene.verdict()).isEqualTo(Scene.NONE);
-        scene.ask("/ns/dev/eureka/apps/ORDERS");
-        assertThat(scene.verdict()).isEqualTo("UNAVAILABLE");
-    }
-
-    @Test
-    void looking_at_a_stopped_application_makes_no_outage() {
-        node.cancel(scene.run("1", UP));
-        CommandRun.at(node, "why", "ORDERS");
-        CommandRun.at(node, "ls", "ORDERS");
-        CommandRun.at(node, "callers", "ORDERS");
-        scene.pass(13);
-        assertThat(scene.verdict()).isEqualTo(Scene.NONE);
-    }
-
-    @Test
-    void a_caller_of_an_alias_counts_until_another_application_serves_it() {
-        node.cancel(node.register(scene.lasting("ORDERS", "1").withVips(new Vips("shop", null))));
-        scene.ask("/eureka/vips/shop");
-        assertThat(scene.verdict()).isEqualTo("UNAVAILABLE");
-        node.register(scene.lasting("ORDERS-2", "1").withVips(new Vips("shop", null)));
-        scene.pass(40);
-        assertThat(scene.verdict()).isEqualTo(Scene.NONE);
-    }
-
-    @Test
-    void a_drain_is_a_clean_stop_even_if_the_instance_then_expires() {
-        node.override(node.register("ORDERS", "1"), OUT_OF_SERVICE);
-        scene.pass(13);
-        assertThat(scene.verdict()).isEqualTo("DEGRADED");
-        scene.pass(100);
-        assertThat(scene.verdict()).isEqualTo(Scene.NONE);
-        node.override(scene.run("2", UP), OUT_OF_SERVICE);
-        scene.ask();
-        assertThat(scene.verdict()).isEqualTo("UNAVAILABLE");
-    }
-
-    @Test
     void a_deployment_of_a_hundred_instances_and_its_rollback_are_no_trouble() {
         IntStream.range(0, 100).forEach(number -> scene.run("i" + number, UP));
         scene.ask();
@@ -223,7 +159,7 @@ class VerdictsTest {
         assertThat(scene.verdict()).isEqualTo("UNAVAILABLE");
         node.delete("/api/v1/instances/ORDERS/db?ephemeral=false");
         scene.pass(2);
-        assertThat(scene.verdict()).isEqualTo(Scene.NONE);
+        assertThat(scene.verdict()).isEqualTo("STOPPED");
     }
 
     @Test
@@ -239,28 +175,6 @@ class VerdictsTest {
                 .contains(
                         "registry_application_failover{application=\"ORDERS\",kind=\"namespace\",origin=\"public\",registry_namespace=\"dev\"} 1.0");
         assertThat(log.lines()).isEmpty();
-    }
-
-    @Test
-    void a_crash_ends_after_an_hour_unless_a_caller_asks() {
-        scene.crash("1");
-        scene.crash(scene.lasting("RETIRED", "1"));
-        String since = scene.document().path("since").asText();
-        for (int i = 0; i < 15; i++) {
-            scene.ask();
-            scene.pass(240);
-        }
-        assertThat(node.json("/api/v1/verdicts").findValuesAsText("name")).containsExactly("ORDERS");
-        assertThat(scene.document().path("since").asText()).isEqualTo(since);
-    }
-
-    @Test
-    void readers_of_the_whole_list_prolong_a_crash() {
-        scene.crash("1");
-        scene.pass(900);
-        scene.ask("/eureka/apps");
-        scene.pass(3_000);
-        assertThat(scene.verdict()).isEqualTo("UNAVAILABLE");
     }
 
     @Test

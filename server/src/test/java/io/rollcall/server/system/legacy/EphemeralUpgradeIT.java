@@ -7,6 +7,8 @@ import io.rollcall.server.process.ProcessCluster;
 import io.rollcall.server.process.RollcallJar;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.traffic.ExpectedFleet;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.InstanceBody;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -41,6 +43,31 @@ class EphemeralUpgradeIT {
                                         .out())
                                 .contains("The lists of 2 nodes have no lasting difference.");
                     }));
+        }
+    }
+
+    @Test
+    void a_lasting_drain_is_refused_beside_the_last_release_and_reported_after_a_rollback() {
+        try (ProcessCluster cluster = new ProcessCluster(folder).start()) {
+            List<String> drain = List.of("drain", "--host", "web-1", "--lasting", "--at");
+            cluster.a
+                    .post(
+                            "/eureka/apps/SHOP",
+                            InstanceBody.up("SHOP", "1")
+                                    .with("hostName", "web-1")
+                                    .with("leaseInfo", Map.of("durationInSecs", 600)))
+                    .expect(204);
+            CommandRun.of(drain, cluster.a.url(), "--take-last").expect(0);
+            cluster.c.of(RollcallJar.LAST).restart();
+            cluster.awaitWhole();
+
+            assertThat(CommandRun.of(drain, cluster.a.url()).expect(1).err())
+                    .contains("node c runs a release without lasting drains");
+            CommandRun.of(drain, cluster.c.url()).expectFailure(2, "a release without lasting drains");
+            Eventually.asserted(() -> assertThat(
+                            CommandRun.of("doctor", "--at", cluster.b.url()).out())
+                    .contains("Node c runs a release that ignores lasting drains"));
+            CommandRun.of("undrain", "--host", "web-1", "--at", cluster.a.url()).expect(0);
         }
     }
 

@@ -26,6 +26,8 @@ public enum ProblemCode {
     BODY_TOO_SLOW(408, "Body too slow"),
     WRONG_MODE(409, "Kept in the other mode"),
     LAST_INSTANCE(409, "Last living instance"),
+    NOT_RETIRED(409, "Not retired"),
+    NO_LASTING_DRAIN(409, "No lasting drain"),
     NO_RAFT_GROUP(409, "No group"),
     MEMBERSHIP_REFUSED(409, "The members stay as they are"),
     MEMBER_CATCHING_UP(409, "The members stay as they are"),

@@ -32,7 +32,7 @@ final class RenderedHost {
 
     private final long contentHash;
     private final InstanceStatus status;
-    private final InstanceStatus override;
+    private final boolean isDrained;
     private final byte[] json;
 
     /** Positions in {@link #json}. */
@@ -48,7 +48,7 @@ final class RenderedHost {
         isEnabled = mapped.enabled();
         contentHash = from.encoded().contentHash();
         status = from.status();
-        override = from.overriddenStatus();
+        isDrained = from.isDrained();
         isEphemeral = mapped.ephemeral();
         json = Json.write(out -> {
             out.writeStartObject();
@@ -72,7 +72,7 @@ final class RenderedHost {
     boolean isOf(LiveInstance instance) {
         return contentHash == instance.encoded().contentHash()
                 && status == instance.status()
-                && override == instance.overriddenStatus()
+                && isDrained == instance.isDrained()
                 && isEphemeral != instance.kind().isPersistent();
     }
 

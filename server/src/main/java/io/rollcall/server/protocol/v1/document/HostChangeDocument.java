@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1.document;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param remaining the number of instances that need the change, and do not get it
  * @param seesAllNamespaces if false, the host may have instances that the caller may not read
  * @param deliveries which watchers know of a drain, by namespace; empty in a preview and after an undrain
+ * @param lasting null unless the request concerns a lasting drain
  */
 public record HostChangeDocument(
         String host,
@@ -23,14 +25,23 @@ public record HostChangeDocument(
         int remaining,
         boolean seesAllNamespaces,
         List<Row> instances,
-        Map<String, DrainDocument> deliveries) {
+        Map<String, DrainDocument> deliveries,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Lasting lasting) {
+
+    /**
+     * What the request does with lasting drains.
+     *
+     * @param namespaces where it begins or ends one; {@code *} stands for all
+     * @param staying the drains that still apply to the host or its instances after an undrain
+     */
+    public record Lasting(List<String> namespaces, List<LastingDrainDocument> staying, List<String> warnings) {}
 
     /** What the request does with an instance. The names of the constants are part of the HTTP API. */
     public enum Step {
         CHANGE,
         /** The instance already has the wanted state at this node. */
         ALREADY,
-        /** The instance has an override other than OUT_OF_SERVICE, which is left unchanged. */
+        /** The instance keeps its override, which is no drain, or outlasts the lasting drain of its host. */
         OTHER_OVERRIDE,
         FORBIDDEN,
         OTHER_NAMESPACE,
@@ -63,6 +74,7 @@ public record HostChangeDocument(
     }
 
     public HostChangeDocument with(Map<String, DrainDocument> reports) {
-        return new HostChangeDocument(host, plan, lastOf, steps, remaining, seesAllNamespaces, instances, reports);
+        return new HostChangeDocument(
+                host, plan, lastOf, steps, remaining, seesAllNamespaces, instances, reports, lasting);
     }
 }

@@ -39,7 +39,8 @@ public record ListedInstance(
         boolean remembered,
         boolean onlyThroughEureka,
         Map<String, String> metadata,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SetValue> values) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SetValue> values,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LastingDrainDocument hostDrain) {
 
     /** The text that replaces the status of a skipped instance. */
     public static final String SKIPPED = "held, gets no calls";

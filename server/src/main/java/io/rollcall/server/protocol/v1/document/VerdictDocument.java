@@ -29,6 +29,13 @@ public record VerdictDocument(
     /** Several applications, the worst first. */
     public record Listing(List<VerdictDocument> applications) {}
 
+    /**
+     * The answer to a retirement.
+     *
+     * @param unconfirmed the nodes that may still report the outage
+     */
+    public record Retired(List<String> unconfirmed) {}
+
     public static VerdictDocument of(ApplicationVerdict found) {
         Instant since = found.since();
         Namespace fallback = found.fallback();

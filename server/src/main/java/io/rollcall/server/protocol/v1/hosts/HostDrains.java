@@ -5,7 +5,13 @@ import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.cluster.ClusterDrains;
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.http.reply.ProblemCode;
+import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.v1.document.DrainDocument;
 import io.rollcall.server.protocol.v1.document.HostChangeDocument;
 import io.rollcall.server.protocol.v1.document.HostChangeDocument.Step;
@@ -15,6 +21,7 @@ import io.rollcall.server.registry.Precondition;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.holds.Liveness;
+import io.rollcall.server.registry.restart.drains.LastingDrain;
 import io.rollcall.server.registry.watch.DeliveryTracker;
 import java.time.Duration;
 import java.util.Comparator;
@@ -35,6 +42,7 @@ import java.util.stream.Stream;
  * each assume that the other host's instances stay up. Thread-safe.
  */
 final class HostDrains {
+    private final NodeContext node;
     private final Registry registry;
     private final Inventory inventory;
     private final DeliveryTracker deliveries;
@@ -49,15 +57,16 @@ final class HostDrains {
      */
     private record Result(Item item, long seq) {}
 
-    HostDrains(Registry registry, Inventory inventory, DeliveryTracker deliveries) {
-        this.registry = registry;
+    HostDrains(NodeContext node, Inventory inventory) {
+        this.node = node;
+        this.registry = node.registry();
         this.inventory = inventory;
-        this.deliveries = deliveries;
+        this.deliveries = node.deliveries();
     }
 
     HostChangeDocument preview(HostRequest request) {
         HostPlan plan = plan(request, HostSearch.of(inventory, request));
-        return plan.document(plan.items(), inventory);
+        return plan.document(plan.items(), inventory, List.of());
     }
 
     /**
@@ -67,12 +76,47 @@ final class HostDrains {
      * @param wait how long a drain waits for watchers
      */
     CompletableFuture<HostChangeDocument> perform(HostRequest request, Consumer<HostPlan> approval, Duration wait) {
+        if (request.terms() == null) {
+            return start(request, approval, wait);
+        }
+        return node.drains()
+                .catchUp()
+                .thenComposeAsync(
+                        older -> {
+                            if (!older.isEmpty()) {
+                                throw new ProblemException(
+                                        ProblemCode.NO_LASTING_DRAIN,
+                                        "node " + older.get(0)
+                                                + " runs a release without lasting drains; upgrade it, or use a plain drain");
+                            }
+                            return start(request, approval, wait);
+                        },
+                        node.http().workers().executor(WorkerPool.RESPONSES));
+    }
+
+    private CompletableFuture<HostChangeDocument> start(
+            HostRequest request, Consumer<HostPlan> approval, Duration wait) {
         HostSearch found = HostSearch.of(inventory, request);
         HostPlan plan;
         List<CompletableFuture<Result>> results;
         synchronized (this) {
             plan = plan(request, found);
             approval.accept(plan);
+            if (!plan.lasting().targets().isEmpty()) {
+                return node.drains()
+                        .spread(writeLasting(plan), wait)
+                        .thenComposeAsync(
+                                spread -> report(plan, spread),
+                                node.http().workers().executor(WorkerPool.RESPONSES));
+            }
+            if (request.action() == HostAction.UNDRAIN
+                    && !node.config().get(Keys.PEERS).isEmpty()) {
+                // A node beyond a partition may have a lasting drain.
+                registry.lastingDrains()
+                        .end(
+                                LastingPlan.scope(request, node),
+                                node.environment().wall().millis());
+            }
             // Start with the instances that still need the change. If the Raft log's queue overflows, each retry then
             // makes progress.
             results = plan.items().stream()
@@ -82,23 +126,66 @@ final class HostDrains {
         }
         return all(results).thenCompose(done -> {
             HostChangeDocument document =
-                    plan.document(done.stream().map(Result::item).toList(), inventory);
+                    plan.document(done.stream().map(Result::item).toList(), inventory, List.of());
             return request.action() == HostAction.DRAIN
-                    ? deliver(done, wait).thenApply(document::with)
+                    ? deliver(done, Stream.empty(), wait, List.of()).thenApply(document::with)
                     : CompletableFuture.completedFuture(document);
         });
     }
 
+    private List<LastingDrain> writeLasting(HostPlan plan) {
+        HostRequest.Terms terms = plan.request().terms();
+        long now = node.environment().wall().millis();
+        if (terms == null) {
+            return registry.lastingDrains().end(plan.lasting().targets(), now);
+        }
+        List<LastingDrain> written = registry.lastingDrains()
+                .begin(
+                        plan.lasting().targets(),
+                        terms.length(),
+                        plan.request().caller().author(),
+                        terms.reason(),
+                        now);
+        if (written.isEmpty()) {
+            throw new ProblemException(
+                    ProblemCode.NO_LASTING_DRAIN,
+                    "the lasting drains of the last 30 days fill their memory; use a plain drain");
+        }
+        return written;
+    }
+
+    private CompletableFuture<HostChangeDocument> report(HostPlan plan, ClusterDrains.Spread spread) {
+        if (spread.isUnsaved()) {
+            throw new ProblemException(
+                    ProblemCode.DISK_FULL,
+                    "the change applies, but this node cannot save it, so a restart may undo it; see the node's log");
+        }
+        List<Result> done = plan.items().stream()
+                .map(item -> new Result(item.after(new Outcome.Done(), registry.own(item.key())), 0))
+                .toList();
+        HostChangeDocument document =
+                plan.document(done.stream().map(Result::item).toList(), inventory, spread.unconfirmed());
+        return plan.request().action() == HostAction.DRAIN
+                ? deliver(done, Stream.of(plan.request().namespace()), spread.timeLeft(), spread.unconfirmed())
+                        .thenApply(document::with)
+                : CompletableFuture.completedFuture(document);
+    }
+
+    /** Throws for a host without instances, so that a misspelled host never looks drained. A lasting drain only warns. */
     private HostPlan plan(HostRequest request, HostSearch found) {
+        LastingPlan lasting = LastingPlan.of(request, found, node);
+        if (found.absence() != null && lasting.isEmpty()) {
+            throw new ProblemException(ProblemCode.NO_SUCH_HOST, found.absence());
+        }
         List<Item> items = Stream.concat(
-                        found.onHost().stream().flatMap(each -> item(request, each).stream()),
+                        found.onHost().stream().flatMap(each -> item(request, lasting, each).stream()),
                         found.neighbours().stream().map(each -> untouched(each, Step.OTHER_NAME)))
                 .toList();
-        return new HostPlan(request, items, request.action() == HostAction.DRAIN ? lastOf(items) : List.of());
+        return new HostPlan(request, items, request.action() == HostAction.DRAIN ? lastOf(items) : List.of(), lasting);
     }
 
     /** Reads the instance again, because the search ran outside the lock. Empty if it has left the host. */
-    private Optional<Item> item(HostRequest request, LiveInstance found) {
+    private Optional<Item> item(HostRequest request, LastingPlan lasting, LiveInstance found) {
         InstanceKey key = found.key();
         if (isRemote(key) || !request.covers(Namespace.of(key))) {
             return Optional.of(untouched(found, Step.OTHER_NAMESPACE));
@@ -110,7 +197,7 @@ final class HostDrains {
         Precondition unchanged = entry == null ? Precondition.NONE : Precondition.version(entry.version());
         return Optional.ofNullable(registry.own(key))
                 .filter(now -> Inventory.placement(now).isOn(request.host()))
-                .map(now -> new Item(now, unchanged, request.action().step(now), null));
+                .map(now -> new Item(now, unchanged, lasting.step(now), null));
     }
 
     private Item untouched(LiveInstance instance, Step reason) {
@@ -172,17 +259,24 @@ final class HostDrains {
     /**
      * Waits until the watchers have the changes, and returns a report for each namespace. The namespaces are awaited in
      * parallel.
+     *
+     * @param always namespaces that get a report even without an instance
+     * @param unconfirmed the peers whose reports do not count, because they may lack the lasting drain
      */
-    private CompletableFuture<Map<String, DrainDocument>> deliver(List<Result> results, Duration wait) {
+    private CompletableFuture<Map<String, DrainDocument>> deliver(
+            List<Result> results, Stream<Namespace> always, Duration wait, List<String> unconfirmed) {
         long seq = results.stream().mapToLong(Result::seq).max().orElse(0);
         Map<String, DrainDocument> reports = new ConcurrentSkipListMap<>();
-        List<CompletableFuture<Void>> waits = results.stream()
-                .filter(result -> result.item.isHandled())
-                .map(result -> Namespace.of(result.item.key()))
+        List<CompletableFuture<Void>> waits = Stream.concat(
+                        always,
+                        results.stream()
+                                .filter(result -> result.item.isHandled())
+                                .map(result -> Namespace.of(result.item.key())))
                 .distinct()
                 .map(namespace -> deliveries
                         .begin(namespace, seq, wait)
-                        .thenAccept(report -> reports.put(namespace.name(), DrainDocument.of(report))))
+                        .thenAccept(
+                                report -> reports.put(namespace.name(), DrainDocument.of(report.without(unconfirmed)))))
                 .toList();
         return all(waits).thenApply(done -> reports);
     }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lastOf the applications that lose their last living instance
  */
-record HostPlan(HostRequest request, List<Item> items, List<StoredName> lastOf) {
+record HostPlan(HostRequest request, List<Item> items, List<StoredName> lastOf, LastingPlan lasting) {
     private static final int ID_BYTES = 12;
 
     /**
@@ -66,9 +66,11 @@ record HostPlan(HostRequest request, List<Item> items, List<StoredName> lastOf) 
     /** A hash of the planned changes and of {@code lastOf}. All nodes compute the same id for the same plan. */
     String id() {
         MessageDigest digest = Sha256.newDigest();
-        Stream.concat(
+        Stream.of(
                         keys(Step.CHANGE).map(key -> key.app() + "\n" + key.id()),
-                        lastOf.stream().map(StoredName::text))
+                        lastOf.stream().map(StoredName::text),
+                        lasting.targets().stream().map(target -> "lasting " + target.namespace()))
+                .flatMap(texts -> texts)
                 .forEach(text -> digest.update((text.length() + ":" + text).getBytes(StandardCharsets.UTF_8)));
         return HexFormat.of().formatHex(digest.digest(), 0, ID_BYTES);
     }
@@ -81,8 +83,9 @@ record HostPlan(HostRequest request, List<Item> items, List<StoredName> lastOf) 
      * Builds the answer to the request.
      *
      * @param results the planned items for a preview, or the items after the action
+     * @param unconfirmed the peers that may lack the change of a lasting drain
      */
-    HostChangeDocument document(List<Item> results, Inventory inventory) {
+    HostChangeDocument document(List<Item> results, Inventory inventory, List<String> unconfirmed) {
         Map<String, Integer> steps = new TreeMap<>();
         results.forEach(item -> steps.merge(item.step.name(), 1, Integer::sum));
         List<HostChangeDocument.Row> rows = results.stream()
@@ -94,11 +97,20 @@ record HostPlan(HostRequest request, List<Item> items, List<StoredName> lastOf) 
                 .toList();
         int remaining = (int) results.stream().filter(this::remains).count();
         return new HostChangeDocument(
-                request.host(), id(), lastNames(), steps, remaining, request.mayReadAll(), rows, Map.of());
+                request.host(),
+                id(),
+                lastNames(),
+                steps,
+                remaining,
+                request.mayReadAll(),
+                rows,
+                Map.of(),
+                lasting.document(unconfirmed));
     }
 
     private boolean remains(Item item) {
         return item.step == Step.FAILED
+                || lasting.keepsDrained(item.instance)
                 || (!item.isHandled() && request.action().isNeededBy(item.instance));
     }
 }

@@ -4,8 +4,6 @@ import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.config.NearNames;
-import io.rollcall.server.platform.http.reply.ProblemCode;
-import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.network.Placement;
 import java.util.List;
 import java.util.Set;
@@ -13,16 +11,17 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The instances of a host in some namespaces.
  *
  * @param neighbours instances that have not registered the host, but share a host name or an IP address with one that
  *     has. They may run elsewhere, because containers on different machines can have the same address
+ * @param absence says that the host has no instance, and suggests a similar name; null if it has one
  */
-record HostSearch(List<LiveInstance> onHost, List<LiveInstance> neighbours) {
+record HostSearch(List<LiveInstance> onHost, List<LiveInstance> neighbours, @Nullable String absence) {
 
-    /** Throws a {@link ProblemException} if the host has no instance, so that a misspelled host never looks drained. */
     static HostSearch of(Inventory inventory, HostRequest request) {
         List<Namespace> namespaces = inventory.reader().own().namespaces().keySet().stream()
                 .filter(request::mayRead)
@@ -31,14 +30,14 @@ record HostSearch(List<LiveInstance> onHost, List<LiveInstance> neighbours) {
         String host = request.host();
         List<LiveInstance> onHost = matching(all.get(), placement -> placement.isOn(host));
         if (onHost.isEmpty()) {
-            throw unknown(request, identifiers(all.get()));
+            return new HostSearch(List.of(), List.of(), unknown(request, identifiers(all.get())));
         }
         Set<String> aliases =
                 identifiers(onHost.stream()).filter(name -> !name.equals(host)).collect(Collectors.toSet());
         Predicate<Placement> isNeighbour =
                 placement -> (aliases.contains(placement.hostName()) || aliases.contains(placement.ipAddr()))
                         && !placement.isOn(host);
-        return new HostSearch(onHost, aliases.isEmpty() ? List.of() : matching(all.get(), isNeighbour));
+        return new HostSearch(onHost, aliases.isEmpty() ? List.of() : matching(all.get(), isNeighbour), null);
     }
 
     private static List<LiveInstance> matching(Stream<LiveInstance> instances, Predicate<Placement> wanted) {
@@ -53,10 +52,10 @@ record HostSearch(List<LiveInstance> onHost, List<LiveInstance> neighbours) {
     }
 
     /**
-     * Builds the error for an unknown host. It suggests a similar name only if that name adds a domain or has the same
+     * Builds the message for an unknown host. It suggests a similar name only if that name adds a domain or has the same
      * digits, because web-4 is not a misspelling of web-3.
      */
-    private static ProblemException unknown(HostRequest request, Stream<String> known) {
+    private static String unknown(HostRequest request, Stream<String> known) {
         String host = request.host();
         String digits = digits(host);
         List<String> candidates = known.filter(
@@ -64,13 +63,11 @@ record HostSearch(List<LiveInstance> onHost, List<LiveInstance> neighbours) {
                 .distinct()
                 .limit(Inventory.MAX_LISTED)
                 .toList();
-        return new ProblemException(
-                ProblemCode.NO_SUCH_HOST,
-                "no instance" + (request.mayReadAll() ? "" : " that this login may read")
-                        + " has the host name or IP address '" + Excerpt.of(host) + "'"
-                        + NearNames.nearest(host, candidates)
-                                .map(name -> "; did you mean " + name + "?")
-                                .orElse(""));
+        return "no instance" + (request.mayReadAll() ? "" : " that this login may read")
+                + " has the host name or IP address '" + Excerpt.of(host) + "'"
+                + NearNames.nearest(host, candidates)
+                        .map(name -> "; did you mean " + name + "?")
+                        .orElse("");
     }
 
     private static String digits(String name) {

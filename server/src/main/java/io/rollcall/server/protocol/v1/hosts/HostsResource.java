@@ -7,6 +7,7 @@ import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.feature.http.HttpCallers;
 import io.rollcall.server.feature.http.Parameters;
 import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.platform.access.AuditedChange;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.reply.ProblemCode;
@@ -43,7 +44,7 @@ public final class HostsResource {
     public HostsResource(NodeContext node) {
         registry = node.registry();
         inventory = new Inventory(node.reader());
-        drains = new HostDrains(registry, inventory, node.deliveries());
+        drains = new HostDrains(node, inventory);
     }
 
     @GET
@@ -56,8 +57,14 @@ public final class HostsResource {
     @Path("{host}/drain")
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
     public Response previewDrain(
-            @Context Request request, @PathParam("host") String host, @QueryParam(ALL) @Nullable String all) {
-        return Documents.response(drains.preview(parse(HostAction.DRAIN, request, host, all)));
+            @Context Request request,
+            @PathParam("host") String host,
+            @QueryParam(ALL) @Nullable String all,
+            @QueryParam("lasting") @Nullable String lasting,
+            @QueryParam("reason") @Nullable String reason,
+            @QueryParam("for") @Nullable String length) {
+        var terms = HostRequest.Terms.parse(lasting, reason, length);
+        return Documents.response(drains.preview(parse(HostAction.DRAIN, request, host, all, terms)));
     }
 
     @GET
@@ -65,7 +72,7 @@ public final class HostsResource {
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
     public Response previewUndrain(
             @Context Request request, @PathParam("host") String host, @QueryParam(ALL) @Nullable String all) {
-        return Documents.response(drains.preview(parse(HostAction.UNDRAIN, request, host, all)));
+        return Documents.response(drains.preview(parse(HostAction.UNDRAIN, request, host, all, null)));
     }
 
     @POST
@@ -77,10 +84,18 @@ public final class HostsResource {
             @QueryParam(ALL) @Nullable String all,
             @QueryParam("plan") @Nullable String previewed,
             @QueryParam("take-last") @Nullable String takeLast,
-            @QueryParam("wait") @Nullable String wait) {
+            @QueryParam("wait") @Nullable String wait,
+            @QueryParam("lasting") @Nullable String lasting,
+            @QueryParam("reason") @Nullable String reason,
+            @QueryParam("for") @Nullable String length) {
+        var terms = HostRequest.Terms.parse(lasting, reason, length);
         boolean takesLast = Parameters.flag("take-last", takeLast).orElse(false);
         return perform(
-                request, parse(HostAction.DRAIN, request, host, all), previewed, takesLast, Parameters.drainWait(wait));
+                request,
+                parse(HostAction.DRAIN, request, host, all, terms),
+                previewed,
+                takesLast,
+                Parameters.drainWait(wait));
     }
 
     @POST
@@ -91,26 +106,31 @@ public final class HostsResource {
             @PathParam("host") String host,
             @QueryParam(ALL) @Nullable String all,
             @QueryParam("plan") @Nullable String previewed) {
-        return perform(request, parse(HostAction.UNDRAIN, request, host, all), previewed, false, Duration.ZERO);
+        return perform(request, parse(HostAction.UNDRAIN, request, host, all, null), previewed, false, Duration.ZERO);
     }
 
-    private static HostRequest parse(HostAction action, Request request, String host, @Nullable String all) {
+    private static HostRequest parse(
+            HostAction action, Request request, String host, @Nullable String all, HostRequest.@Nullable Terms terms) {
         return new HostRequest(
                 action,
                 host,
                 ContextPath.namespace(request.getRequest()),
                 Parameters.flag(ALL, all).orElse(false),
-                HttpCallers.client(request.getRequest()));
+                HttpCallers.client(request.getRequest()),
+                HttpCallers.operates(request.getRequest(), ContextPath.namespace(request.getRequest())),
+                terms);
     }
 
     private CompletionStage<Response> perform(
             Request request, HostRequest asked, @Nullable String previewed, boolean takesLast, Duration wait) {
+        AuditedChange audit = Admission.audited(request.getRequest());
         Consumer<HostPlan> approval = plan -> {
             requireInstances(plan);
             requireConfirmed(plan, previewed, takesLast);
-            plan.keys(Step.CHANGE)
-                    .forEach(key -> Admission.audit(
-                            request.getRequest(), () -> key.id() + " of " + asked.name(StoredName.of(key))));
+            if (audit != null) {
+                plan.keys(Step.CHANGE)
+                        .forEach(key -> audit.concerns(key.id() + " of " + asked.name(StoredName.of(key))));
+            }
         };
         return drains.perform(asked, approval, wait).thenApply(Documents::response);
     }
@@ -119,7 +139,7 @@ public final class HostsResource {
     private void requireInstances(HostPlan plan) {
         HostRequest asked = plan.request();
         Set<InstanceKey> forbidden = registry.permissions().refused(asked.caller(), plan.keys(Step.FORBIDDEN));
-        if (plan.items().stream().noneMatch(HostPlan.Item::isHandled)) {
+        if (plan.lasting().isEmpty() && plan.items().stream().noneMatch(HostPlan.Item::isHandled)) {
             String host = Excerpt.of(asked.host());
             throw forbidden.isEmpty()
                     ? new ProblemException(

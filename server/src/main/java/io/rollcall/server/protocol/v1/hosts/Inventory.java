@@ -79,7 +79,9 @@ record Inventory(RegistryReader reader) {
                     grant.take(HOST_BYTES + 2L * (name.length() + zone.length()));
                 }
                 int up = reader.holds().liveness(instance).isLiving() ? 1 : 0;
-                int drained = instance.overriddenStatus() == InstanceStatus.OUT_OF_SERVICE ? 1 : 0;
+                int drained = instance.isHostDrained() || instance.overriddenStatus() == InstanceStatus.OUT_OF_SERVICE
+                        ? 1
+                        : 0;
                 hosts.merge(
                         name, new HostsDocument.Host(name, Documents.textOrNull(zone), 1, up, drained), Inventory::sum);
             });

@@ -5,6 +5,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.protocol.v1.document.LastingDrainDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.registry.health.CheckState.Standing;
 import java.time.Duration;
@@ -97,6 +98,15 @@ public record Diagnosis(String cause, String next) {
             return new Diagnosis(seen + ". It comes from " + origin.get(), "");
         }
         String remembered = facts.listed().remembered() ? ". It is only " + facts.whyRemembered() : "";
+        LastingDrainDocument drain = facts.listed().hostDrain();
+        if (drain != null) {
+            return new Diagnosis(
+                    seen + ": its host " + drain.describe()
+                            + facts.override()
+                                    .map(set -> ", it has the override " + Words.words(set))
+                                    .orElse("") + ", and the instance says " + own + remembered,
+                    "End the drain: " + drain.undrainCommand());
+        }
         if (facts.override().isPresent()) {
             Optional<PastEvent> set = last(past, Set.of("STATUS_SET"));
             boolean isOld = nodes.stream().anyMatch(node -> facts.isOlderThan(node.history()));

@@ -39,7 +39,7 @@ class ClusterCallersTest {
                 """);
 
         CallersDocument all = new ClusterCallers(
-                        "a", calledBy(1), new PeerAnswers<>(Map.of("b", older.orElseThrow()), List.of()))
+                        "a", calledBy(1), new PeerAnswers<>(Map.of("b", older.orElseThrow()), List.of(), List.of()))
                 .document(new StoredName("ORDERS"), null);
 
         assertThat(all.callers()).extracting(CallersDocument.Client::address).containsExactly("10.0.0.1");
@@ -51,7 +51,7 @@ class ClusterCallersTest {
     @Test
     void a_node_limits_the_names_in_its_answer_and_says_so() {
         CallersDocument all = new ClusterCallers(
-                        "a", calledBy(NodeCallers.MOST + 1), new PeerAnswers<>(Map.of(), List.of()))
+                        "a", calledBy(NodeCallers.MOST + 1), new PeerAnswers<>(Map.of(), List.of(), List.of()))
                 .document(new StoredName("ORDERS"), null);
 
         assertThat(all.calledBy()).hasSize(NodeCallers.MOST);

@@ -12,6 +12,7 @@ import io.rollcall.server.platform.http.AccessList;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -140,7 +141,8 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
 
         read("#outcome", "host-1: drained 2 instances.");
         assertThat(List.of(ORDER, neighbour, elsewhere))
-                .extracting(key -> node.stored(key).status())
+                .extracting(
+                        key -> Objects.requireNonNull(node.registry.own(key)).status())
                 .containsExactly(InstanceStatus.OUT_OF_SERVICE, InstanceStatus.OUT_OF_SERVICE, InstanceStatus.UP);
     }
 

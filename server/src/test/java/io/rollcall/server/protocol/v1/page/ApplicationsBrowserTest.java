@@ -60,7 +60,7 @@ class ApplicationsBrowserTest extends HeadlessBrowserTest {
             node.register("NEW", "n-1");
             node.cancel(new InstanceKey("APP2", "two"));
             node.override(new InstanceKey("APP10", "ten"), InstanceStatus.DOWN);
-            see(APPLICATIONS, "APP10", "SHOP", "NEW");
+            see(APPLICATIONS, "APP10", "SHOP", "APP2", "NEW");
         } finally {
             cdp("Network.setBlockedURLs", Map.of("urls", List.of()));
             cdp("Network.disable", Map.of());
@@ -221,7 +221,7 @@ class ApplicationsBrowserTest extends HeadlessBrowserTest {
         assertOnlyText();
         click("#last input");
         confirm();
-        read("#verdict", "set out of service");
+        read("#verdict", "has a lasting drain");
         assertOnlyText();
         press("Hosts");
         read("#hosts", markup);

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +42,7 @@ class HostsBrowserTest extends HeadlessBrowserTest {
     }
 
     private InstanceStatus status(InstanceKey key) {
-        return node.stored(key).status();
+        return Objects.requireNonNull(node.registry.own(key)).status();
     }
 
     @Test
@@ -122,9 +123,11 @@ class HostsBrowserTest extends HeadlessBrowserTest {
 
         tabTo("[aria-label='Drain host vm-1']");
         key(Keys.ENTER);
+        see("dialog :focus", "Cancel");
+        tabTo("[name=lasting]");
+        key(Keys.SPACE);
         see("#preview .state", "will be drained", "keeps its override");
         see("dialog pre", "rollcall drain --host vm-1 --at " + node.url());
-        see("dialog :focus", "Cancel");
         see("#last");
         assertThat(status(order)).isEqualTo(InstanceStatus.UP);
         tabTo("dialog [type=submit]");
@@ -246,5 +249,28 @@ class HostsBrowserTest extends HeadlessBrowserTest {
         assertThat(number("document.querySelectorAll('*').length")).isLessThan(2_000);
         type("#search", "vm-19999");
         see(HOSTS, "vm-19999");
+    }
+
+    @Test
+    void a_lasting_drain_is_preselected_and_is_shown_without_instances() {
+        InstanceKey order = node.register(on(1, "ORDERS", "o-1"));
+        node.register(on(2, "ORDERS", "o-2"));
+        visit("#view=hosts&host=vm-1");
+        press("Drain host");
+        type("[name=reason]", "<b>disk</b>");
+        type("[name=for]", "2h");
+        see("dialog pre", "rollcall drain --host vm-1 --lasting --reason '<b>disk</b>' --for 2h --at " + node.url());
+        confirm();
+        read(".lasting", "vm-1 has a lasting drain until ", " by 127.0.0.1: <b>disk</b>");
+        ScreenshotsBrowserTest.take("lasting-drain");
+        press("ORDERS");
+        read(".lasting", "vm-1 has a lasting drain");
+
+        node.cancel(order);
+        press("Hosts");
+        see(STATES, "Drained", "Up");
+        press("Undrain");
+        confirm();
+        see(HOSTS, "vm-2");
     }
 }

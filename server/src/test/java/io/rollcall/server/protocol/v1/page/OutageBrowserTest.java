@@ -15,25 +15,6 @@ class OutageBrowserTest extends HeadlessBrowserTest {
     }
 
     @Test
-    void a_stopped_application_is_in_the_first_view_only_if_a_caller_asks_for_it() {
-        node.register(on(1, "SHOP", "s-1"));
-        node.cancel(node.register(on(2, "JOB", "j-1")));
-        node.cancel(node.register(on(2, "ORDERS", "o-1")));
-        callFromShop("ORDERS");
-        node.pass(Duration.ofSeconds(12));
-        visit("");
-
-        see("#applications tbody th", "ORDERS", "SHOP");
-        read("#applications tbody tr:first-child", "Unavailable", "callers still ask for it");
-        type("#search", "ord");
-        see("#applications tbody th", "ORDERS");
-
-        visit("#app=JOB");
-        see(".title .state", "Not listed");
-        see("#outage");
-    }
-
-    @Test
     void an_outage_is_shown_with_its_start_addresses_host_and_callers_until_it_ends() {
         node.register(on(1, "SHOP", "s-1"));
         expire(node, on(2, "ORDERS", "o-1"), on(2, "ORDERS", "o-2"));
@@ -83,5 +64,22 @@ class OutageBrowserTest extends HeadlessBrowserTest {
         visit("");
 
         see("#applications .health .state", "Unavailable");
+    }
+
+    @Test
+    void a_stopped_application_is_in_the_first_view_until_it_is_retired() {
+        node.register(on(1, "SHOP", "s-1"));
+        node.cancel(node.register(on(2, "ORDERS", "o-1")));
+        visit("");
+        see("#applications .health .state", "Stopped", "Healthy");
+        type("#search", "ord");
+        see("#applications tbody th", "ORDERS");
+        visit("#app=ORDERS");
+        press("Retire");
+        see("dialog pre", "rollcall retire ORDERS --at " + node.url());
+        confirm();
+        see("#outcome", "ORDERS is retired.");
+        see(".title .state", "Not listed");
+        see("#outage");
     }
 }

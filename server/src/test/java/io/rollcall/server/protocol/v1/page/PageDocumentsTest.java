@@ -179,7 +179,7 @@ class PageDocumentsTest {
         node.register(in("down", "o-2").withStatus(InstanceStatus.DOWN));
         node.cancel(node.register(in("retired", "o-1")));
         node.cancel(node.register(in("missed", "o-1")));
-        node.get("/ns/missed/eureka/apps/ORDERS");
+        node.post("/ns/retired/api/v1/applications/ORDERS/retire", "").expect(200);
         node.pass(Duration.ofSeconds(12));
 
         String troubled = "\"troubled\":[\"down\",\"lost\",\"missed\"]";

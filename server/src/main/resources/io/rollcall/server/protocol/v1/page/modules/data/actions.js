@@ -114,11 +114,15 @@ export function drain(instance, registry) {
   };
 }
 
-/** @typedef {{host: string, verb: "drain" | "undrain", isEverywhere: boolean}} HostRequest */
+/**
+ * @typedef {{host: string, verb: "drain" | "undrain", isEverywhere: boolean, isLasting: boolean, reason: string,
+ *   length: string}} HostRequest
+ */
 
 /** A GET of this path previews what a POST does. @param {HostRequest} request */
-export const hostPath = ({ host, verb, isEverywhere }) =>
-  inNamespace(`api/v1/hosts/${encodeURIComponent(host)}/${verb}?all-namespaces=${isEverywhere}`);
+export const hostPath = ({ host, verb, isEverywhere, isLasting }) =>
+  inNamespace(`api/v1/hosts/${encodeURIComponent(host)}/${verb}?all-namespaces=${isEverywhere}`)
+  + (isLasting ? "&lasting=true" : "");
 
 /** Remembers the drains of a host, or forgets them after an undrain. @param {HostChange} result */
 function noteDrains({ instances, deliveries }) {
@@ -145,6 +149,17 @@ function hostOutcome({ host, steps, remaining, seesAllNamespaces, deliveries }, 
   return `${changed} ${seesAllNamespaces ? progressOf(beginning(slowest)).text : "Other namespaces may still use it."}`;
 }
 
+const HOST_EFFECTS = {
+  drain: {
+    plain: "Clients stop calling them until somebody undrains them. A restart of an instance can also end its drain.",
+    lasting: "Clients stop calling this host until somebody undrains it. That includes instances that register later.",
+  },
+  undrain: {
+    plain: "This ends their drains. Each gets the status that it reports itself.",
+    lasting: "This ends the lasting drain of the host. An instance with an override keeps it.",
+  },
+};
+
 /**
  * Returns the action that drains or undrains a host. The node refuses the change if it differs from the preview.
  * @param {HostRequest} request
@@ -154,21 +169,24 @@ function hostOutcome({ host, steps, remaining, seesAllNamespaces, deliveries }, 
  * @returns {Action}
  */
 export function changeHost(request, preview, takesLast) {
-  const { host, verb, isEverywhere } = request;
+  const { host, verb, isEverywhere, isLasting } = request;
+  const terms = [["reason", request.reason.trim()], ["for", request.length.trim()]]
+    .filter(([, text]) => isLasting && text !== "");
+  const changesLasting = (preview?.lasting?.namespaces.length ?? 0) > 0;
   const isDrain = verb === "drain";
   const { CHANGE: changes = 0, ALREADY: repeats = 0 } = preview?.steps ?? {};
   const options = isDrain ? `&take-last=${takesLast}&wait=${DRAIN_WAIT_SECONDS}s` : "";
-  const path = `${hostPath(request)}&plan=${preview?.plan}${options}`;
+  const path = `${hostPath(request)}&plan=${preview?.plan}${options}`
+    + terms.map(([name, text]) => `&${name}=${encodeURIComponent(text)}`).join("");
   const takesAny = preview !== null && preview.lastOf.length > 0;
-  const flags = [...(isEverywhere ? ["--all-namespaces"] : []), ...(takesLast ? ["--take-last"] : [])];
+  const flags = [...(isEverywhere ? ["--all-namespaces"] : []), ...(takesLast ? ["--take-last"] : []),
+    ...(isLasting ? ["--lasting"] : []), ...terms.flatMap(([name, text]) => [`--${name}`, text])];
   return {
     title: `${capital(verb)} ${preview ? count(changes, "instance") : "the instances"} on ${host}?`,
-    effect: isDrain
-      ? "Clients stop calling them until somebody undrains them. A restart of an instance can also end its drain."
-      : "This ends their drains. Each gets the status that it reports itself.",
+    effect: HOST_EFFECTS[verb][isLasting || changesLasting ? "lasting" : "plain"],
     verb: `${capital(verb)} host`,
     isDestructive: takesAny,
-    isDisabled: changes + repeats === 0 || (takesAny && !takesLast),
+    isDisabled: (!changesLasting && (isLasting || changes + repeats === 0)) || (takesAny && !takesLast),
     commands: [command(verb, "--host", host, ...flags)],
     run: async () => {
       /** @type {HostChange} */
@@ -180,6 +198,22 @@ export function changeHost(request, preview, takesLast) {
       const failed = result.instances.find(({ step }) => step === "FAILED");
       if (failed) throw new Error(`${count(result.steps.FAILED, "change")} failed: ${failed.problem}`);
       return hostOutcome(result, isDrain);
+    },
+  };
+}
+
+/** @param {string} app @returns {Action} */
+export function retire(app) {
+  const path = inNamespace(`api/v1/applications/${encodeURIComponent(app)}/retire`);
+  return {
+    title: `Retire ${app}?`,
+    effect: "This ends its outage and its alerts at all nodes, until an instance registers or is up again.",
+    verb: "Retire",
+    isDestructive: true,
+    commands: [command("retire", app)],
+    run: async () => {
+      const others = (await change("POST", path)).unconfirmed.join(", ");
+      return `${app} is retired.${others && ` These nodes may still report the outage: ${others}.`}`;
     },
   };
 }

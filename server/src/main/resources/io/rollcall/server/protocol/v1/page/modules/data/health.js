@@ -9,6 +9,7 @@ import { capital, number, plain, withLocalTimes } from "./words.js";
 const TONES = {
   UP: "good", DOWN: "bad", STARTING: "info", OUT_OF_SERVICE: "warn", HELD: "warn", REMEMBERED: "info", UNCHECKED: "bad",
   SKIPPED: "warn", UNAVAILABLE: "bad", FAILED_OVER: "warn", FLAPPING: "warn", DEGRADED: "warn", HEALTHY: "good",
+  STOPPED: "warn",
 };
 
 /** The statuses, and the reasons why an instance is listed as up although nothing confirms it. */
@@ -20,7 +21,7 @@ const ZEROS = Object.fromEntries(GROUPS.map((group) => [group, 0]));
 export const toneOf = (status) => TONES[status] ?? "plain";
 
 /** The names of the verdicts, from worst to best. */
-const VERDICTS = ["UNAVAILABLE", "FAILED_OVER", "FLAPPING", "DEGRADED", "HEALTHY"];
+const VERDICTS = ["UNAVAILABLE", "FAILED_OVER", "FLAPPING", "DEGRADED", "STOPPED", "HEALTHY"];
 
 /** @param {Verdict | undefined} judged */
 export const isTrouble = (judged) => judged !== undefined && judged.verdict !== "HEALTHY";

@@ -1,6 +1,8 @@
 // Groups instances by their host. The listed instances come from the page's watch, so the node need not search a large
 // registry.
 
+import { useMemo } from "../lib/hooks.js";
+import { namespace } from "./address.js";
 import { census, isTrouble, notesOf } from "./health.js";
 import { grouped, keyOf, sortKey } from "./registry.js";
 import { inNamespace, usePolled, withQuery } from "./requests.js";
@@ -16,13 +18,28 @@ import { inNamespace, usePolled, withQuery } from "./requests.js";
  */
 export const useUnlisted = (host) => usePolled(withQuery(inNamespace("page/unlisted"), { host }));
 
+/** Polls the lasting drains that apply in this namespace, and returns them by host. */
+export function useLastingDrains() {
+  /** @type {import("./requests.js").Polled<{drains: LastingDrain[]}>} */
+  const { value } = usePolled(inNamespace("api/v1/host-drains"));
+  return useMemo(() => grouped(
+    (value?.drains ?? []).filter((each) => each.namespace === "*" || each.namespace === namespace()),
+    ({ host }) => host), [value]);
+}
+
+/** Returns the lasting drains of some host names and IP addresses. @param {string[]} names @param {World} world */
+export const drainsOn = (names, { drains }) =>
+  (drains.size === 0 ? [] : [...new Set(names)].flatMap((name) => drains.get(name) ?? []));
+
 /**
  * @param {string} name
  * @param {Instance[]} instances
  * @param {Unlisted[]} unlisted
  * @param {World} world
  */
-export function hostOf(name, instances, unlisted, { marks, verdicts }) {
+export function hostOf(name, instances, unlisted, world) {
+  const { marks, verdicts } = world;
+  const drains = drainsOn([name, ...instances.flatMap(({ hostNames }) => hostNames)], world);
   const listed = census(instances, marks);
   const groups = { ...listed.groups };
   const lost = unlisted.filter(({ status }) => status === null);
@@ -33,15 +50,19 @@ export function hostOf(name, instances, unlisted, { marks, verdicts }) {
   // A process may come back with another id, so ignore a loss if its application has an instance on this host.
   const away = lost.filter(({ app }) => !registered.some((other) => other.app === app));
   // Pods and drained machines often stop without cancelling, so a loss counts only if an application is in trouble.
-  const missing = away.some(({ app }) => isTrouble(verdicts.get(app))) ? away.length : 0;
+  const missing = away.map(({ app }) => verdicts.get(app))
+    .some((judged) => isTrouble(judged) && judged?.verdict !== "STOPPED") ? away.length : 0;
   const flapping = marks.flapping.size && instances.filter((each) => marks.flapping.has(keyOf(each))).length;
   const up = groups.UP + groups.REMEMBERED + groups.UNCHECKED;
   const silent = missing + groups.HELD + groups.SKIPPED;
   const down = groups.DOWN + groups.UNKNOWN;
-  const failures = silent + down + flapping;
+  // Instances stop and start during maintenance.
+  const isMaintained = drains.length > 0 && up === 0;
+  const failures = isMaintained ? 0 : silent + down + flapping;
   const total = registered.length + missing;
   /** The first true condition gives the host's state. @type {[boolean, Tone, string][]} */
   const states = [
+    [isMaintained, "warn", "Drained"],
     [silent > 0 && silent === total, "bad", "Lost"],
     [up === 0 && silent + down > 0, "bad", "Down"],
     [failures > 0, "warn", "Degraded"],
@@ -51,15 +72,15 @@ export function hostOf(name, instances, unlisted, { marks, verdicts }) {
     [up > 0, "good", "Up"],
     [true, "plain", "No instances"],
   ];
-  const rank = states.findIndex(([applies]) => applies);
-  const [, tone, word] = states[rank];
+  const [, tone, word] = states.filter(([applies]) => applies)[0];
+  const rank = states.map((state) => state[2]).lastIndexOf(word);
   // The bar shows missing instances in the colour of those that are down.
   groups.DOWN += missing;
   return {
-    name, instances, unlisted, registered, groups, up, total, failures, rank, tone, word,
+    name, instances, unlisted, registered, groups, up, total, failures, rank, tone, word, drains,
     lostAt: registered.length === 0 ? lost[0]?.at : null,
     order: sortKey(name),
-    notes: () => [...listed.notes(),
+    notes: () => [...(drains.length > 0 ? ["lasting drain"] : []), ...listed.notes(),
       ...notesOf([[replaced.length, "failed over"], [flapping, "flapping"], [lost.length, "lost"]])],
   };
 }
@@ -82,7 +103,7 @@ export const ownInstances = (registry, document) => ({
 export function hostsOf(own, world) {
   const listed = grouped(own.listed, ({ host }) => host);
   const unlisted = grouped(own.unlisted, ({ host }) => host);
-  return [...new Set([...listed.keys(), ...unlisted.keys()])]
+  return [...new Set([...listed.keys(), ...unlisted.keys(), ...world.drains.keys()])]
     .map((name) => hostOf(name, listed.get(name) ?? [], unlisted.get(name) ?? [], world))
     .sort(byName);
 }

@@ -2,9 +2,10 @@
 
 import { Fragment, h } from "../lib/preact.js";
 import { useMemo } from "../lib/hooks.js";
-import { release } from "../data/actions.js";
+import { release, retire } from "../data/actions.js";
 import { link, namespace } from "../data/address.js";
 import { healthOf } from "../data/health.js";
+import { drainsOn } from "../data/hosts.js";
 import { keyOf } from "../data/registry.js";
 import { inNamespace, usePolled, withQuery } from "../data/requests.js";
 import { mayChange, mayOperate } from "../data/rights.js";
@@ -13,6 +14,7 @@ import { button, card, empty, foreign, heading, pending, state } from "../parts/
 import { CallersOf, useCallers } from "../parts/callers.js";
 import { changeTable, Gone } from "../parts/changes.js";
 import { newEntryButton, setValuesButton } from "../parts/dialogs.js";
+import { drainNotices } from "../parts/drains.js";
 import { Elsewhere } from "../parts/elsewhere.js";
 import { OwnInstances } from "../parts/failover.js";
 import { applyFilters, filters, nothingMatches } from "../parts/filters.js";
@@ -27,6 +29,8 @@ export function Application({ world }) {
   const app = address.app.toUpperCase();
   const instances = useMemo(() => registry.instancesOf(app), [version]);
   const filtered = useMemo(() => applyFilters(instances, address, world.marks), [instances, address, world.marks]);
+  const drains = useMemo(() => drainsOn(instances.flatMap((each) => (each.origin ? [] : each.hostNames)), world),
+    [instances, world.drains]);
   const lost = world.lost.filter((change) => change.app === app);
   const verdict = world.verdicts.get(app);
   const health = useMemo(
@@ -55,10 +59,12 @@ export function Application({ world }) {
       instances[0]?.origin && originMark(instances[0].origin),
       h("span", { id: "summary", class: "quiet" }, summary),
       mayChange(world.identity, app) && h("span", { class: "buttons" },
+        trouble?.up === 0 && mayOperate(world.identity) && button("Retire", () => world.ask(retire(app))),
         held.length > 0 && button("Remove held instances", () => world.ask(release(app, held))),
         instances[0]?.origin === "" && setValuesButton(world, app, null),
         newEntryButton(world))),
     trouble && h(OutageStory, { trouble, outage, callers: callers.value, isListed, now: world.now }),
+    drainNotices(drains, world.now),
     !isFlapping && losses,
     failover && h(OwnInstances, { failover, world }),
     instances.length > 0 && filters(address, filtered),

@@ -22,9 +22,9 @@ import { nothingMatches, searchField, zoneChoice, zonesOf } from "../parts/filte
  * @param {Host} host
  * @param {number} now
  */
-export function hostState({ tone, word, registered, lostAt }, now) {
+export function hostState({ tone, word, registered, lostAt, drains }, now) {
   const waiting = registered
-    .map((each) => (each.override === "OUT_OF_SERVICE" ? drainProgress(each) : null))
+    .map((each) => (drains.length > 0 || each.override === "OUT_OF_SERVICE" ? drainProgress(each) : null))
     .find((progress) => progress && !progress.isDone);
   return h("span", { class: "marks" }, state(tone, word),
     lostAt && quiet(`for ${age(lostAt, now)}`), waiting && mark("info", waiting.mark, waiting.text));
@@ -46,7 +46,7 @@ function columnsOf(world) {
   ];
   if (mayRegister(world.identity)) {
     columns.push({ title: "Action", name: "action",
-      cell: (host) => hostButtons(host.name, usefulVerbs(host.registered, world), world, "") });
+      cell: (host) => hostButtons(host.name, usefulVerbs(host, world), world, "") });
   }
   return columns;
 }
@@ -57,7 +57,8 @@ function matching(hosts, { address: { filter, zone } }) {
   /** @param {Unlisted} each */
   const searched = (each) =>
     ({ zone: each.zone, mode: "", text: [each.app, each.id, each.host, each.address].join("\n").toLowerCase() });
-  return hosts.filter(({ instances, unlisted }) => instances.some(matches) || unlisted.map(searched).some(matches));
+  return hosts.filter(({ name, instances, unlisted, drains }) => instances.some(matches)
+    || unlisted.map(searched).some(matches) || (drains.length > 0 && matches({ zone: "", mode: "", text: name })));
 }
 
 /** @param {{world: World}} props */
@@ -67,7 +68,7 @@ export function Hosts({ world }) {
   const version = useMemo(() => world.version, [Math.floor(world.now / 1000)]);
   const { value, failure } = useUnlisted("");
   const own = useMemo(() => ownInstances(registry, value), [version, value]);
-  const all = useMemo(() => hostsOf(own, world), [own, marks, verdicts]);
+  const all = useMemo(() => hostsOf(own, world), [own, marks, verdicts, world.drains]);
   const zones = useMemo(() => zonesOf([...own.listed, ...own.unlisted]), [own]);
   const columns = columnsOf(world);
   const by = address.sort || "health";

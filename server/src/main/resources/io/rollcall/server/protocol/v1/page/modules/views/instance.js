@@ -39,7 +39,7 @@ function actions(instance, world) {
     serviceButton(instance, world),
     button("Override status", () => world.open((close) => h(StatusQuestion, { instance, close }))),
     setValuesButton(world, instance.app, instance.id),
-    hostButtons(instance.host, usefulVerbs(neighbours, world), world),
+    hostButtons(instance.host, usefulVerbs({ name: instance.host, registered: neighbours }, world), world),
     button("Remove", () => world.ask(remove(instance, registry)), { class: "risky" }));
 }
 

@@ -4,6 +4,7 @@ import { Fragment, h } from "../lib/preact.js";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "../lib/hooks.js";
 import { link, namespace, PUBLIC, ROOT, useAddress } from "../data/address.js";
 import { problemsOf } from "../data/health.js";
+import { useLastingDrains } from "../data/hosts.js";
 import { keyOf, Registry } from "../data/registry.js";
 import { inNamespace, LOGIN_NEEDED, logOut, openWithToken, Refusal, usePolled } from "../data/requests.js";
 import { rightsOf } from "../data/rights.js";
@@ -34,6 +35,7 @@ import { Plots } from "./plots.js";
  * @property {number} now by the node's clock, in milliseconds since the epoch
  * @property {Identity | null} identity
  * @property {Map<string, Verdict>} verdicts by the name of the application
+ * @property {Map<string, LastingDrain[]>} drains those that apply in this namespace, by host
  * @property {Change[]} lost instances that went in the last hour without a cancellation
  * @property {import("../data/health.js").Marks} marks
  * @property {NodeSummary[]} nodes those that answered
@@ -153,6 +155,7 @@ function Shell({ address, leave }) {
   const nodes = summaries.value?.nodes ?? [];
   const applications = judged.value?.applications ?? [];
   const verdicts = useMemo(() => new Map(applications.map((each) => [each.name, each])), [judged.value]);
+  const drains = useLastingDrains();
   const marks = useMemo(() => ({
     held: new Set((page.value?.held ?? []).map(keyOf)),
     remembered: new Set((page.value?.remembered ?? []).map(keyOf)),
@@ -172,7 +175,7 @@ function Shell({ address, leave }) {
   /** @type {World} */
   const world = {
     address, registry, version: watched.version, now, identity: identity.value, verdicts, lost, marks, nodes, cluster,
-    problems, raftProblems: problemsOf(ofRaft, now),
+    drains, problems, raftProblems: problemsOf(ofRaft, now),
     open, ask: (action) => open((close) => h(Question, { action, close })),
   };
   const title = [address.id || address.app || address.host || tabLabel, page.value?.node, "Rollcall"];

@@ -1,0 +1,224 @@
+package io.rollcall.server.cluster;
+
+import io.rollcall.client.loop.Loop;
+import io.rollcall.replication.peer.ClusterView;
+import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.registry.restart.drains.DrainFile;
+import io.rollcall.server.registry.restart.drains.DrainRows;
+import io.rollcall.server.registry.restart.drains.LastingDrain;
+import io.rollcall.server.registry.restart.drains.LastingDrains;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the {@link LastingDrains} on the disk, and equal at all nodes. A node sends its checksum and its changed rows. A
+ * peer whose checksum then differs answers with all rows. A healthy cluster without rows sends nothing after its start.
+ *
+ * <p>Thread-safe. The file is written on a loop of its own, so that a slow disk delays no exchange.
+ */
+public final class ClusterDrains {
+    private static final Logger log = LoggerFactory.getLogger(ClusterDrains.class);
+    private static final TextCodec<DrainRows> CODEC = TextCodec.of(DrainRows::text, DrainRows::parse);
+    private static final PeerQuestion<DrainRows, DrainRows> QUESTION = new PeerQuestion<>("host-drains", CODEC, CODEC);
+
+    private static final int CHECKS_PER_COMPARISON = 5;
+    private static final Duration SYNC_POLL = Duration.ofMillis(50);
+    private static final Duration RETRY = Duration.ofMillis(500);
+
+    /** How long a starting node keeps asking the peer whose registry it copied. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private final LastingDrains table;
+    private final Supplier<Peers> peers;
+    private final InstantSource wall;
+    private final Loop loop;
+    private final Loop disk;
+    private final boolean hasPeers;
+    private final @Nullable DrainFile file;
+    private final AtomicBoolean isSaveQueued = new AtomicBoolean();
+
+    private volatile boolean isKnown;
+    private volatile boolean isUnsaved;
+    private volatile List<String> olderPeers = List.of();
+
+    /** Confined to the thread that calls {@link #check}. */
+    private long checks;
+
+    /**
+     * How far a change has come.
+     *
+     * @param unconfirmed the peers that may run without the change
+     * @param timeLeft the unused part of the wait
+     */
+    public record Spread(boolean isUnsaved, List<String> unconfirmed, Duration timeLeft) {}
+
+    public ClusterDrains(LastingDrains table, Config config, Environment environment, Supplier<Peers> peers) {
+        this.table = table;
+        this.peers = peers;
+        wall = environment.wall();
+        loop = environment.loop("host-drains");
+        disk = environment.loop("host-drains-file");
+        hasPeers = !config.get(Keys.PEERS).isEmpty();
+        isKnown = !hasPeers;
+        file = config.get(Keys.REMEMBER).orElse(true) ? new DrainFile(config.nodeFile("hosts"), hasPeers) : null;
+    }
+
+    /** Loads the file. Call it before the node listens, because peers take a node without an answer for an older one. */
+    public void load() {
+        if (file != null) {
+            table.merge(file.load(wall.millis()), wall.millis());
+        }
+        peers.get().questions().answer(QUESTION, theirs -> {
+            merge(theirs);
+            DrainRows own = table.all();
+            return Optional.of(own.checksum() == theirs.checksum() ? new DrainRows(own.checksum(), List.of()) : own);
+        });
+    }
+
+    /** Asks the peers for their drains once the node has copied the registry. */
+    public void start(BooleanSupplier isSynced) {
+        if (isKnown) {
+            return;
+        }
+        if (isSynced.getAsBoolean()) {
+            askFirst(loop.nanos() + PATIENCE.toNanos());
+        } else {
+            loop.after(SYNC_POLL, () -> start(isSynced));
+        }
+    }
+
+    private void askFirst(long deadline) {
+        exchange(List.of(), answers -> {
+            boolean isSourceSilent = peers.get()
+                    .copiedFrom()
+                    .filter(answers.missing()::contains)
+                    .filter(source -> !answers.withoutAnswer().contains(source))
+                    .isPresent();
+            if (isSourceSilent && answers.byNode().isEmpty() && loop.nanos() - deadline < 0) {
+                loop.after(RETRY, () -> askFirst(deadline));
+            } else {
+                isKnown = true;
+            }
+        });
+    }
+
+    /** False while a starting node could offer the instances of a host that was drained in its absence. */
+    public boolean mayBeRead() {
+        return isKnown;
+    }
+
+    /** One thread must call this once a second. */
+    public void check(ClusterView view) {
+        boolean hasRows = table.bytes() > 0;
+        if (hasRows) {
+            loop.execute(() -> table.refresh(wall.millis()));
+            saveSoon();
+        }
+        // A peer that cannot call this node cannot send its first row.
+        if (hasPeers
+                && ++checks % CHECKS_PER_COMPARISON == 0
+                && (hasRows || view.peers().stream().anyMatch(peer -> peer.link() == ClusterView.Link.ONE_WAY))) {
+            loop.execute(() -> exchange(List.of(), answers -> {}));
+        }
+    }
+
+    /** Merges the peers' rows, and sends them the rows that they lack. */
+    private void exchange(List<LastingDrain> changed, Consumer<PeerAnswers<DrainRows>> whenAll) {
+        PeerQuestions questions = peers.get().questions();
+        long sent = table.checksum();
+        questions.ask(QUESTION, new DrainRows(sent, changed), loop::execute, answers -> {
+            olderPeers = answers.withoutAnswer();
+            answers.byNode().values().forEach(this::merge);
+            DrainRows own = table.all();
+            if (answers.byNode().values().stream().anyMatch(theirs -> theirs.checksum() != own.checksum())) {
+                questions.ask(QUESTION, own, loop::execute, later -> {});
+            }
+            whenAll.accept(answers);
+        });
+    }
+
+    private void merge(DrainRows theirs) {
+        if (!theirs.rows().isEmpty()) {
+            table.merge(theirs.rows(), wall.millis());
+            saveSoon();
+        }
+    }
+
+    /** Fetches the peers' rows, so that a write gets a later stamp. Completes with the {@link #olderPeers}. */
+    public CompletableFuture<List<String>> catchUp() {
+        var older = new CompletableFuture<List<String>>();
+        exchange(List.of(), answers -> older.complete(answers.withoutAnswer()));
+        return older;
+    }
+
+    /** Saves the table, and sends its changed rows until each peer has them or is dead, or the wait is over. */
+    public CompletableFuture<Spread> spread(List<LastingDrain> changed, Duration wait) {
+        long deadline = loop.nanos() + wait.toNanos();
+        var sent = new CompletableFuture<List<String>>();
+        send(changed, deadline, sent);
+        return CompletableFuture.runAsync(this::save, disk::execute)
+                .thenCombine(
+                        sent,
+                        (saved, unconfirmed) -> new Spread(
+                                isUnsaved, unconfirmed, Duration.ofNanos(Math.max(0, deadline - loop.nanos()))));
+    }
+
+    private void send(List<LastingDrain> changed, long deadline, CompletableFuture<List<String>> result) {
+        exchange(changed, answers -> {
+            List<String> unconfirmed = new ArrayList<>(answers.missing());
+            unconfirmed.removeAll(PeerCensus.of(peers.get().view()).with(PeerCensus.Contact.DEAD));
+            if (unconfirmed.isEmpty() || loop.nanos() - deadline >= 0) {
+                result.complete(unconfirmed);
+            } else {
+                loop.after(RETRY, () -> send(changed, deadline, result));
+            }
+        });
+    }
+
+    private void saveSoon() {
+        if (!isSaveQueued.getAndSet(true)) {
+            disk.execute(this::save);
+        }
+    }
+
+    private void save() {
+        isSaveQueued.set(false);
+        try {
+            if (file != null) {
+                file.save(table.all(), wall.millis());
+            }
+            isUnsaved = false;
+        } catch (IOException failed) {
+            if (!isUnsaved) {
+                log.warn(
+                        "cannot save the lasting drains ({}), so a restart may undo their changes; check data-dir",
+                        failed.toString());
+            }
+            isUnsaved = true;
+        }
+    }
+
+    /** Whether the last write of the file has failed. */
+    public boolean isUnsaved() {
+        return isUnsaved;
+    }
+
+    /** The peers whose release ignores lasting drains, as of the last exchange. */
+    public List<String> olderPeers() {
+        return olderPeers;
+    }
+}

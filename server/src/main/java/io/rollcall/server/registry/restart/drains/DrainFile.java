@@ -1,0 +1,79 @@
+package io.rollcall.server.registry.restart.drains;
+
+import io.rollcall.server.platform.files.DataFolder;
+import io.rollcall.server.platform.files.PrivateFile;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The file {@code NAME+hosts}: the time of the write, and the {@link DrainRows}. Confined to one thread at a time. */
+public final class DrainFile {
+    private static final Logger log = LoggerFactory.getLogger(DrainFile.class);
+
+    /** An unchanged table is written again after this time, so that the file shows when the node last ran. */
+    private static final Duration REWRITE = Duration.ofDays(1);
+
+    private final Path path;
+    private final boolean hasPeers;
+    private long savedChecksum;
+    private long savedAt;
+
+    public DrainFile(Path path, boolean hasPeers) {
+        this.path = path;
+        this.hasPeers = hasPeers;
+    }
+
+    /** Returns the saved rows; none if the file is missing or unusable. */
+    public List<LastingDrain> load(long now) {
+        if (!Files.exists(path)) {
+            return List.of();
+        }
+        try {
+            String[] parts = Files.readString(path).split("\n", 2);
+            DrainRows saved = DrainRows.parse(parts[parts.length - 1])
+                    .filter(DrainRows::isWhole)
+                    .orElseThrow(() -> new IOException("it is damaged"));
+            savedAt = Long.parseLong(parts[0]);
+            savedChecksum = saved.checksum();
+            if (hasPeers && !saved.rows().isEmpty() && now - savedAt > LastingDrain.END_KEPT.toMillis()) {
+                throw new IOException("it is so old that the peers may have forgotten an undrain");
+            }
+            return saved.rows();
+        } catch (IOException | NumberFormatException unusable) {
+            log.warn(
+                    "this node ignores the lasting drains in {} ({}); repeat those that rollcall ls does not show",
+                    path,
+                    unusable.getMessage());
+            return List.of();
+        }
+    }
+
+    /** Replaces the file in one step if it is outdated, and returns when the disk has it. */
+    public void save(DrainRows table, long now) throws IOException {
+        if (table.checksum() == savedChecksum && (table.rows().isEmpty() || now - savedAt < REWRITE.toMillis())) {
+            return;
+        }
+        Path part = path.resolveSibling(path.getFileName() + ".part");
+        DataFolder.createFor(path);
+        Files.deleteIfExists(part);
+        PrivateFile.create(part, now + "\n" + table.text());
+        try (FileChannel file = FileChannel.open(part, StandardOpenOption.WRITE)) {
+            file.force(true);
+        }
+        Files.move(part, path, StandardCopyOption.ATOMIC_MOVE);
+        try (FileChannel folder = FileChannel.open(path.toAbsolutePath().resolveSibling(""))) {
+            folder.force(true);
+        } catch (IOException unsupported) {
+            log.debug("this system cannot sync the directory of {}", path, unsupported);
+        }
+        savedChecksum = table.checksum();
+        savedAt = now;
+    }
+}

@@ -1,0 +1,33 @@
+package io.rollcall.server.registry.restart.drains;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Some or all rows of a node's {@link LastingDrains}, for a peer or the disk.
+ *
+ * @param checksum of the whole table
+ */
+public record DrainRows(long checksum, List<LastingDrain> rows) {
+    public String text() {
+        return checksum + rows.stream().map(row -> "\n" + row.line()).collect(Collectors.joining());
+    }
+
+    /** Returns empty for a malformed text. */
+    public static Optional<DrainRows> parse(String text) {
+        try {
+            return text.lines()
+                    .findFirst()
+                    .map(first -> new DrainRows(
+                            Long.parseLong(first),
+                            text.lines().skip(1).map(LastingDrain::parse).toList()));
+        } catch (IllegalArgumentException malformed) {
+            return Optional.empty();
+        }
+    }
+
+    boolean isWhole() {
+        return rows.stream().mapToLong(LastingDrain::hash).sum() == checksum;
+    }
+}

@@ -1,0 +1,5 @@
+/** The drains that outlast restarts of hosts and nodes. {@link LastingDrains} is the entry. */
+@NullMarked
+package io.rollcall.server.registry.restart.drains;
+
+import org.jspecify.annotations.NullMarked;

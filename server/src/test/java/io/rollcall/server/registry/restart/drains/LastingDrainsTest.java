@@ -1,0 +1,68 @@
+package io.rollcall.server.registry.restart.drains;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.server.registry.restart.drains.LastingDrain.Target;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LastingDrainsTest {
+    private static final long MONTH = Duration.ofDays(30).toMillis();
+
+    private final LastingDrains table = new LastingDrains(200_000, hosts -> {});
+
+    private static List<Target> host(int number) {
+        return List.of(new Target("web-" + number, "public"));
+    }
+
+    private List<LastingDrain> drain(int number, long now) {
+        return table.begin(host(number), null, "", "ä +\n", now);
+    }
+
+    @Test
+    void an_undrain_wins_with_a_slow_clock_and_is_kept_for_a_month() {
+        List<LastingDrain> drain = drain(1, 5_000);
+        table.end(host(1), 1_000);
+        table.merge(drain, MONTH);
+        assertThat(table.active()).isEmpty();
+        table.refresh(MONTH + 5_002);
+        assertThat(table.all()).isEqualTo(new DrainRows(0, List.of()));
+        assertThat(table.bytes()).isZero();
+    }
+
+    @Test
+    void a_drain_wins_against_an_undrain_of_the_same_moment() {
+        List<LastingDrain> drain = drain(1, 5);
+        table.merge(List.of(new LastingDrain(host(1).get(0), 5, 5, "", "")), 5);
+        assertThat(table.active()).isEqualTo(drain);
+    }
+
+    @Test
+    void undrains_leave_room_for_drains_and_a_full_table_refuses_only_drains() {
+        IntStream.range(10, 99).forEach(number -> table.end(host(number), 1));
+        assertThat(drain(1, 1)).hasSize(1);
+        assertThat(drain(2, 1)).isEmpty();
+        table.end(host(1), 2);
+        assertThat(table.active()).isEmpty();
+    }
+
+    @Test
+    void a_damaged_file_is_ignored_and_an_old_one_only_with_peers(@TempDir Path folder) throws IOException {
+        Path path = folder.resolve("a+hosts");
+        List<LastingDrain> drain = drain(1, 1);
+        DrainFile file = new DrainFile(path, true);
+        file.save(table.all(), 1);
+        file.save(table.all(), MONTH);
+        assertThat(file.load(2 * MONTH)).isEqualTo(drain);
+        assertThat(file.load(2 * MONTH + 1)).isEmpty();
+        assertThat(new DrainFile(path, false).load(9 * MONTH)).isEqualTo(drain);
+        Files.writeString(path, Files.readString(path).replace("web-1", "web-2"));
+        assertThat(file.load(MONTH)).isEmpty();
+    }
+}
