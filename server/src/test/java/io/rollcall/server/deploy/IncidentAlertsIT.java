@@ -53,7 +53,7 @@ class IncidentAlertsIT {
         Needs.program("prometheus", "apt-get install prometheus");
         try (ProcessCluster cluster = new ProcessCluster(folder)
                         .persistent()
-                        .with("fallback=prod=standby")
+                        .with("fallback=prod=standby", "outages.optional=MIGRATION")
                         .start();
                 Workload workload = new Workload(cluster.nodes, LEASE);
                 PrometheusProcess prometheus = startPrometheus(folder.resolve("prometheus"), cluster)) {
