@@ -39,14 +39,16 @@ public final class ListKeeper {
     private final RestartGrace grace;
     private final Loop loop;
 
-    private volatile Duration delay = DELAY;
+    /** The end of the pause after the last write, by the loop's clock. */
+    private volatile long pausedUntilNanos;
 
     /** Null unless the last write has failed. */
     private volatile @Nullable String warning;
 
-    /** These two are guarded by this. */
+    /** These three are guarded by this. */
     private boolean isStarted;
 
+    private boolean hasWritten;
     private boolean isClosed;
 
     public ListKeeper(
@@ -63,12 +65,17 @@ public final class ListKeeper {
     public synchronized void start() {
         if (!isClosed) {
             isStarted = true;
-            list.onChange(() -> loop.after(delay, this::writeChanges));
+            pausedUntilNanos = loop.nanos();
+            list.onChange(() -> loop.after(delay(), this::writeChanges));
             loop.execute(this::heartbeat);
             if (!grace.isOver()) {
                 loop.after(grace.remaining(), this::writeChanges);
             }
         }
+    }
+
+    private Duration delay() {
+        return Duration.ofNanos(Math.max(DELAY.toNanos(), pausedUntilNanos - loop.nanos()));
     }
 
     /** After a failure, only the heartbeat tries again. */
@@ -111,8 +118,12 @@ public final class ListKeeper {
         } catch (IOException failed) {
             fail(failed);
         }
-        long pause = Math.min(PAUSE_FACTOR * (loop.nanos() - begin), LONGEST_PAUSE.toNanos());
-        delay = Duration.ofNanos(Math.max(DELAY.toNanos(), pause));
+        // The first write of a process loads classes, so its duration says little about the disk.
+        if (hasWritten) {
+            long end = loop.nanos();
+            pausedUntilNanos = end + Math.min(PAUSE_FACTOR * (end - begin), LONGEST_PAUSE.toNanos());
+        }
+        hasWritten = true;
     }
 
     /** Begins again if the replica has dropped changes meanwhile. That takes thousands of removed records each time. */
