@@ -21,6 +21,8 @@ public final class Main {
     public static void main(String[] arguments) {
         JdkDns.forgetSoon();
         enableCommonPool(System.getProperties(), Runtime.getRuntime().availableProcessors());
+        // No option has such a type, and picocli would load these classes for each command.
+        System.setProperty("picocli.converters.excludes", "java\\.sql\\..*");
         Console console = new Console(
                 System.getenv(),
                 writer(() -> System.out),

@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
  * outlast a full heap.
  */
 public final class ThreadLoop implements Loop, AutoCloseable {
-    private static final SafeLog log = SafeLog.of(ThreadLoop.class);
 
     private static final long SUCCESSOR_RETRY_MILLIS = 100;
 
@@ -90,10 +89,12 @@ public final class ThreadLoop implements Loop, AutoCloseable {
             task.run();
         } catch (Throwable failure) {
             try {
-                log.error(
-                        "a task of thread {} failed; other tasks continue",
-                        Thread.currentThread().getName(),
-                        failure);
+                // A logger in a field would make each short command start the logging backend.
+                SafeLog.of(ThreadLoop.class)
+                        .error(
+                                "a task of thread {} failed; other tasks continue",
+                                Thread.currentThread().getName(),
+                                failure);
             } catch (OutOfMemoryError full) {
                 // The heap has no room for the log line.
             }
