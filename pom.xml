@@ -68,6 +68,7 @@
     <stax2.version>4.3.0</stax2.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <!-- For the Nacos port. -->
+    <conscrypt.version>2.10.0</conscrypt.version>
     <grpc.version>1.86.0</grpc.version>
     <!-- The one that this gRPC is built with. -->
     <guava.version>33.7.2-jre</guava.version>

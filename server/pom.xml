@@ -108,6 +108,11 @@
       <artifactId>nimbus-jose-jwt</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.conscrypt</groupId>
+      <artifactId>conscrypt-openjdk-uber</artifactId>
+      <version>${conscrypt.version}</version>
+    </dependency>
+    <dependency>
       <groupId>dnsjava</groupId>
       <artifactId>dnsjava</artifactId>
     </dependency>
@@ -230,11 +235,21 @@
                     <exclude>org/jspecify/**</exclude>
                   </excludes>
                 </filter>
-                <!-- The Nacos port uses the sockets and the TLS of the JDK. The native libraries would add 7 MB. -->
+                <!-- Only cryptography on Linux uses native libraries. The others would add 7 MB. -->
+                <filter>
+                  <artifact>org.conscrypt:conscrypt-openjdk-uber</artifact>
+                  <includes>
+                    <include>**/*.class</include>
+                    <include>**/*.properties</include>
+                    <include>**/*.so</include>
+                  </includes>
+                </filter>
                 <filter>
                   <artifact>io.grpc:grpc-netty-shaded</artifact>
                   <excludes>
-                    <exclude>META-INF/native/**</exclude>
+                    <exclude>META-INF/native/*epoll*</exclude>
+                    <exclude>META-INF/native/*osx*</exclude>
+                    <exclude>META-INF/native/*windows*</exclude>
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/license/**</exclude>
                   </excludes>

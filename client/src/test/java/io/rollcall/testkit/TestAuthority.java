@@ -61,6 +61,18 @@ public final class TestAuthority {
         return issue(name, "ip:127.0.0.1,dns:localhost", 300);
     }
 
+    /** Same as {@link #issue(String)} with another kind of key than P-256, such as {@code RSA} of 2,048 bits. */
+    public TestIdentity issueWithKey(String name, String algorithm, int bits) {
+        return TestIdentity.issue(
+                folder,
+                TestIdentity.party(name, algorithm, bits),
+                signer,
+                "ip:127.0.0.1,dns:localhost",
+                Duration.ofDays(10),
+                Duration.ofDays(300),
+                own.first());
+    }
+
     /**
      * Issues a certificate that began ten days ago.
      *

@@ -12,7 +12,6 @@ import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
-import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,9 +51,13 @@ public record TestIdentity(Path store, Path key, Path certificate) {
     }
 
     static Certificates.Party party(String name) {
+        return party(name, "EC", 256);
+    }
+
+    static Certificates.Party party(String name, String algorithm, int bits) {
         try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-            generator.initialize(new ECGenParameterSpec("secp256r1"));
+            KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+            generator.initialize(bits);
             return new Certificates.Party(name, generator.generateKeyPair());
         } catch (GeneralSecurityException failed) {
             throw new IllegalStateException(failed);

@@ -26,6 +26,7 @@ import io.rollcall.server.platform.http.HttpPorts;
 import io.rollcall.server.platform.http.HttpServer;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.http.connections.Connections;
+import io.rollcall.server.platform.http.connections.HandshakeQueue;
 import io.rollcall.server.platform.http.route.RequestTimes;
 import io.rollcall.server.platform.http.route.Route;
 import io.rollcall.server.platform.http.workers.Workers;
@@ -142,7 +143,7 @@ public final class Node implements NodeContext, AutoCloseable {
                 config,
                 environment.httpTuning(),
                 new RequestTimes(),
-                new Connections(config, tls),
+                new Connections(config, tls, new HandshakeQueue(environment)),
                 core.budget(),
                 new Workers(config),
                 this,
@@ -456,6 +457,7 @@ public final class Node implements NodeContext, AutoCloseable {
         evenIfItFails(restart::close);
         evenIfItFails(persistence::close);
         http.workers().close();
+        http.connections().close();
         environment.close();
     }
 

@@ -76,6 +76,7 @@ class SystemdIT {
                     .equals("running"));
             run(system, NETWORK + installation() + READY);
             assertThat(run(system, "ps -o user= -C java")).isEqualTo("rollcall");
+            run(system, "until journalctl -u rollcall | grep -q 'has loaded BoringSSL'; do sleep 1; done");
 
             run(system, "systemctl kill --signal=KILL rollcall\nsleep 1\n" + READY);
             assertThat(run(system, "systemctl show rollcall -p NRestarts")).isEqualTo("NRestarts=1");

@@ -155,6 +155,16 @@ public final class KnownHosts {
         return failures;
     }
 
+    /** Whether one of the hosts has this address. It starts no look-up. */
+    public synchronized boolean isKnown(InetAddress address) {
+        for (Host host : hosts.values()) {
+            if (host.addresses.contains(address)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private synchronized Host host(String name) {
         Host host = hosts.computeIfAbsent(name, Host::new);
         if (hosts.size() > MAX_HOSTS) {

@@ -23,6 +23,7 @@ public final class ServeCommand extends SettingsCommand {
         NodeProcess.closeAtExit(node::close);
         NodeProcess.greet(config, node.port(), console.out());
         console.out().println("Data directory:  " + data);
+        node.tls().loadNativeLibraries();
         return NodeProcess.awaitExit();
     }
 

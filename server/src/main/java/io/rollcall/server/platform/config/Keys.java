@@ -93,9 +93,10 @@ public final class Keys {
     public static final Key<String> TLS_PROVIDER = add(Key.word(
             "tls.provider",
             "auto",
-            "auto or jdk",
-            "With `jdk`, the node uses only Java's own cryptography, and new TLS connections cost more CPU time.",
+            "auto, native or jdk",
+            "With `jdk`, the node loads no native cryptography. With `native`, it uses native TLS also for client certificates.",
             "auto",
+            "native",
             "jdk"));
     public static final Key<List<String>> BROWSER_ORIGINS = add(Key.parts(
             "browser.origins",

@@ -100,7 +100,7 @@ public final class HttpServer implements AutoCloseable {
         dispatcher = new RequestDispatcher(shared, routes, jersey, sender, later, System::nanoTime);
         listener = new NetworkListener("rollcall", host, port);
         configure(listener);
-        connections.install(listener, workers.executor(WorkerPool.HANDSHAKES), shared.budget(), System::nanoTime);
+        connections.install(listener, shared.budget(), System::nanoTime);
         RequestLog requests = config.get(Keys.LOG_REQUESTS) ? new RequestLog(System::nanoTime, access) : null;
         listener.registerAddOn(new StrictCodec(
                 listener, config, tuning, plainPaths(routes, contextPath), this::provesLogin, times, requests));

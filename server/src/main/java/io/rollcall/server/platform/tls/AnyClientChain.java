@@ -1,6 +1,5 @@
-package io.rollcall.server.platform.http.connections;
+package io.rollcall.server.platform.tls;
 
-import io.rollcall.client.tls.TrustedFile;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -9,20 +8,25 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * Lets a handshake succeed with any client certificate. The handshake still proves that the client has the key.
- * {@link ClientCertificates} checks the chain afterwards, so that a client gets a readable refusal, and can use a
+ * {@code ClientCertificates} checks the chain afterwards, so that a client gets a readable refusal, and can use a
  * password whatever certificate it has.
  */
 final class AnyClientChain extends X509ExtendedTrustManager {
-    private final TrustedFile authorities;
+    private final X509Certificate[] authorities;
 
-    AnyClientChain(TrustedFile authorities) {
+    AnyClientChain(X509Certificate[] authorities) {
         this.authorities = authorities;
+    }
+
+    /** Whether the handshake asks for a client certificate. */
+    boolean isWanted() {
+        return authorities.length > 0;
     }
 
     /** The handshake names these CAs, so that a browser does not ask its user about other certificates. */
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return authorities.current().getAcceptedIssuers();
+        return authorities.clone();
     }
 
     @Override

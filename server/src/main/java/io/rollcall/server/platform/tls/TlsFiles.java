@@ -12,6 +12,7 @@ import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.discovery.PeerSource;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
@@ -21,6 +22,7 @@ public final class TlsFiles {
     private final Optional<TrustedFile> trusted;
     private final Optional<TrustedFile> clientAuthorities;
     private final Config config;
+    private final NativeCrypto crypto;
 
     private TlsFiles(
             Optional<IdentityFiles> identity,
@@ -31,6 +33,7 @@ public final class TlsFiles {
         this.identity = identity;
         this.trusted = trusted;
         this.config = config;
+        this.crypto = new NativeCrypto(config);
     }
 
     /**
@@ -85,6 +88,19 @@ public final class TlsFiles {
     /** The certificate of this node; empty if it serves plain HTTP. */
     public Optional<IdentityFiles> identity() {
         return identity;
+    }
+
+    /** Creates the source of engines for a port that offers these protocols by ALPN. Needs an {@link #identity}. */
+    public ServerEngines serverEngines(String... applicationProtocols) {
+        return new ServerEngines(identity.orElseThrow(), clientAuthorities, crypto, List.of(applicationProtocols));
+    }
+
+    /** Loads the native libraries before clients need them. Only a node that owns its process may call it. */
+    public void loadNativeLibraries() {
+        if (identity.isPresent()) {
+            crypto.loadEngine();
+        }
+        crypto.installSignatures();
     }
 
     /** The certificates that this node shows now; empty if it serves plain HTTP. */

@@ -16,8 +16,12 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests logins with certificates and JWTs, at the HTTP port and the gRPC port. */
+@ParameterizedClass(name = "tls.provider={0}")
+@ValueSource(strings = {"native", "jdk"})
 class NacosProofsTest {
     private static final String MOVE = "ConnectResetRequest";
 
@@ -27,9 +31,9 @@ class NacosProofsTest {
     @AutoClose
     private final NacosNode node;
 
-    NacosProofsTest(@TempDir Path folder) {
+    NacosProofsTest(String provider, @TempDir Path folder) {
         proofs = new TestProofs(folder).permit("{app}", "register={app}");
-        node = new NacosNode(proofs.node("nacos.port=0"));
+        node = new NacosNode(proofs.node("nacos.port=0", "tls.provider=" + provider));
     }
 
     private GrpcClient connect(TestIdentity holder) throws IOException {

@@ -5,10 +5,13 @@ import io.rollcall.client.wire.Excerpt;
 import io.rollcall.server.platform.access.ProofLogins;
 import io.rollcall.server.platform.access.proof.Proof;
 import io.rollcall.server.platform.access.proof.ProofStanding;
+import java.io.ByteArrayInputStream;
 import java.net.URI;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateFactory;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -35,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the certificate of a TLS session into a proof. No other class may read a client's chain, because the handshake
- * accepts {@link AnyClientChain any chain}. Each connection is checked, also one that resumes a session. Thread-safe.
+ * accepts any chain. Each connection is checked, also one that resumes a session. Thread-safe.
  */
 public final class ClientCertificates {
     /** These headers mark a request from a proxy. The proxy's certificate must not authenticate its clients. */
@@ -86,13 +89,21 @@ public final class ClientCertificates {
      */
     Optional<Shown> read(SSLSession session) {
         try {
-            X509Certificate[] chain = Stream.of(session.getPeerCertificates())
-                    .map(X509Certificate.class::cast)
-                    .toArray(X509Certificate[]::new);
+            X509Certificate[] chain = parsed(session.getPeerCertificates());
             return Optional.of(new Shown(proof(chain), heapBytes(chain)));
-        } catch (SSLPeerUnverifiedException | CertificateEncodingException none) {
+        } catch (SSLPeerUnverifiedException | CertificateException none) {
             return Optional.empty();
         }
+    }
+
+    /** BoringSSL's engine parses a certificate only at its first use, and would throw an unchecked exception then. */
+    private static X509Certificate[] parsed(Certificate[] sent) throws CertificateException {
+        CertificateFactory factory = CertificateFactory.getInstance("X.509");
+        X509Certificate[] chain = new X509Certificate[sent.length];
+        for (int i = 0; i < sent.length; i++) {
+            chain[i] = (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(sent[i].getEncoded()));
+        }
+        return chain;
     }
 
     /** Estimates the heap of a parsed chain. It is many times the encoded size, especially with many short names. */

@@ -4,13 +4,13 @@ import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.platform.tls.ServerEngines;
+import io.rollcall.server.platform.tls.TlsEngine;
 import io.rollcall.server.platform.tls.TlsFiles;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 import org.glassfish.grizzly.filterchain.TransportFilter;
 import org.glassfish.grizzly.http.server.NetworkListener;
@@ -19,32 +19,35 @@ import org.glassfish.grizzly.memory.HeapMemoryManager;
 /** The filters between the network and the HTTP codec of a listener. */
 public final class Connections {
     private final ConnectionLimits limits;
-    private final Optional<TlsFilter> tls;
+    private final HandshakeQueue handshakes;
+    private final Optional<ClientCertificates> clients;
+    private final Optional<Tls> tls;
+
+    private record Tls(ServerEngines http, ServerEngines grpc, HandshakeFailures failures) {}
 
     /** Creates the filters. Without a certificate of its own, a node speaks plain HTTP. */
-    public Connections(Config config, TlsFiles files) {
+    public Connections(Config config, TlsFiles files, HandshakeQueue handshakes) {
+        this.handshakes = handshakes;
         limits = new ConnectionLimits(
                 config.get(Keys.LIMIT_CONNECTIONS), config.get(Keys.LIMIT_CONNECTIONS_PER_ADDRESS));
+        clients = files.clientAuthorities().map(ClientCertificates::new);
         tls = files.identity()
-                .map(identity ->
-                        new TlsFilter(identity, files.clientAuthorities().orElse(null)));
+                .map(identity -> new Tls(
+                        files.serverEngines(), files.serverEngines("h2"), new HandshakeFailures(() -> identity.chain()
+                                .get(0))));
     }
 
-    /**
-     * Inserts the filters next to the network.
-     *
-     * @param handshakes runs the TLS handshakes
-     */
-    public void install(NetworkListener listener, Executor handshakes, HeapBudget budget, LongSupplier nanos) {
+    /** Inserts the filters next to the network. */
+    public void install(NetworkListener listener, HeapBudget budget, LongSupplier nanos) {
         // Grizzly's default cuts buffers from blocks of 64 KB, and a few bytes that wait keep their whole block.
         listener.getTransport().setMemoryManager(new HeapMemoryManager(0));
         listener.getTransport().setReadBufferSize(ReceivedBytes.MAX_READ);
         listener.registerAddOn((networkListener, chain) -> {
             int network = chain.indexOfType(TransportFilter.class);
             // Below the filter that ends idle connections, which must not see the bytes of an incomplete handshake.
-            tls.ifPresent(filter -> {
-                chain.add(network + 1, filter);
-                chain.add(network + 1, new HandshakeQueue(handshakes, filter.failures));
+            tls.ifPresent(own -> {
+                chain.add(network + 1, new TlsFilter(own.http, own.failures, clients));
+                chain.add(network + 1, new HandshakeFilter(handshakes, own.failures));
             });
             chain.add(network + 1, new ConnectionBudget(budget, nanos));
             chain.add(network + 1, new HangUps());
@@ -61,9 +64,13 @@ public final class Connections {
         limits.closed(address);
     }
 
-    /** Creates the TLS engine for such a connection, with the node's certificate and ciphers. Needs {@link #hasTls}. */
-    public SSLEngine newTlsEngine() {
-        return tls.orElseThrow().getServerSSLEngineConfigurator().createSSLEngine();
+    public HandshakeQueue handshakes() {
+        return handshakes;
+    }
+
+    /** Creates the TLS engine for a gRPC connection. Needs {@link #hasTls}. */
+    public TlsEngine newTlsEngine() {
+        return tls.orElseThrow().grpc.newEngine();
     }
 
     /**
@@ -71,7 +78,7 @@ public final class Connections {
      * if there is no certificate.
      */
     public Optional<ClientCertificates.Shown> clientCertificate(SSLSession session) {
-        return tls.map(filter -> filter.clients).flatMap(clients -> clients.read(session));
+        return clients.flatMap(it -> it.read(session));
     }
 
     public boolean hasTls() {
@@ -89,6 +96,14 @@ public final class Connections {
                 "connectionsRefused",
                 limitHits(Keys.LIMIT_CONNECTIONS) + limitHits(Keys.LIMIT_CONNECTIONS_PER_ADDRESS),
                 "tlsHandshakesFailed",
-                tls.map(filter -> filter.failures.count()).orElse(0L));
+                tls.map(own -> own.failures.count()).orElse(0L));
+    }
+
+    /** Frees the native memory of TLS. Call it after the ports have closed. */
+    public void close() {
+        tls.ifPresent(own -> {
+            own.http.close();
+            own.grpc.close();
+        });
     }
 }

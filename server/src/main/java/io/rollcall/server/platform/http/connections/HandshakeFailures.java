@@ -16,10 +16,14 @@ final class HandshakeFailures {
     private static final Logger log = LoggerFactory.getLogger(HandshakeFailures.class);
 
     /** The alerts with which clients refuse a certificate (RFC 8446, 6.2). */
-    private static final Pattern REFUSAL = Pattern.compile("fatal alert: (.*certificate.*|unknown_ca)");
+    private static final Pattern REFUSAL = Pattern.compile("(?i)(fatal alert: |_alert_)(.*certificate.*|unknown_ca)");
 
-    /** The JDK's message for any unencrypted TLS alert, as when OpenSSL rejects a certificate or a client times out. */
-    private static final String UNREADABLE_ALERT = "Insufficient buffer remaining for AEAD";
+    /**
+     * The messages of the JDK and of BoringSSL for any unencrypted TLS alert, as when OpenSSL rejects a certificate or a
+     * client times out.
+     */
+    private static final Pattern UNREADABLE_ALERT =
+            Pattern.compile("Insufficient buffer remaining for AEAD|BAD_DECRYPT|INVALID_OUTER_RECORD_TYPE");
 
     private final Supplier<X509Certificate> own;
     private final LongAdder failures = new LongAdder();
@@ -39,7 +43,7 @@ final class HandshakeFailures {
     }
 
     String explain(@Nullable String message) {
-        if (message == null || message.contains(UNREADABLE_ALERT)) {
+        if (message == null || UNREADABLE_ALERT.matcher(message).find()) {
             return "it gave up and named no reason. Either the handshake took too long for it, or it refuses the certificate"
                     + certificateHint();
         }

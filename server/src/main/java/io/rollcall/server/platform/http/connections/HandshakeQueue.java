@@ -1,73 +1,104 @@
 package io.rollcall.server.platform.http.connections;
 
+import io.rollcall.server.platform.Environment;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Comparator;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicReference;
-import org.glassfish.grizzly.Buffer;
-import org.glassfish.grizzly.CloseListener;
-import org.glassfish.grizzly.CloseType;
-import org.glassfish.grizzly.Closeable;
-import org.glassfish.grizzly.Connection;
-import org.glassfish.grizzly.filterchain.BaseFilter;
-import org.glassfish.grizzly.filterchain.FilterChainContext;
-import org.glassfish.grizzly.filterchain.NextAction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Runs TLS handshakes on threads of their own. Otherwise, the threads that read all connections would answer no request
- * while many clients connect at once.
+ * Orders the TLS handshakes of all ports, and runs them on threads of their own. Otherwise, the threads that read all
+ * connections would answer no request while many clients connect at once. A connection has at most one step here, so
+ * the limits on connections bound the queue. Thread-safe.
  */
-final class HandshakeQueue extends BaseFilter {
-    private final Executor threads;
-    private final HandshakeFailures failures;
+public final class HandshakeQueue {
+    private static final Logger log = LoggerFactory.getLogger(HandshakeQueue.class);
 
-    HandshakeQueue(Executor threads, HandshakeFailures failures) {
-        this.threads = threads;
-        this.failures = failures;
+    private static final int THREADS = Runtime.getRuntime().availableProcessors();
+
+    private enum Rank {
+        /** The node has paid for this handshake already. */
+        BEGUN,
+        PEER,
+        CLIENT
     }
 
-    @Override
-    public NextAction handleRead(FilterChainContext context) {
-        Connection<?> connection = context.getConnection();
-        if (!TlsFilter.isHandshake(connection, context.getMessage())) {
-            return context.getInvokeAction();
-        }
-        Buffer received = context.getMessage();
-        ConnectionMemory.of(connection).holdMore(ConnectionMemory.Use.TLS_INPUT, received.remaining());
-        // Until it is resumed, Grizzly reads nothing more from this connection.
-        context.suspend();
-        Step step = new Step(context);
-        connection.addCloseListener(step);
-        try {
-            threads.execute(step);
-            return context.getSuspendAction();
-        } catch (RejectedExecutionException full) {
-            failures.report(connection, "too many other clients wait for their handshake");
-            connection.terminateSilently();
-            return context.getStopAction();
-        }
+    private record Step(Rank rank, long number, Runnable task) {}
+
+    private final Executor executor;
+    private final Predicate<InetAddress> isPeer;
+
+    /**
+     * Within a rank, the newest step runs first. Under overload, the oldest belong to clients that are about to give up.
+     * This field and the next two are guarded by this.
+     */
+    private final NavigableSet<Step> waiting =
+            new TreeSet<>(Comparator.comparing(Step::rank).thenComparingLong(step -> -step.number));
+
+    private long steps;
+    private int freeThreads;
+
+    /** Creates a queue with a thread for each CPU. Any server that the node calls counts as a peer. */
+    public HandshakeQueue(Environment environment) {
+        this(environment.threads("handshake-worker", THREADS), THREADS, environment.hosts()::isKnown);
     }
 
-    /** A step of a handshake in the queue. It keeps nothing of a connection that is closed meanwhile. */
-    private static final class Step implements Runnable, CloseListener<Closeable, CloseType> {
-        private final AtomicReference<@Nullable FilterChainContext> waiting;
+    HandshakeQueue(Executor executor, int threads, Predicate<InetAddress> isPeer) {
+        this.executor = executor;
+        this.freeThreads = threads;
+        this.isPeer = isPeer;
+    }
 
-        Step(FilterChainContext context) {
-            waiting = new AtomicReference<>(context);
+    /** Adds the first step of a handshake. Run the returned task when the connection closes, to remove the step. */
+    public Runnable begin(@Nullable Object client, Runnable task) {
+        return add(
+                client instanceof InetSocketAddress from && isPeer.test(from.getAddress()) ? Rank.PEER : Rank.CLIENT,
+                task);
+    }
+
+    /** Same as {@link #begin} for a later step. */
+    Runnable proceed(Runnable task) {
+        return add(Rank.BEGUN, task);
+    }
+
+    private synchronized Runnable add(Rank rank, Runnable task) {
+        Step step = new Step(rank, steps++, task);
+        waiting.add(step);
+        if (freeThreads > 0) {
+            freeThreads--;
+            executor.execute(this::work);
         }
+        return () -> remove(step);
+    }
 
-        @Override
-        public void run() {
-            FilterChainContext context = waiting.getAndSet(null);
-            if (context != null) {
-                context.getConnection().removeCloseListener(this);
-                context.resume(context.getInvokeAction());
+    private synchronized void remove(Step step) {
+        waiting.remove(step);
+    }
+
+    private void work() {
+        for (Step step = next(); step != null; step = next()) {
+            try {
+                step.task.run();
+            } catch (RuntimeException | Error fault) {
+                log.error("a TLS handshake failed on a fault of this server; please report it", fault);
             }
         }
+    }
 
-        @Override
-        public void onClosed(Closeable closed, CloseType type) {
-            waiting.set(null);
+    private synchronized @Nullable Step next() {
+        if (waiting.isEmpty()) {
+            freeThreads++;
         }
+        return waiting.pollFirst();
+    }
+
+    synchronized int size() {
+        return waiting.size();
     }
 }

@@ -1,53 +1,142 @@
 package io.rollcall.server.platform.http.connections;
 
+import io.rollcall.server.platform.tls.TlsEngine;
 import java.nio.ByteBuffer;
+import java.util.function.IntFunction;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.memory.Buffers;
-import org.glassfish.grizzly.memory.ByteBufferArray;
 import org.glassfish.grizzly.memory.MemoryManager;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts into arrays of the exact size. Grizzly uses 25 KB for each record, and keeps the last one with each
- * connection until the connection closes.
+ * Encrypts and decrypts the records of one connection, into arrays of the exact size. It keeps no buffer between calls.
+ * Not thread-safe.
  */
 final class TlsRecords {
-    /** The engine needs room for the largest record, even to write a small one. */
-    private static final ThreadLocal<ByteBuffer> SCRATCH = ThreadLocal.withInitial(() -> ByteBuffer.allocate(0));
+    /** The type of a handshake record. No HTTP request begins with this byte. */
+    static final byte HANDSHAKE = 22;
 
-    private TlsRecords() {}
+    private static final int HEADER_BYTES = 5;
+    private static final int MAX_PLAIN_BYTES = 16_384;
 
-    /** Consumes {@code plain}. The caller must send the result before the engine encrypts anything else. */
-    static Buffer encrypt(SSLEngine engine, Buffer plain, MemoryManager<?> memory) throws SSLException {
-        ByteBuffer scratch = scratch(engine.getSession().getPacketBufferSize());
-        ByteBufferArray parts = plain.toByteBufferArray();
-        Buffer records = null;
+    /** RFC 5246, 6.2.3. */
+    private static final int MAX_RECORD_BYTES = HEADER_BYTES + MAX_PLAIN_BYTES + 2_048;
+
+    /** An engine needs room for the largest record, even to write a small one. */
+    private record Scratch(ByteBuffer in, ByteBuffer out) {
+        static ThreadLocal<Scratch> of(IntFunction<ByteBuffer> allocate) {
+            return ThreadLocal.withInitial(
+                    () -> new Scratch(allocate.apply(MAX_RECORD_BYTES), allocate.apply(MAX_RECORD_BYTES)));
+        }
+    }
+
+    /** Each engine would copy the other kind of buffer. */
+    private static final ThreadLocal<Scratch> FOR_JDK = Scratch.of(ByteBuffer::allocate);
+
+    private static final ThreadLocal<Scratch> FOR_NATIVE = Scratch.of(ByteBuffer::allocateDirect);
+
+    private final SSLEngine engine;
+    private final ThreadLocal<Scratch> scratch;
+    private final MemoryManager<?> memory;
+    private @Nullable Buffer unsent;
+
+    TlsRecords(TlsEngine engine, MemoryManager<?> memory) {
+        this.engine = engine.ssl();
+        this.scratch = engine.isNative() ? FOR_NATIVE : FOR_JDK;
+        this.memory = memory;
+    }
+
+    /** The length of the next record with its header; 0 if it has not arrived completely. */
+    static int nextLength(Buffer input) throws SSLException {
+        if (input.remaining() < HEADER_BYTES) {
+            return 0;
+        }
+        int length = HEADER_BYTES + Short.toUnsignedInt(input.getShort(input.position() + 3));
+        if (input.get(input.position() + 1) != 3 || length > MAX_RECORD_BYTES) {
+            throw new SSLException("it sent something other than a TLS record");
+        }
+        return input.remaining() < length ? 0 : length;
+    }
+
+    /** Consumes one record, and returns its application data, if any. Afterwards, send {@link #takeUnsent}. */
+    @Nullable
+    Buffer decrypt(Buffer input, int length) throws SSLException {
+        Scratch buffers = scratch.get();
         try {
-            for (int left = plain.remaining(); left > 0; ) {
-                SSLEngineResult result = engine.wrap(parts.getArray(), 0, parts.size(), scratch.clear());
+            SSLEngineResult result = engine.unwrap(fill(buffers.in, input, length), buffers.out.clear());
+            Buffer plain = copy(buffers.out);
+            answer(result.getHandshakeStatus());
+            if (result.getStatus() != SSLEngineResult.Status.CLOSED && result.bytesConsumed() < length) {
+                throw new SSLException("it sent a record that this server cannot read");
+            }
+            return plain;
+        } catch (SSLException failed) {
+            // An alert tells the client why the connection ends.
+            answer(engine.getHandshakeStatus());
+            throw failed;
+        }
+    }
+
+    private void answer(HandshakeStatus first) throws SSLException {
+        for (HandshakeStatus status = first; ; ) {
+            if (status == HandshakeStatus.NEED_TASK) {
+                engine.getDelegatedTask().run();
+                status = engine.getHandshakeStatus();
+            } else if (status == HandshakeStatus.NEED_WRAP) {
+                SSLEngineResult result = wrap(scratch.get().in.limit(0));
+                if (result.bytesProduced() == 0) {
+                    return;
+                }
+                status = result.getHandshakeStatus();
+            } else {
+                return;
+            }
+        }
+    }
+
+    /** Consumes {@code plain}. Afterwards, send {@link #takeUnsent}. */
+    void encrypt(Buffer plain) throws SSLException {
+        while (plain.hasRemaining()) {
+            ByteBuffer part = fill(scratch.get().in, plain, Math.min(plain.remaining(), MAX_PLAIN_BYTES));
+            while (part.hasRemaining()) {
+                SSLEngineResult result = wrap(part);
                 if (result.getStatus() != SSLEngineResult.Status.OK || result.bytesProduced() == 0) {
                     throw new SSLException("the connection takes no more data: " + result.getStatus());
                 }
-                left -= result.bytesConsumed();
-                byte[] record = new byte[result.bytesProduced()];
-                scratch.get(0, record);
-                records = Buffers.appendBuffers(memory, records, Buffers.wrap(memory, record));
             }
-        } finally {
-            parts.restore();
-            parts.recycle();
         }
-        plain.position(plain.limit());
         plain.tryDispose();
-        return records == null ? Buffers.EMPTY_BUFFER : records;
     }
 
-    private static ByteBuffer scratch(int bytes) {
-        if (SCRATCH.get().capacity() < bytes) {
-            SCRATCH.set(ByteBuffer.allocate(bytes));
+    private SSLEngineResult wrap(ByteBuffer plain) throws SSLException {
+        ByteBuffer out = scratch.get().out.clear();
+        SSLEngineResult result = engine.wrap(plain, out);
+        unsent = Buffers.appendBuffers(memory, unsent, copy(out));
+        return result;
+    }
+
+    /** The records that the engine has written since the last call. */
+    Buffer takeUnsent() {
+        Buffer records = unsent == null ? Buffers.EMPTY_BUFFER : unsent;
+        unsent = null;
+        return records;
+    }
+
+    private static ByteBuffer fill(ByteBuffer target, Buffer source, int length) {
+        source.get(target.clear(), 0, length);
+        return target.position(0).limit(length);
+    }
+
+    private @Nullable Buffer copy(ByteBuffer written) {
+        if (written.position() == 0) {
+            return null;
         }
-        return SCRATCH.get();
+        byte[] bytes = new byte[written.position()];
+        written.get(0, bytes);
+        return Buffers.wrap(memory, bytes);
     }
 }

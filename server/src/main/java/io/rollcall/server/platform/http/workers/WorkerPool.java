@@ -17,9 +17,7 @@ public enum WorkerPool {
     /** Writes answers that are complete only after the request's thread has returned. Not for routes. */
     RESPONSES("answer-worker-"),
     /** Next requests on connections whose long poll has been answered. Not for routes. */
-    LONG_POLLS("poll-worker-"),
-    /** TLS handshakes, which cost as much processor time as a hundred renewals. Not for routes. */
-    HANDSHAKES("handshake-worker-");
+    LONG_POLLS("poll-worker-");
 
     final String threadName;
 

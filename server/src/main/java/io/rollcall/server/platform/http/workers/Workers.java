@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,11 +22,6 @@ public final class Workers implements AutoCloseable {
 
     /** Maximum number of batches in the queue, at some milliseconds each. Further ones are refused. */
     private static final int WAITING_BATCHES = 16;
-
-    /** Maximum number of handshakes in the queue, at some milliseconds and kilobytes each. */
-    private static final int WAITING_HANDSHAKES = 10_000;
-
-    private static final int HANDSHAKE_THREADS = Runtime.getRuntime().availableProcessors();
 
     private final Map<WorkerPool, ThreadPoolExecutor> pools = new EnumMap<>(WorkerPool.class);
 
@@ -44,18 +38,16 @@ public final class Workers implements AutoCloseable {
                         case RESPONSES -> 2 * queue;
                         // One change can answer all long polls at the same time.
                         case LONG_POLLS -> Math.max(1, config.get(Keys.LIMIT_WATCHERS));
-                        case HANDSHAKES -> WAITING_HANDSHAKES;
+
                         default -> queue;
                     };
             int most =
                     switch (pool) {
                         case CHANGES, READS, STREAMS -> threads;
-                        case HANDSHAKES -> HANDSHAKE_THREADS;
+
                         default -> FEW_THREADS;
                     };
-            BlockingQueue<Runnable> tasks =
-                    pool == WorkerPool.HANDSHAKES ? new NewestFirst(waiting) : new ArrayBlockingQueue<>(waiting);
-            pools.put(pool, workers(pool.threadName, most, tasks));
+            pools.put(pool, workers(pool.threadName, most, new ArrayBlockingQueue<>(waiting)));
         }
     }
 
@@ -63,23 +55,6 @@ public final class Workers implements AutoCloseable {
     public static final class Worker extends Thread {
         private Worker(Runnable task, String name) {
             super(task, name);
-        }
-    }
-
-    /**
-     * A queue whose newest task runs first. If clients return faster than they can be served, the oldest tasks belong to
-     * those that have given up. A handshake that has begun also goes before those that have not.
-     */
-    private static final class NewestFirst extends LinkedBlockingDeque<Runnable> {
-        private static final long serialVersionUID = 1;
-
-        NewestFirst(int most) {
-            super(most);
-        }
-
-        @Override
-        public boolean offer(Runnable task) {
-            return offerFirst(task);
         }
     }
 

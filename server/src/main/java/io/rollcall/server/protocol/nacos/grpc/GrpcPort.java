@@ -126,7 +126,7 @@ public final class GrpcPort {
                 if (connections.hasTls()) {
                     socket.pipeline()
                             .addLast(new TlsDetector(
-                                    connections::newTlsEngine,
+                                    connections,
                                     tls -> sessions.secured(
                                             new GrpcSession.Ends(socket.remoteAddress(), socket.localAddress()), tls)));
                 }

@@ -22,6 +22,8 @@ class HandshakeFailuresTest {
 
             assertThat(failures.explain("Received fatal alert: certificate_unknown"))
                     .startsWith("it refuses the certificate");
+            assertThat(failures.explain("error:10000418:SSL routines:OPENSSL_internal:TLSV1_ALERT_UNKNOWN_CA"))
+                    .startsWith("it refuses the certificate");
             assertThat(failures.explain(null)).contains("took too long");
             assertThat(failures.explain("Insufficient buffer remaining for AEAD cipher fragment (2)"))
                     .contains("took too long");

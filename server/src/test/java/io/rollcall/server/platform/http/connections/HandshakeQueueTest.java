@@ -1,7 +1,6 @@
 package io.rollcall.server.platform.http.connections;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.memory.HeapBudget;
@@ -12,15 +11,18 @@ import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Semaphore;
+import javax.net.ssl.SSLEngine;
 import org.glassfish.grizzly.http.server.HttpHandler;
 import org.glassfish.grizzly.http.server.HttpServer;
 import org.glassfish.grizzly.http.server.NetworkListener;
@@ -30,12 +32,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** TLS handshakes on one thread, with room for one more in its queue. */
+/** TLS handshakes on one thread, which a test can keep busy. */
 class HandshakeQueueTest {
     private static final byte[] REQUEST = HttpConnection.get("/");
 
-    private final ThreadPoolExecutor handshakes =
-            new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(1));
+    private static final InetSocketAddress PEER = new InetSocketAddress("10.0.0.1", 1);
+    private static final InetSocketAddress CLIENT = new InetSocketAddress("10.0.0.2", 1);
+
+    private final ExecutorService handshakes = Executors.newSingleThreadExecutor();
+    private final HandshakeQueue queue = new HandshakeQueue(handshakes, 1, PEER.getAddress()::equals);
+    private final Semaphore end = new Semaphore(0);
     private final ExecutorService clients = Executors.newSingleThreadExecutor();
     private final TestAuthority authority;
     private final Connections connections;
@@ -48,8 +54,8 @@ class HandshakeQueueTest {
         Config config = Config.of(Map.of(
                 "tls.key-file", identity.key().toString(),
                 "tls.certificates-file", identity.certificate().toString()));
-        connections = new Connections(config, TlsFiles.open(config));
-        connections.install(listener, handshakes, new HeapBudget(256 << 20), System::nanoTime);
+        connections = new Connections(config, TlsFiles.open(config), queue);
+        connections.install(listener, new HeapBudget(256 << 20), System::nanoTime);
         listener.getKeepAlive().setIdleTimeoutInSeconds(-1);
         server.addListener(listener);
         server.getServerConfiguration().addHttpHandler(new HttpHandler() {
@@ -64,6 +70,8 @@ class HandshakeQueueTest {
     @AfterEach
     void stop() {
         server.shutdownNow();
+        end.release();
+        connections.close();
         handshakes.shutdownNow();
         clients.shutdownNow();
     }
@@ -72,31 +80,76 @@ class HandshakeQueueTest {
         return new HttpConnection(listener.getPort(), authority.trusted());
     }
 
+    private void keepBusy() {
+        queue.proceed(end::acquireUninterruptibly);
+        Eventually.until(() -> end.hasQueuedThreads());
+    }
+
     @Test
-    void open_connections_are_served_while_handshakes_wait_and_those_beyond_the_queue_are_refused() throws Exception {
+    void open_connections_and_plain_probes_are_served_while_handshakes_wait() throws Exception {
         try (HttpConnection open = connect();
-                HttpConnection waiting = connect();
-                HttpConnection refused = connect()) {
+                HttpConnection waiting = connect()) {
             open.ask(REQUEST).expect(200);
-            CountDownLatch begun = new CountDownLatch(1);
-            CountDownLatch end = new CountDownLatch(1);
-            Future<?> busy = handshakes.submit(() -> {
-                begun.countDown();
-                end.await();
-                return null;
-            });
-            begun.await();
+            keepBusy();
             Future<HttpAnswer> late = clients.submit(() -> waiting.ask(REQUEST));
-            Eventually.until(() -> handshakes.getQueue().size() == 1);
+            Eventually.until(() -> queue.size() == 1);
 
             open.ask(REQUEST).expect(200);
-            assertThatThrownBy(() -> refused.ask(REQUEST)).isInstanceOf(IOException.class);
-            assertThat(connections.counters()).containsEntry("tlsHandshakesFailed", 1L);
+            HttpConnection.exchange(listener.getPort(), REQUEST).expect(200);
             assertThat(late).isNotDone();
 
-            end.countDown();
-            busy.get();
+            end.release();
             late.get().expect(200);
+        }
+    }
+
+    @Test
+    void begun_handshakes_go_first_then_peers_then_the_newest_clients() {
+        List<String> order = new CopyOnWriteArrayList<>();
+        keepBusy();
+        queue.proceed(() -> order.add("begun"));
+        queue.begin(PEER, () -> order.add("peer"));
+        queue.begin(CLIENT, () -> order.add("old client"));
+        queue.begin(CLIENT, () -> order.add("new client"));
+        queue.begin(CLIENT, () -> order.add("closed")).run();
+        end.release();
+
+        Eventually.asserted(() -> assertThat(order).containsExactly("begun", "peer", "new client", "old client"));
+    }
+
+    private byte[] hello() throws Exception {
+        SSLEngine client = authority.trusted().createSSLEngine();
+        client.setUseClientMode(true);
+        ByteBuffer record = ByteBuffer.allocate(client.getSession().getPacketBufferSize());
+        client.wrap(ByteBuffer.allocate(0), record);
+        return Arrays.copyOf(record.array(), record.position());
+    }
+
+    @Test
+    void no_handshake_begins_for_a_client_that_has_left() throws Exception {
+        keepBusy();
+        try (HttpConnection gone = new HttpConnection(listener.getPort())) {
+            gone.send(hello());
+            gone.socket().shutdownOutput();
+            Eventually.until(() -> queue.size() == 1);
+            end.release();
+
+            assertThat(gone.rest()).isEmpty();
+            assertThat(connections.counters()).containsEntry("tlsHandshakesFailed", 1L);
+        }
+    }
+
+    @Test
+    void the_rest_of_a_hello_may_arrive_during_the_wait() throws Exception {
+        byte[] hello = hello();
+        keepBusy();
+        try (HttpConnection slow = new HttpConnection(listener.getPort())) {
+            slow.send(Arrays.copyOf(hello, 3));
+            Eventually.until(() -> queue.size() == 1);
+            slow.send(Arrays.copyOfRange(hello, 3, hello.length));
+            end.release();
+
+            assertThat(slow.socket().getInputStream().read()).isEqualTo(TlsRecords.HANDSHAKE);
         }
     }
 }

@@ -20,8 +20,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Certificates are replaced while clients renew, on connections that they keep and on new ones. */
 @Tag("system")
@@ -40,8 +41,9 @@ class ReplacedCertificatesTest {
         this.authority = TestAuthority.create(folder, "authority");
     }
 
-    @Test
-    void no_renewal_fails_while_the_certificate_is_replaced_five_times() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"native", "jdk"})
+    void no_renewal_fails_while_the_certificate_is_replaced_five_times(String provider) throws Exception {
         List<TestIdentity> identities = new ArrayList<>();
         for (int i = 0; i <= REPLACEMENTS; i++) {
             identities.add(authority.issue("node-" + i));
@@ -51,7 +53,8 @@ class ReplacedCertificatesTest {
         SSLContext trusted = authority.trusted();
         List<Thread> threads = new ArrayList<>();
         List<AtomicLong> renewals = new ArrayList<>();
-        try (LocalNode node = new LocalNode("tls.key-file=" + key, "tls.certificates-file=" + certificate)) {
+        try (LocalNode node = new LocalNode(
+                "tls.key-file=" + key, "tls.certificates-file=" + certificate, "tls.provider=" + provider)) {
             for (int i = 0; i < CLIENTS; i++) {
                 String instance = "shop-" + i;
                 node.register("SHOP", instance);

@@ -3,20 +3,28 @@ package io.rollcall.server.platform.http.connections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rollcall.client.tls.IdentityFiles;
 import io.rollcall.client.tls.TlsFailure;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.Environment.HttpTuning;
 import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.logging.CapturedLog;
+import io.rollcall.server.platform.tls.TlsEngine;
 import io.rollcall.testkit.BackgroundTasks;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.RawRequest;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TestIdentity;
+import java.io.ByteArrayOutputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -24,40 +32,57 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node whose port speaks TLS, and what it does with clients that do not. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set before all tests
+@ParameterizedClass(name = "tls.provider={0}")
+@ValueSource(strings = {"native", "jdk"})
 class TlsPortTest {
+    @Parameter
+    private String provider;
+
     private TestAuthority authority;
     private TestIdentity identity;
 
-    @AutoClose
     private LocalNode node;
 
     /** Answers plain HTTP too. */
-    @AutoClose
     private LocalNode moving;
 
     @BeforeAll
-    void start(@TempDir Path folder) {
+    void createCertificates(@TempDir Path folder) {
         authority = TestAuthority.create(folder, "authority");
         identity = authority.issue("node");
+    }
+
+    @BeforeParameterizedClassInvocation
+    void start() {
         node = setup(identity, true).start();
         moving = setup(identity, false).start();
     }
 
-    private static LocalNode.Setup setup(TestIdentity identity, boolean isRequired) {
+    @AfterParameterizedClassInvocation
+    void stop() {
+        node.close();
+        moving.close();
+    }
+
+    private LocalNode.Setup setup(TestIdentity identity, boolean isRequired) {
         return LocalNode.with(
                 "tls.key-file=" + identity.key(),
                 "tls.certificates-file=" + identity.certificate(),
+                "tls.provider=" + provider,
                 "tls.required=" + isRequired);
     }
 
@@ -100,11 +125,67 @@ class TlsPortTest {
 
     @Test
     void ciphers_without_forward_secrecy_or_aead_are_removed() throws Exception {
-        TlsFilter filter = new TlsFilter(IdentityFiles.open(identity.key(), identity.certificate()), null);
 
-        assertThat(filter.getServerSSLEngineConfigurator().createSSLEngine().getEnabledCipherSuites())
-                .contains("TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256")
-                .noneMatch(suite -> suite.matches("TLS_(RSA|ECDH|DHE)_.*|.*_CBC_.*"));
+        try (TlsEngine engine = node.node.http().connections().newTlsEngine()) {
+            assertThat(engine.ssl().getEnabledCipherSuites())
+                    .contains("TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256")
+                    .noneMatch(suite -> suite.matches("TLS_(RSA|ECDH|DHE)_.*|.*_CBC_.*"));
+        }
+    }
+
+    @Test
+    void a_client_that_closes_its_side_with_the_request_gets_the_answer() throws Exception {
+        try (HeldSocket network = new HeldSocket(node.port());
+                SSLSocket socket = (SSLSocket)
+                        authority.trusted().getSocketFactory().createSocket(network, "localhost", node.port(), false)) {
+            socket.startHandshake();
+            socket.getOutputStream().write(HttpConnection.put("/eureka/apps/SHOP/unknown"));
+            socket.shutdownOutput();
+
+            assertThat(socket.getInputStream().readNBytes(12))
+                    .asString(StandardCharsets.US_ASCII)
+                    .isEqualTo("HTTP/1.1 404");
+        }
+    }
+
+    /** Sends all its output together, before it reads. */
+    private static final class HeldSocket extends Socket {
+        private final ByteArrayOutputStream held = new ByteArrayOutputStream();
+
+        HeldSocket(int port) throws IOException {
+            super(InetAddress.getLoopbackAddress(), port);
+        }
+
+        @Override
+        public OutputStream getOutputStream() {
+            return held;
+        }
+
+        @Override
+        public InputStream getInputStream() throws IOException {
+            OutputStream network = super.getOutputStream();
+            return new FilterInputStream(super.getInputStream()) {
+                @Override
+                public int read(byte[] bytes, int offset, int length) throws IOException {
+                    held.writeTo(network);
+                    held.reset();
+                    return super.read(bytes, offset, length);
+                }
+            };
+        }
+    }
+
+    @Test
+    void the_log_says_that_a_client_refuses_the_certificate() throws Exception {
+        TestAuthority other = TestAuthority.create(authority.certificate().resolveSibling("."), "other");
+        try (CapturedLog log = new CapturedLog(HandshakeFailures.class.getName());
+                HttpConnection connection = new HttpConnection(node.port(), other.trusted())) {
+            assertThatThrownBy(((SSLSocket) connection.socket())::startHandshake)
+                    .isInstanceOf(SSLHandshakeException.class);
+
+            Eventually.asserted(
+                    () -> assertThat(log.lines()).anyMatch(line -> line.contains("does the client trust that CA")));
+        }
     }
 
     @Test

@@ -27,9 +27,13 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+@ParameterizedClass(name = "tls.provider={0}")
+@ValueSource(strings = {"native", "jdk"})
 class CertificateLoginTest {
     private static final RawRequest WHO = RawRequest.of("GET", "/api/v1/identity");
 
@@ -39,10 +43,11 @@ class CertificateLoginTest {
     @AutoClose
     private final LocalNode node;
 
-    CertificateLoginTest(@TempDir Path folder) {
+    CertificateLoginTest(String provider, @TempDir Path folder) {
         proofs = new TestProofs(folder).permit("alice", "read@*").permit("alice", "operate@shop");
         proofs.access.add("ops", "admin").when("hosts", "register={app}", "certificate:dns={app}.apps.example");
-        node = proofs.node("consul.enabled=true", "fallback=bank=shop").start();
+        node = proofs.node("consul.enabled=true", "fallback=bank=shop", "tls.provider=" + provider)
+                .start();
     }
 
     private TestIdentity orders() {

@@ -1,0 +1,151 @@
+package io.rollcall.server.platform.tls;
+
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Keys;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.Provider;
+import java.security.Security;
+import java.security.Signature;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import javax.crypto.Cipher;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides whether a node uses its native libraries: {@link BoringSsl} for TLS with clients, and {@link
+ * NativeSignatures}. Wherever they would not do what the JDK does, the node uses the JDK and logs why. Thread-safe.
+ */
+final class NativeCrypto {
+    private static final Logger log = LoggerFactory.getLogger(NativeCrypto.class);
+
+    private static final Set<String> OWN_PROVIDERS =
+            Set.of("SunJSSE", "SunEC", "SunRsaSign", "SunJCE", NativeSignatures.NAME);
+
+    /** System properties that only the JDK's TLS server follows. */
+    private static final Pattern TLS_PROPERTY = Pattern.compile("jdk\\.tls\\.(?!client\\.).*|javax\\.net\\.debug");
+
+    private static final Pattern USUAL_CURVE = Pattern.compile("(?i)x25519|secp(256|384|521)r1");
+
+    private final String setting;
+    private final boolean asksForCertificates;
+    private final boolean verifiesSignatures;
+
+    /** These two are guarded by this. */
+    private boolean isChecked;
+
+    private boolean isOn;
+
+    NativeCrypto(Config config) {
+        setting = config.get(Keys.TLS_PROVIDER);
+        asksForCertificates = config.get(Keys.TLS_CLIENT_TRUSTED_FILE).isPresent();
+        verifiesSignatures = asksForCertificates || !config.get(Keys.ISSUERS).isEmpty();
+    }
+
+    /** Whether BoringSSL serves the clients. The first call loads it, which takes some tenths of a second. */
+    synchronized boolean hasEngine() {
+        // BoringSSL takes no client certificate with a key of P-521, EdDSA or RSASSA-PSS, and the JDK does.
+        return (setting.equals("native") || !asksForCertificates) && loads(() -> BoringSsl.load());
+    }
+
+    void loadEngine() {
+        if (hasEngine()) {
+            log.info("this node has loaded BoringSSL for TLS");
+        }
+    }
+
+    /** Changes the security providers of the whole process, if the node verifies tokens or certificates. */
+    synchronized void installSignatures() {
+        if (verifiesSignatures && loads(() -> Security.insertProviderAt(new NativeSignatures(), 1))) {
+            log.info("this node verifies signatures with Conscrypt");
+        }
+    }
+
+    private boolean loads(Runnable library) {
+        if (!isChecked && !setting.equals("jdk")) {
+            isChecked = true;
+            isOn = true;
+            platformProblem(System.getProperties(), mappedFiles())
+                    .or(NativeCrypto::userChoice)
+                    .ifPresent(this::useJdk);
+        }
+        try {
+            if (isOn) {
+                library.run();
+            }
+        } catch (LinkageError | RuntimeException failed) {
+            log.debug("a native library failed to load", failed);
+            useJdk("a native library cannot be loaded from " + System.getProperty("java.io.tmpdir")
+                    + "; set -Djava.io.tmpdir to a writable directory that is mounted without noexec");
+        }
+        return isOn;
+    }
+
+    private void useJdk(String why) {
+        isOn = false;
+        log.info("this node uses the slower cryptography of Java, because {}", why);
+    }
+
+    /** With musl, the attempt to load a library for glibc can crash the JVM. */
+    static Optional<String> platformProblem(Properties system, String mappedFiles) {
+        boolean fits = "Linux".equals(system.getProperty("os.name"))
+                && Set.of("amd64", "aarch64").contains(system.getProperty("os.arch"))
+                && !mappedFiles.contains("/ld-musl-");
+        return fits ? Optional.empty() : Optional.of("its native libraries need Linux with glibc, on x86-64 or ARM64");
+    }
+
+    static String mappedFiles() {
+        try {
+            return Files.readString(Path.of("/proc/self/maps"), StandardCharsets.ISO_8859_1);
+        } catch (IOException notLinux) {
+            return "";
+        }
+    }
+
+    /** Finds a setting of the JVM that the native libraries would ignore, such as a FIPS provider. */
+    private static Optional<String> userChoice() {
+        try {
+            SSLContext tls = SSLContext.getInstance("TLS");
+            for (Provider first : List.of(
+                    tls.getProvider(),
+                    Signature.getInstance("SHA256withECDSA").getProvider(),
+                    Signature.getInstance("SHA256withRSA").getProvider(),
+                    Cipher.getInstance("AES/GCM/NoPadding").getProvider())) {
+                if (!OWN_PROVIDERS.contains(first.getName())) {
+                    return Optional.of("the JVM prefers the security provider " + first.getName());
+                }
+            }
+            for (String property : new TreeSet<>(System.getProperties().stringPropertyNames())) {
+                if (TLS_PROPERTY.matcher(property).matches()) {
+                    return Optional.of("the system property " + property + " is set");
+                }
+            }
+            return disablesAlgorithms(tls)
+                    ? Optional.of("jdk.tls.disabledAlgorithms has an algorithm that BoringSSL would use")
+                    : Optional.empty();
+        } catch (GeneralSecurityException restricted) {
+            return Optional.of("the JVM restricts its algorithms: " + restricted.getMessage());
+        }
+    }
+
+    private static boolean disablesAlgorithms(SSLContext tls) throws GeneralSecurityException {
+        tls.init(null, new TrustManager[0], null);
+        SSLEngine usual = tls.createSSLEngine();
+        return !List.of(usual.getEnabledProtocols()).containsAll(ServerEngines.PROTOCOLS)
+                || !List.of(usual.getEnabledCipherSuites()).containsAll(ServerEngines.CIPHERS)
+                || USUAL_CURVE
+                        .matcher(String.valueOf(Security.getProperty("jdk.tls.disabledAlgorithms")))
+                        .find();
+    }
+}
