@@ -8,6 +8,7 @@ import io.rollcall.benchmarks.footprint.FootprintCommand;
 import io.rollcall.benchmarks.load.LoadCommand;
 import io.rollcall.benchmarks.nacos.NacosCommand;
 import io.rollcall.benchmarks.scale.ScaleCommand;
+import io.rollcall.benchmarks.tls.TlsCommand;
 import java.util.Arrays;
 
 /** The command line of the benchmarks. */
@@ -22,6 +23,7 @@ public final class Benchmarks {
               footprint                          commands, starts and idle nodes, beside Consul
               nacos --address A --pid P          Nacos clients, beside a running Nacos server
               scale                              cost by instances, watchers and nodes
+              tls connections|arrival|move       new TLS connections, beside Consul and Eureka
               load builds|compare|ways|credentials|renew|register|full|delta
                                                  requests over HTTP
               jmh [JMH options and regex]        parts of the server alone
@@ -54,6 +56,7 @@ public final class Benchmarks {
             case "load" -> LoadCommand.run(rest);
             case "nacos" -> NacosCommand.run(rest);
             case "scale" -> ScaleCommand.run(rest);
+            case "tls" -> TlsCommand.run(rest);
             default -> {
                 System.err.print(USAGE);
                 System.exit(2);

@@ -19,7 +19,7 @@ import java.util.zip.GZIPInputStream;
 
 /** A server in its own process, called over HTTP only. */
 public record Server(String name, int port, TestProcess process) implements AutoCloseable {
-    private static final Pattern LISTENING = Pattern.compile("http://[^:/]+:\\d+/");
+    private static final Pattern LISTENING = Pattern.compile("https?://[^:/]+:\\d+/");
     private static final Duration START = Duration.ofMinutes(3);
     /** Longer than a Eureka server keeps an outdated answer. */
     private static final Duration SHOWN = Duration.ofSeconds(90);

@@ -114,7 +114,7 @@ public final class Reference {
      *
      * @param properties Spring properties that override the defaults of this method
      */
-    Server start(List<String> flags, int port, Map<String, String> properties) {
+    public Server start(List<String> flags, int port, Map<String, String> properties) {
         Map<String, String> all = new TreeMap<>(SERVER);
         all.put("server.port", String.valueOf(port));
         all.putAll(properties);

@@ -92,7 +92,7 @@ final class Comparison implements AutoCloseable {
         LoadRequest[] tokens = logins.renewalsWithTokens(settings.fleet());
         Server open = ready();
         Server plain = ready(logins.tokenNode());
-        Server tls = ready(logins.certificateNode());
+        Server tls = ready(logins.withTls(logins.authority().issue("node"), logins.certificateNode()));
         for (Server server : servers) {
             Load.send(
                     server.port(),
@@ -136,7 +136,7 @@ final class Comparison implements AutoCloseable {
 
     /** Compares two builds with the same kind of requests, to see what a change costs. */
     void ofBuilds() throws IOException, InterruptedException {
-        LoadRequest[] requests = LoadRequest.ofKind(settings.requests(), settings.fleet());
+
         rollcall(
                 "before",
                 settings.before(),
@@ -147,7 +147,9 @@ final class Comparison implements AutoCloseable {
                 settings.server(),
                 StartScript.flags(settings.server(), settings.jvm()),
                 LoadCommand.SHORT_DELTAS);
-        List<List<Pressure.Cost>> costs = measure(requests);
+        List<List<Pressure.Cost>> costs = settings.requests().equals("cancel")
+                ? measureCancels()
+                : measure(LoadRequest.ofKind(settings.requests(), settings.fleet()));
         Figures.say(
                 "%d instances, %d connections; %s; medians (ranges)%n",
                 settings.fleet().size(), settings.connections(), conditions());
@@ -155,6 +157,26 @@ final class Comparison implements AutoCloseable {
         Figures.say("|---|---|---|---|");
         compare("CPU µs a request", costs, Pressure.Cost::cpuMicros);
         compare("requests/s", costs, Pressure.Cost::perSecond);
+    }
+
+    /** Cancels the whole fleet in each round, and registers it again outside the measurement. Half of the rounds warm up. */
+    private List<List<Pressure.Cost>> measureCancels() throws IOException, InterruptedException {
+        LoadRequest[] cancels = LoadRequest.scattered(settings.fleet(), LoadRequest::cancel);
+        int rounds = settings.rounds();
+        return Turns.measure(servers, 2 * rounds, (server, round) -> {
+                    Pressure.Cost cost = Pressure.once(server, settings.connections(), cancels);
+                    long now = System.currentTimeMillis();
+                    Load.send(
+                            server.port(),
+                            settings.connections(),
+                            LoadRequest.scattered(
+                                    settings.fleet(),
+                                    instance -> LoadRequest.register(instance.withLastDirtyTimestamp(now))));
+                    return cost;
+                })
+                .stream()
+                .map(windows -> windows.subList(rounds, 2 * rounds))
+                .toList();
     }
 
     private static void compare(String what, List<List<Pressure.Cost>> costs, ToDoubleFunction<Pressure.Cost> figure) {

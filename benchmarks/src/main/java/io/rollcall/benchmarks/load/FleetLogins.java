@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * The credentials with which a fleet renews: a password, tokens and a certificate. Also creates the settings of a node
  * that accepts them.
  */
-final class FleetLogins {
+public final class FleetLogins {
     /** This URL is never called, because the node reads the issuer's keys from a file. */
     private static final String ISSUER = "https://kubernetes.cluster.invalid";
 
@@ -53,7 +53,7 @@ final class FleetLogins {
     private final TestAuthority authority;
     private final KeyPair keys;
 
-    FleetLogins(Path folder) {
+    public FleetLogins(Path folder) {
         this.folder = folder;
         authority = TestAuthority.create(folder, "authority");
         try {
@@ -66,7 +66,7 @@ final class FleetLogins {
     }
 
     /** Returns the settings of a node that accepts the password and the tokens. */
-    String[] tokenNode() throws IOException {
+    public String[] tokenNode() throws IOException {
         byte[] signed = ((RSAPublicKey) keys.getPublic()).getModulus().toByteArray();
         Path keySet = Files.writeString(
                 folder.resolve("keys.json"),
@@ -77,15 +77,38 @@ final class FleetLogins {
                 "--issuers=kube=" + ISSUER + " audience=rollcall keys=" + keySet);
     }
 
-    /** Returns the settings of a node that accepts the password and the certificate. */
-    String[] certificateNode() throws IOException {
-        TestIdentity own = authority.issue("node");
+    /** Returns the settings of a node that accepts the password and the certificates of {@link #authority}. */
+    public String[] certificateNode() throws IOException {
         return node(
-                "hosts " + ROLE + " certificate:cn=orders",
-                "--tls.key-file=" + own.key(),
-                "--tls.certificates-file=" + own.certificate(),
-                "--tls.client-trusted-file=" + authority.certificate(),
-                "--tls.required=false");
+                "hosts " + ROLE + " certificate:dns=localhost", "--tls.client-trusted-file=" + authority.certificate());
+    }
+
+    public String[] passwordNode() throws IOException {
+        return node("");
+    }
+
+    /** Adds TLS to the settings of a node. It still answers plain HTTP. */
+    public String[] withTls(TestIdentity own, String... settings) {
+        return Stream.concat(
+                        Stream.of(settings),
+                        Stream.of(
+                                "--tls.key-file=" + own.key(),
+                                "--tls.certificates-file=" + own.certificate(),
+                                "--tls.required=false"))
+                .toArray(String[]::new);
+    }
+
+    public TestAuthority authority() {
+        return authority;
+    }
+
+    /** The password of the login {@code clients}. */
+    public String password() {
+        return secret;
+    }
+
+    public String passwordHeader() {
+        return CredentialsFile.basic("clients:" + secret);
     }
 
     /**
@@ -105,7 +128,7 @@ final class FleetLogins {
     }
 
     LoadRequest[] withPassword(LoadRequest[] requests) {
-        String header = "Authorization: " + CredentialsFile.basic("clients:" + secret);
+        String header = "Authorization: " + passwordHeader();
         return Stream.of(requests).map(request -> request.withHeader(header)).toArray(LoadRequest[]::new);
     }
 
@@ -128,7 +151,7 @@ final class FleetLogins {
                 .orElseThrow());
     }
 
-    private String token(Instance instance) {
+    public String token(Instance instance) {
         long now = Instant.now().getEpochSecond();
         String header = "{\"alg\":\"RS256\",\"kid\":\"" + KEY_ID + "\"}";
         String claims = CLAIMS.formatted(

@@ -9,18 +9,18 @@ import java.util.Map;
  * Encodes unary gRPC calls over HTTP/2 (RFC 9113). Supports only what a load program needs that sends one request at a
  * time and knows the answers.
  */
-final class GrpcFrames {
-    static final int HEAD = 9;
-    static final int DATA = 0;
-    static final int HEADERS = 1;
+public final class GrpcFrames {
+    public static final int HEAD = 9;
+    public static final int DATA = 0;
+    public static final int HEADERS = 1;
     static final int RESET = 3;
-    static final int SETTINGS = 4;
+    public static final int SETTINGS = 4;
     static final int PING = 6;
     static final int GO_AWAY = 7;
     static final int WINDOW_UPDATE = 8;
 
-    static final int END_STREAM = 1;
-    static final int ACKNOWLEDGED = 1;
+    public static final int END_STREAM = 1;
+    public static final int ACKNOWLEDGED = 1;
     private static final int END_HEADERS = 4;
 
     /** Indexes of the static table of HPACK (RFC 7541). */
@@ -36,7 +36,7 @@ final class GrpcFrames {
     private GrpcFrames() {}
 
     /** The connection preface of a client: default settings, and a window that never fills. */
-    static byte[] preface() {
+    public static byte[] preface() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
         out.writeBytes(frame(SETTINGS, 0, new byte[0]));
@@ -45,7 +45,7 @@ final class GrpcFrames {
     }
 
     /** Encodes a complete call. The caller sets its {@linkplain #number stream number}. */
-    static byte[] call(String path, byte[] message) {
+    public static byte[] call(String path, byte[] message) {
         ByteArrayOutputStream headers = new ByteArrayOutputStream();
         headers.write(0x80 | METHOD_POST);
         headers.write(0x80 | SCHEME_HTTP);
@@ -70,13 +70,18 @@ final class GrpcFrames {
     }
 
     /** Sets the stream number in both frames of a call. */
-    static void number(byte[] call, int stream) {
+    public static void number(byte[] call, int stream) {
         number(call, 0, stream);
         number(call, HEAD + length(call, 0), stream);
     }
 
     private static void number(byte[] bytes, int frame, int stream) {
         System.arraycopy(integer(stream), 0, bytes, frame + 5, Integer.BYTES);
+    }
+
+    /** Turns a call into the first message of a stream. */
+    public static void keepOpen(byte[] call) {
+        call[HEAD + length(call, 0) + 4] = 0;
     }
 
     /** Length of the call's data frame, which counts against the server's window. */
@@ -89,7 +94,7 @@ final class GrpcFrames {
     }
 
     /** Encodes a frame of the connection itself. */
-    static byte[] frame(int kind, int flags, byte[] content) {
+    public static byte[] frame(int kind, int flags, byte[] content) {
         byte[] frame = new byte[HEAD + content.length];
         frame[0] = (byte) (content.length >> 16);
         frame[1] = (byte) (content.length >> 8);

@@ -89,7 +89,7 @@ public record LoadRequest(String name, byte[] bytes, int expected, boolean count
     }
 
     /** Same as this request, with one more header line. */
-    LoadRequest withHeader(String line) {
+    public LoadRequest withHeader(String line) {
         String text = new String(bytes, StandardCharsets.ISO_8859_1).replaceFirst("\r\n", "\r\n" + line + "\r\n");
         return withBytes(text.getBytes(StandardCharsets.ISO_8859_1));
     }

@@ -37,6 +37,16 @@ public final class Pressure {
         }
     }
 
+    /** Sends each request once. */
+    static Cost once(Server server, int connections, LoadRequest[] requests) throws IOException {
+        long before = server.cpuMillis();
+        long begin = System.nanoTime();
+        Load.send(server.port(), connections, requests);
+        return new Cost(
+                requests.length * 1e9 / (System.nanoTime() - begin),
+                (server.cpuMillis() - before) * 1_000.0 / requests.length);
+    }
+
     /** Same as {@link #closed}, while another connection makes ten changes a second. Their cost is included. */
     public static Cost whileChanging(
             Server server,

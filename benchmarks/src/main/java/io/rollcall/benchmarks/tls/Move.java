@@ -1,0 +1,158 @@
+package io.rollcall.benchmarks.tls;
+
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
+import io.rollcall.benchmarks.Figures;
+import io.rollcall.benchmarks.NodeGroup;
+import io.rollcall.benchmarks.Pace;
+import io.rollcall.benchmarks.Server;
+import io.rollcall.benchmarks.Table;
+import io.rollcall.benchmarks.TableReport;
+import io.rollcall.testkit.HttpTarget;
+import io.rollcall.testkit.Ports;
+import io.rollcall.testkit.TestIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/** A fleet with tokens loses its node, and moves to a newly started one. The third node is the Raft leader. */
+final class Move {
+    /** Longer than a lease and the wait for a silent node together. */
+    private static final Duration OBSERVED = Duration.ofSeconds(160);
+
+    private static final String TERM = "registry_raft_term";
+    private static final String EXPIRED = "registry_leases_expired_total";
+
+    private final SecuredSetup setup;
+    private final List<Integer> ports = Ports.free(6);
+    private final Map<String, String[]> security = new HashMap<>();
+    private final Path secret;
+
+    Move(SecuredSetup setup) throws IOException {
+        this.setup = setup;
+        secret = Files.writeString(setup.folder.resolve("secret"), UUID.randomUUID() + "\n");
+        TestIdentity own = setup.serverIdentity(setup.settings.keys().get(0));
+        for (String name : NodeGroup.NAMES) {
+            security.put(name, setup.logins.withTls(own, setup.logins.tokenNode()));
+        }
+    }
+
+    void measure(TableReport report) throws IOException {
+        SslContext tls = SecuredSetup.clientTls(SslContextBuilder.forClient());
+        List<FleetClient> clients = IntStream.range(0, setup.fleet.size())
+                .<FleetClient>mapToObj(i -> new FleetClient.OverHttps(
+                        setup, i, tls, "Bearer " + setup.tokens().get(i)))
+                .toList();
+        try (Server a = launch("a");
+                Server b = launch("b");
+                Server c = launch("c")) {
+            List<Server> nodes = new ArrayList<>(List.of(a, b, c));
+            for (Server node : nodes) {
+                node.awaitAnswer("/health/ready");
+            }
+            NodeGroup.await("a leader", () -> nodes.stream().anyMatch(this::isLeader));
+            nodes.sort(Comparator.comparing(this::isLeader));
+            try (RenewingFleet fleet =
+                    new RenewingFleet(setup.loop, clients, nodes.get(0).port())) {
+                Figures.say("the fleet has arrived at its first node: %s", fleet.awaitAll());
+                nodes.get(1).close();
+                try (Server started = launch(nodes.get(1).name())) {
+                    move(fleet, nodes.get(0), started.awaitAnswer("/health/ready"), nodes.get(2), report);
+                }
+            }
+        }
+    }
+
+    private void move(RenewingFleet fleet, Server from, Server to, Server leader, TableReport report)
+            throws IOException {
+        long term = metric(leader, TERM);
+        long cpuBefore = to.cpuMillis();
+        from.process().kill();
+        fleet.moveTo(to.port());
+        CompletableFuture<Long> skipped = CompletableFuture.supplyAsync(() -> mostSkipped(List.of(to, leader)));
+        RenewingFleet.Result result = fleet.awaitAll();
+        double cpuMillis = (double) (to.cpuMillis() - cpuBefore) / setup.fleet.size();
+        Table table = report.table(
+                "move",
+                "clients",
+                "s until all have renewed",
+                "failed tries",
+                "CPU ms a client",
+                "skipped",
+                "evicted",
+                "elections");
+        table.row(
+                setup.fleet.size(),
+                result.seconds(),
+                result.failedTries(),
+                cpuMillis,
+                skipped.join(),
+                metric(to, EXPIRED) + metric(leader, EXPIRED),
+                Math.max(metric(to, TERM), metric(leader, TERM)) - term);
+        table.print();
+    }
+
+    private long mostSkipped(List<Server> nodes) {
+        long most = 0;
+        for (long end = System.nanoTime() + OBSERVED.toNanos();
+                System.nanoTime() < end;
+                Pace.pause(Duration.ofSeconds(2))) {
+            for (Server node : nodes) {
+                // This metric has no samples while nothing is skipped.
+                most = Math.max(
+                        most,
+                        samples(node, "registry_application_skipped_instances").sum());
+            }
+        }
+        return most;
+    }
+
+    private boolean isLeader(Server node) {
+        return metric(node, "registry_raft_leader ") == 1;
+    }
+
+    private long metric(Server node, String name) {
+        return samples(node, name).reduce(Long::sum).orElseThrow(() -> new IllegalStateException("no metric " + name));
+    }
+
+    private LongStream samples(Server node, String name) {
+        return HttpTarget.at(node.port())
+                .get("/metrics", "Authorization", setup.logins.passwordHeader())
+                .expect(200)
+                .text()
+                .lines()
+                .filter(line -> line.startsWith(name))
+                .mapToLong(line -> Math.round(Double.parseDouble(line.substring(line.lastIndexOf(' ')))));
+    }
+
+    private Server launch(String name) throws IOException {
+        return setup.launch(
+                name,
+                ports.get(NodeGroup.NAMES.indexOf(name)),
+                List.of(),
+                Objects.requireNonNull(security.get(name)),
+                "--name=" + name,
+                "--tls.provider=" + setup.settings.providers().get(0),
+                "--cluster-secret-file=" + secret,
+                "--tls.trusted-file=" + setup.logins.authority().certificate(),
+                "--peers=" + forAll(i -> "https://127.0.0.1:" + ports.get(i)),
+                "--raft.members=" + forAll(i -> NodeGroup.NAMES.get(i) + "@127.0.0.1:" + ports.get(3 + i)));
+    }
+
+    private static String forAll(IntFunction<String> entry) {
+        return IntStream.range(0, 3).mapToObj(entry).collect(Collectors.joining(","));
+    }
+}
