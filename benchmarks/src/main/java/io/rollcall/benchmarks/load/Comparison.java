@@ -2,6 +2,7 @@ package io.rollcall.benchmarks.load;
 
 import io.rollcall.benchmarks.Disk;
 import io.rollcall.benchmarks.Figures;
+import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.Jvm;
 import io.rollcall.benchmarks.Server;
 import io.rollcall.benchmarks.Spread;
@@ -165,7 +166,8 @@ final class Comparison implements AutoCloseable {
         int rounds = settings.rounds();
         return Turns.measure(servers, 2 * rounds, (server, round) -> {
                     Pressure.Cost cost = Pressure.once(server, settings.connections(), cancels);
-                    long now = System.currentTimeMillis();
+                    // New processes, an hour apart, so that they are no crash loop.
+long now = Fleet.DIRTY + Duration.ofHours(1 + round).toMillis();
                     Load.send(
                             server.port(),
                             settings.connections(),

@@ -31,7 +31,7 @@ import java.util.stream.LongStream;
 /** A fleet with tokens loses its node, and moves to a newly started one. The third node is the Raft leader. */
 final class Move {
     /** Longer than a lease and the wait for a silent node together. */
-    private static final Duration OBSERVED = Duration.ofSeconds(160);
+    private static final Duration OBSERVED = Duration.ofSeconds(130);
 
     private static final String TERM = "registry_raft_term";
     private static final String EXPIRED = "registry_leases_expired_total";
@@ -138,12 +138,12 @@ final class Move {
                 .mapToLong(line -> Math.round(Double.parseDouble(line.substring(line.lastIndexOf(' ')))));
     }
 
-    private Server launch(String name) throws IOException {
+    /** The nodes run with {@code nice}, because real clients do not wait for the CPUs of their registry. */
+private Server launch(String name) throws IOException {
         return setup.launch(
                 name,
                 ports.get(NodeGroup.NAMES.indexOf(name)),
-                List.of(),
-                Objects.requireNonNull(security.get(name)),
+                List.of("nice"), Objects.requireNonNull(security.get(name)),
                 "--name=" + name,
                 "--tls.provider=" + setup.settings.providers().get(0),
                 "--cluster-secret-file=" + secret,

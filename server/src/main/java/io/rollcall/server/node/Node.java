@@ -143,7 +143,7 @@ public final class Node implements NodeContext, AutoCloseable {
                 config,
                 environment.httpTuning(),
                 new RequestTimes(),
-                new Connections(config, tls, new HandshakeQueue(environment)),
+                new Connections(config, tls, new HandshakeQueue(environment, () -> issuers.filter(Issuers::isBehind).isPresent())),
                 core.budget(),
                 new Workers(config),
                 this,

@@ -54,7 +54,10 @@ public final class Issuers implements TokenVerifier {
         all.forEach(IssuerKeys::start);
     }
 
-    public List<IssuerKeys> all() {
+    /** Whether tokens arrive faster than the node checks them. */
+public boolean isBehind() { return checks.isBehind(); }
+
+public List<IssuerKeys> all() {
         return all;
     }
 

@@ -35,7 +35,9 @@ final class TokenChecks {
         return CompletableFuture.completedFuture(token).thenComposeAsync(text -> decide(text, sender), loop::execute);
     }
 
-    private CompletableFuture<TokenResult> decide(String token, InetAddress sender) {
+    boolean isBehind() { return forThread.isFilling(); }
+
+private CompletableFuture<TokenResult> decide(String token, InetAddress sender) {
         forThread.remove(token, sender);
         TokenRules.Decision first = rules.decide(token);
         if (first.lacksKey().isEmpty()) {

@@ -67,7 +67,10 @@ public final class ConnectionMemory {
         hold(use, usedBytes[use.ordinal()] + more);
     }
 
-    public boolean isAnonymous() {
+    /** Notes whether the connection waits for the start of its handshake, so that closing it would waste no work. */
+void setQueued(boolean isQueued) { budget.setQueued(this, isQueued); }
+
+public boolean isAnonymous() {
         return rank == ConnectionBudget.Rank.ANONYMOUS;
     }
 

@@ -40,7 +40,8 @@ final class HandshakeFilter extends BaseFilter {
             return context.getInvokeAction();
         }
         ConnectionMemory.of(connection).holdMore(ConnectionMemory.Use.TLS_INPUT, received.remaining());
-        // Until it is resumed, Grizzly reads nothing more from this connection.
+        ConnectionMemory.of(connection).setQueued(phase == TlsFilter.Phase.HELLO);
+// Until it is resumed, Grizzly reads nothing more from this connection.
         context.suspend();
         NextAction suspended = context.getSuspendAction();
         synchronized (connection) {
@@ -60,7 +61,8 @@ final class HandshakeFilter extends BaseFilter {
         synchronized (connection) {
             CANCEL.remove(connection);
         }
-        if (phase == TlsFilter.Phase.HELLO && hasLeft(context)) {
+        ConnectionMemory.of(connection).setQueued(false);
+if (phase == TlsFilter.Phase.HELLO && hasLeft(context)) {
             failures.report(
                     connection,
                     "it left before this node began the handshake. If many clients do, the node needs more CPU");

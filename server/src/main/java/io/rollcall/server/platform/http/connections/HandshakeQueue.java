@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.http.connections;
 
+import java.util.function.BooleanSupplier;
 import io.rollcall.server.platform.Environment;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,7 +23,10 @@ public final class HandshakeQueue {
 
     private static final int THREADS = Runtime.getRuntime().availableProcessors();
 
-    private enum Rank {
+    /** The mean time between two new clients while tokens wait. It is short, because anybody can send tokens. */
+private static final long SLOW_PACE_MILLIS = 5;
+
+private enum Rank {
         /** The node has paid for this handshake already. */
         BEGUN,
         PEER,
@@ -33,6 +37,8 @@ public final class HandshakeQueue {
 
     private final Executor executor;
     private final Predicate<InetAddress> isPeer;
+private final BooleanSupplier isBehind;
+private final long pauseMillis;
 
     /**
      * Within a rank, the newest step runs first. Under overload, the oldest belong to clients that are about to give up.
@@ -44,12 +50,18 @@ public final class HandshakeQueue {
     private long steps;
     private int freeThreads;
 
-    /** Creates a queue with a thread for each CPU. Any server that the node calls counts as a peer. */
-    public HandshakeQueue(Environment environment) {
-        this(environment.threads("handshake-worker", THREADS), THREADS, environment.hosts()::isKnown);
+    /**
+ * Creates a queue with a thread for each CPU. Any server that the node calls counts as a peer.
+ *
+ * @param isBehind whether many tokens wait for their check. More handshakes would then only end in a refusal
+ */
+public HandshakeQueue(Environment environment, BooleanSupplier isBehind) {
+        this(environment.threads("handshake-worker", THREADS), THREADS, environment.hosts()::isKnown, isBehind);
     }
 
-    HandshakeQueue(Executor executor, int threads, Predicate<InetAddress> isPeer) {
+    HandshakeQueue(Executor executor, int threads, Predicate<InetAddress> isPeer, BooleanSupplier isBehind) {
+this.isBehind = isBehind;
+this.pauseMillis = threads * SLOW_PACE_MILLIS;
         this.executor = executor;
         this.freeThreads = threads;
         this.isPeer = isPeer;
@@ -70,6 +82,9 @@ public final class HandshakeQueue {
     private synchronized Runnable add(Rank rank, Runnable task) {
         Step step = new Step(rank, steps++, task);
         waiting.add(step);
+if (rank != Rank.CLIENT) {
+notify();
+}
         if (freeThreads > 0) {
             freeThreads--;
             executor.execute(this::work);
@@ -91,7 +106,15 @@ public final class HandshakeQueue {
         }
     }
 
-    private synchronized @Nullable Step next() {
+    @SuppressWarnings("WaitNotInLoop") // a shorter pause does no harm
+private synchronized @Nullable Step next() {
+if (!waiting.isEmpty() && waiting.first().rank == Rank.CLIENT && isBehind.getAsBoolean()) {
+try {
+wait(pauseMillis);
+} catch (InterruptedException stopping) {
+Thread.currentThread().interrupt();
+}
+}
         if (waiting.isEmpty()) {
             freeThreads++;
         }

@@ -1,5 +1,7 @@
 package io.rollcall.server.platform.http.connections;
 
+import io.rollcall.server.platform.memory.Share;
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.platform.config.Config;
@@ -40,8 +42,9 @@ class HandshakeQueueTest {
     private static final InetSocketAddress CLIENT = new InetSocketAddress("10.0.0.2", 1);
 
     private final ExecutorService handshakes = Executors.newSingleThreadExecutor();
-    private final HandshakeQueue queue = new HandshakeQueue(handshakes, 1, PEER.getAddress()::equals);
-    private final Semaphore end = new Semaphore(0);
+    private final HandshakeQueue queue = new HandshakeQueue(handshakes, 1, PEER.getAddress()::equals, () -> false);
+    private final HeapBudget budget = new HeapBudget(16 << 20);
+private final Semaphore end = new Semaphore(0);
     private final ExecutorService clients = Executors.newSingleThreadExecutor();
     private final TestAuthority authority;
     private final Connections connections;
@@ -55,7 +58,7 @@ class HandshakeQueueTest {
                 "tls.key-file", identity.key().toString(),
                 "tls.certificates-file", identity.certificate().toString()));
         connections = new Connections(config, TlsFiles.open(config), queue);
-        connections.install(listener, new HeapBudget(256 << 20), System::nanoTime);
+        connections.install(listener, budget, System::nanoTime);
         listener.getKeepAlive().setIdleTimeoutInSeconds(-1);
         server.addListener(listener);
         server.getServerConfiguration().addHttpHandler(new HttpHandler() {
@@ -140,6 +143,44 @@ class HandshakeQueueTest {
     }
 
     @Test
+void a_full_budget_closes_waiting_clients_and_keeps_one_whose_handshake_is_done() throws Exception {
+List<HttpConnection> waiting = new ArrayList<>();
+byte[] hello = hello();
+try (HttpConnection done = connect()) {
+done.ask(REQUEST).expect(200);
+keepBusy();
+for (int i = 0; i < 120; i++) {
+waiting.add(new HttpConnection(listener.getPort()));
+waiting.get(i).send(hello);
+Eventually.until(() -> queue.size() + budget.refusals(Share.CONNECTIONS) >= waiting.size());
+}
+
+assertThat(waiting.get(0).rest()).isEmpty();
+done.ask(REQUEST).expect(200);
+} finally {
+for (HttpConnection each : waiting) {
+each.close();
+}
+}
+}
+
+@Test
+void a_new_client_pauses_while_tokens_wait_and_a_peer_does_not() {
+List<String> order = new CopyOnWriteArrayList<>();
+Semaphore asked = new Semaphore(0);
+// The pause grows with the number of threads, so this one outlasts the test.
+HandshakeQueue behind = new HandshakeQueue(handshakes, Integer.MAX_VALUE, PEER.getAddress()::equals, () -> {
+asked.release();
+return true;
+});
+behind.begin(CLIENT, () -> order.add("client"));
+asked.acquireUninterruptibly();
+behind.begin(PEER, () -> order.add("peer"));
+
+Eventually.asserted(() -> assertThat(order).containsExactly("peer"));
+}
+
+@Test
     void the_rest_of_a_hello_may_arrive_during_the_wait() throws Exception {
         byte[] hello = hello();
         keepBusy();
