@@ -11,7 +11,6 @@ import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.BodyLimit;
 import io.rollcall.server.platform.http.route.RequestTimes;
 import io.rollcall.server.platform.http.wire.RequestDeadline;
-import io.rollcall.server.platform.http.wire.RequestHead;
 import java.io.IOException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -36,7 +35,6 @@ import org.glassfish.grizzly.http.TransferEncoding;
 import org.glassfish.grizzly.http.server.AddOn;
 import org.glassfish.grizzly.http.server.NetworkListener;
 import org.glassfish.grizzly.http.util.Header;
-import org.glassfish.grizzly.http.util.MimeHeaders;
 import org.glassfish.grizzly.memory.Buffers;
 import org.glassfish.grizzly.memory.MemoryManager;
 import org.glassfish.grizzly.utils.IdleTimeoutFilter;
@@ -66,11 +64,6 @@ public final class StrictCodec extends HttpServerFilter implements AddOn {
 
     /** Attribute of requests that were passed on before all of their body had arrived. */
     private static final String IN_PIECES = "rollcall.pieces";
-
-    private static final int SHORT_HEADER_BYTES = 64;
-
-    /** A {@code subState} of Grizzly's parser. */
-    private static final int IN_HEADER_VALUE = 3;
 
     private final long firstByteMillis;
     private final long headMillis;
@@ -195,23 +188,6 @@ public final class StrictCodec extends HttpServerFilter implements AddOn {
             RequestDeadline.headIncomplete(connection, headMillis);
         }
         return whole;
-    }
-
-    /** Moves Grizzly's parser over the middle of a long value, such as a token. It would update its state for each byte. */
-    @Override
-    protected boolean parseHeaderFromBytes(
-            HttpHeader header, MimeHeaders headers, HeaderParsingState state, byte[] input, int end) {
-        int start = state.arrayOffset + state.offset;
-        int last = RequestHead.skipPrintable(input, start, Math.min(end, state.arrayOffset + state.packetLimit)) - 1;
-        // Grizzly must see the name, and the last visible byte, because it trims the value there.
-        if (last > start + SHORT_HEADER_BYTES && input[last] != ' ') {
-            super.parseHeaderFromBytes(header, headers, state, input, start + SHORT_HEADER_BYTES);
-            if (state.subState == IN_HEADER_VALUE && state.checkpoint == state.offset) {
-                state.offset = last - state.arrayOffset;
-                state.checkpoint = state.offset;
-            }
-        }
-        return super.parseHeaderFromBytes(header, headers, state, input, end);
     }
 
     /** @param parsed the position up to which earlier reads have brought the head */

@@ -170,21 +170,17 @@ public final class RequestHead {
         }
         ByteChunk bytes = value.getByteChunk();
         byte[] buffer = bytes.getBuffer();
-        for (int i = skipPrintable(buffer, bytes.getStart(), bytes.getEnd()); i < bytes.getEnd(); i++) {
+        int i = bytes.getStart();
+        // Check eight bytes at a time, because a header with a token has about 1,000 bytes.
+        while (i + Long.BYTES <= bytes.getEnd() && isPrintable((long) EIGHT_BYTES.get(buffer, i))) {
+            i += Long.BYTES;
+        }
+        for (; i < bytes.getEnd(); i++) {
             if (isControl(buffer[i])) {
                 return true;
             }
         }
         return false;
-    }
-
-    /** Skips printable ASCII, eight bytes at a time, because a header with a token has about 1,000. */
-    public static int skipPrintable(byte[] buffer, int start, int end) {
-        int i = start;
-        while (i + Long.BYTES <= end && isPrintable((long) EIGHT_BYTES.get(buffer, i))) {
-            i += Long.BYTES;
-        }
-        return i;
     }
 
     /** Whether all eight bytes are from 0x20 to 0x7e. Any other byte sets a top bit in one of the three terms. */
