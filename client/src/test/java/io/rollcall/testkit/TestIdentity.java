@@ -34,7 +34,7 @@ public record TestIdentity(Path store, Path key, Path certificate) {
 
     static {
         // The password is no secret, and 10,000 rounds for each key store would take most of the time of a TLS test.
-        for (String use : List.of("keyProtection", "certProtection", "mac")) {
+        for (String use : List.of("keyPbe", "certPbe", "mac")) {
             System.setProperty("keystore.pkcs12." + use + "IterationCount", "1");
         }
     }

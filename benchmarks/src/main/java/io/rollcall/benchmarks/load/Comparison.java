@@ -167,7 +167,7 @@ final class Comparison implements AutoCloseable {
         return Turns.measure(servers, 2 * rounds, (server, round) -> {
                     Pressure.Cost cost = Pressure.once(server, settings.connections(), cancels);
                     // New processes, an hour apart, so that they are no crash loop.
-long now = Fleet.DIRTY + Duration.ofHours(1 + round).toMillis();
+                    long now = Fleet.DIRTY + Duration.ofHours(1 + round).toMillis();
                     Load.send(
                             server.port(),
                             settings.connections(),

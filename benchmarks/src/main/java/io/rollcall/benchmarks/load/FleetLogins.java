@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.Provider;
 import java.security.Signature;
 import java.security.interfaces.RSAPublicKey;
 import java.time.Duration;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.conscrypt.Conscrypt;
 
 /**
  * The credentials with which a fleet renews: a password, tokens and a certificate. Also creates the settings of a node
@@ -37,6 +39,9 @@ import java.util.stream.Stream;
 public final class FleetLogins {
     /** This URL is never called, because the node reads the issuer's keys from a file. */
     private static final String ISSUER = "https://kubernetes.cluster.invalid";
+
+    /** Without its second compiler, the JDK needs minutes to sign a fleet's tokens. */
+    private static final Provider SIGNER = Conscrypt.newProvider();
 
     private static final String KEY_ID = "k".repeat(43);
     private static final String ROLE = "register=ORDERS-SERVICE-*";
@@ -57,7 +62,7 @@ public final class FleetLogins {
         this.folder = folder;
         authority = TestAuthority.create(folder, "authority");
         try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+            KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA", SIGNER);
             generator.initialize(2_048);
             keys = generator.generateKeyPair();
         } catch (GeneralSecurityException impossible) {
@@ -127,7 +132,7 @@ public final class FleetLogins {
                 .toArray(String[]::new);
     }
 
-    LoadRequest[] withPassword(LoadRequest[] requests) {
+    public LoadRequest[] withPassword(LoadRequest[] requests) {
         String header = "Authorization: " + passwordHeader();
         return Stream.of(requests).map(request -> request.withHeader(header)).toArray(LoadRequest[]::new);
     }
@@ -163,7 +168,7 @@ public final class FleetLogins {
         String content =
                 encode(header.getBytes(StandardCharsets.UTF_8)) + "." + encode(claims.getBytes(StandardCharsets.UTF_8));
         try {
-            Signature signature = Signature.getInstance("SHA256withRSA");
+            Signature signature = Signature.getInstance("SHA256withRSA", SIGNER);
             signature.initSign(keys.getPrivate());
             signature.update(content.getBytes(StandardCharsets.US_ASCII));
             return content + "." + encode(signature.sign());

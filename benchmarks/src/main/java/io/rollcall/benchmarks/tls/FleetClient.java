@@ -40,7 +40,13 @@ sealed interface FleetClient {
 
         @Override
         public long intervalMillis() {
-            return 30_000;
+            return RenewingFleet.INTERVAL_MILLIS;
+        }
+
+        /** Makes the client begin with a renewal. */
+        OverHttps registered() {
+            isRegistered = true;
+            return this;
         }
 
         private static byte[] bytes(LoadRequest request, String authorization) {

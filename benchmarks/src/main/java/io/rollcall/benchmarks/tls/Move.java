@@ -2,12 +2,14 @@ package io.rollcall.benchmarks.tls;
 
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
-import io.rollcall.benchmarks.Figures;
 import io.rollcall.benchmarks.NodeGroup;
 import io.rollcall.benchmarks.Pace;
 import io.rollcall.benchmarks.Server;
 import io.rollcall.benchmarks.Table;
 import io.rollcall.benchmarks.TableReport;
+import io.rollcall.benchmarks.load.Load;
+import io.rollcall.benchmarks.load.LoadRequest;
+import io.rollcall.benchmarks.load.Pressure;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestIdentity;
@@ -30,7 +32,7 @@ import java.util.stream.LongStream;
 
 /** A fleet with tokens loses its node, and moves to a newly started one. The third node is the Raft leader. */
 final class Move {
-    /** Longer than a lease and the wait for a silent node together. */
+    /** Longer than a lease. */
     private static final Duration OBSERVED = Duration.ofSeconds(130);
 
     private static final String TERM = "registry_raft_term";
@@ -54,7 +56,8 @@ final class Move {
         SslContext tls = SecuredSetup.clientTls(SslContextBuilder.forClient());
         List<FleetClient> clients = IntStream.range(0, setup.fleet.size())
                 .<FleetClient>mapToObj(i -> new FleetClient.OverHttps(
-                        setup, i, tls, "Bearer " + setup.tokens().get(i)))
+                                setup, i, tls, "Bearer " + setup.tokens().get(i))
+                        .registered())
                 .toList();
         try (Server a = launch("a");
                 Server b = launch("b");
@@ -65,23 +68,34 @@ final class Move {
             }
             NodeGroup.await("a leader", () -> nodes.stream().anyMatch(this::isLeader));
             nodes.sort(Comparator.comparing(this::isLeader));
-            try (RenewingFleet fleet =
-                    new RenewingFleet(setup.loop, clients, nodes.get(0).port())) {
-                Figures.say("the fleet has arrived at its first node: %s", fleet.awaitAll());
-                nodes.get(1).close();
-                try (Server started = launch(nodes.get(1).name())) {
-                    move(fleet, nodes.get(0), started.awaitAnswer("/health/ready"), nodes.get(2), report);
+            Server first = nodes.get(0);
+            // Plain HTTP and a password, because the first node would use the CPUs that the new one needs.
+            Load.send(first.port(), 1, setup.logins.withPassword(LoadRequest.registrations(setup.fleet)));
+            nodes.get(1).close();
+            try (Server started = launch(nodes.get(1).name())) {
+                renewForOneInterval(first);
+                started.awaitAnswer("/health/ready");
+                long term = metric(nodes.get(2), TERM);
+                first.process().kill();
+                try (RenewingFleet fleet = new RenewingFleet(setup.loop, clients, started.port())) {
+                    observe(fleet, started, nodes.get(2), term, report);
                 }
             }
         }
     }
 
-    private void move(RenewingFleet fleet, Server from, Server to, Server leader, TableReport report)
+    /** Each instance renews one interval before its first call to the new node. */
+    private void renewForOneInterval(Server node) throws IOException {
+        LoadRequest[] renewals = setup.logins.withPassword(
+                setup.fleet.all().stream().map(LoadRequest::renew).toArray(LoadRequest[]::new));
+        Duration interval = Duration.ofMillis(RenewingFleet.INTERVAL_MILLIS);
+        Pressure.atRate(node, 1, Load.inTurns(renewals), (double) renewals.length / interval.toSeconds(), interval);
+    }
+
+    private void observe(RenewingFleet fleet, Server to, Server leader, long term, TableReport report)
             throws IOException {
-        long term = metric(leader, TERM);
         long cpuBefore = to.cpuMillis();
-        from.process().kill();
-        fleet.moveTo(to.port());
+
         CompletableFuture<Long> skipped = CompletableFuture.supplyAsync(() -> mostSkipped(List.of(to, leader)));
         RenewingFleet.Result result = fleet.awaitAll();
         double cpuMillis = (double) (to.cpuMillis() - cpuBefore) / setup.fleet.size();
@@ -139,11 +153,12 @@ final class Move {
     }
 
     /** The nodes run with {@code nice}, because real clients do not wait for the CPUs of their registry. */
-private Server launch(String name) throws IOException {
+    private Server launch(String name) throws IOException {
         return setup.launch(
                 name,
                 ports.get(NodeGroup.NAMES.indexOf(name)),
-                List.of("nice"), Objects.requireNonNull(security.get(name)),
+                List.of("nice"),
+                Objects.requireNonNull(security.get(name)),
                 "--name=" + name,
                 "--tls.provider=" + setup.settings.providers().get(0),
                 "--cluster-secret-file=" + secret,

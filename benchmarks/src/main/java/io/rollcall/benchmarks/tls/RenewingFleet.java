@@ -5,33 +5,31 @@ import io.rollcall.benchmarks.Pace;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /** Clients that arrive evenly within 30 s, and then renew. After a failure, each waits ever longer. */
 final class RenewingFleet implements AutoCloseable {
     static final int CONNECT_MILLIS = 3_000;
 
     private static final int REQUEST_MILLIS = 8_000;
-    private static final long INTERVAL_MILLIS = 30_000;
+    static final long INTERVAL_MILLIS = 30_000;
     private static final long FIRST_PAUSE_MILLIS = 1_000;
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private final EventLoop loop;
     private final List<FleetClient> clients;
     private final SplittableRandom random = new SplittableRandom(1);
-    private volatile Target target;
+    private final int port;
+    private final long sinceNanos = System.nanoTime();
+    private final Set<FleetClient> served = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger failures = new AtomicInteger();
+    private volatile @Nullable Throwable lastFailure;
     private volatile boolean isClosed;
-
-    private record Target(int port, long sinceNanos, Set<FleetClient> served, Queue<Throwable> failures) {
-        Target(int port) {
-            this(port, System.nanoTime(), ConcurrentHashMap.newKeySet(), new ConcurrentLinkedQueue<>());
-        }
-    }
 
     /** The seconds until a node has served each client once. */
     record Result(double seconds, int failedTries) {}
@@ -39,15 +37,10 @@ final class RenewingFleet implements AutoCloseable {
     RenewingFleet(EventLoop loop, List<FleetClient> clients, int port) {
         this.loop = loop;
         this.clients = clients;
-        target = new Target(port);
+        this.port = port;
         for (int i = 0; i < clients.size(); i++) {
             renewAfter(clients.get(i), i * INTERVAL_MILLIS / clients.size(), FIRST_PAUSE_MILLIS);
         }
-    }
-
-    /** New connections go to this port. */
-    void moveTo(int port) {
-        target = new Target(port);
     }
 
     private void renewAfter(FleetClient client, long millis, long pauseMillis) {
@@ -58,16 +51,17 @@ final class RenewingFleet implements AutoCloseable {
         if (isClosed) {
             return;
         }
-        Target tried = target;
-        var unused = client.renew(tried.port)
+
+        var unused = client.renew(port)
                 .orTimeout(REQUEST_MILLIS, TimeUnit.MILLISECONDS)
                 .whenCompleteAsync(
                         (done, failure) -> {
                             if (failure == null) {
-                                tried.served.add(client);
+                                served.add(client);
                                 renewAfter(client, client.intervalMillis(), FIRST_PAUSE_MILLIS);
                             } else {
-                                tried.failures.add(failure);
+                                failures.incrementAndGet();
+                                lastFailure = failure;
                                 client.disconnect();
                                 renewAfter(
                                         client,
@@ -79,13 +73,13 @@ final class RenewingFleet implements AutoCloseable {
     }
 
     Result awaitAll() throws IOException {
-        Target now = target;
+
         try {
-            Pace.await("all clients", PATIENCE, Duration.ofMillis(100), () -> now.served.size() == clients.size());
+            Pace.await("all clients", PATIENCE, Duration.ofMillis(100), () -> served.size() == clients.size());
         } catch (IOException late) {
-            throw new IOException("the node served only " + now.served.size() + " clients", now.failures.peek());
+            throw new IOException("the node served only " + served.size() + " clients", lastFailure);
         }
-        return new Result((System.nanoTime() - now.sinceNanos) / 1e9, now.failures.size());
+        return new Result((System.nanoTime() - sinceNanos) / 1e9, failures.get());
     }
 
     @Override
