@@ -143,7 +143,8 @@ public final class Node implements NodeContext, AutoCloseable {
                 config,
                 environment.httpTuning(),
                 new RequestTimes(),
-                new Connections(config, tls, new HandshakeQueue(environment, () -> issuers.filter(Issuers::isBehind).isPresent())),
+                new Connections(config, tls, new HandshakeQueue(environment, () -> issuers.filter(Issuers::isBehind)
+                        .isPresent())),
                 core.budget(),
                 new Workers(config),
                 this,

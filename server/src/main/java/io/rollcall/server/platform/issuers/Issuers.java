@@ -55,9 +55,11 @@ public final class Issuers implements TokenVerifier {
     }
 
     /** Whether tokens arrive faster than the node checks them. */
-public boolean isBehind() { return checks.isBehind(); }
+    public boolean isBehind() {
+        return checks.isBehind();
+    }
 
-public List<IssuerKeys> all() {
+    public List<IssuerKeys> all() {
         return all;
     }
 

@@ -35,9 +35,11 @@ final class TokenChecks {
         return CompletableFuture.completedFuture(token).thenComposeAsync(text -> decide(text, sender), loop::execute);
     }
 
-    boolean isBehind() { return forThread.isFilling(); }
+    boolean isBehind() {
+        return forThread.isFilling();
+    }
 
-private CompletableFuture<TokenResult> decide(String token, InetAddress sender) {
+    private CompletableFuture<TokenResult> decide(String token, InetAddress sender) {
         forThread.remove(token, sender);
         TokenRules.Decision first = rules.decide(token);
         if (first.lacksKey().isEmpty()) {

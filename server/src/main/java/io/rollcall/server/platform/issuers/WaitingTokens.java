@@ -37,9 +37,11 @@ final class WaitingTokens {
     }
 
     /** Whether an eighth of the memory is in use, which is about 130 usual tokens. */
-synchronized boolean isFilling() { return MAX_BYTES - freeBytes > MAX_BYTES / 8; }
+    synchronized boolean isFilling() {
+        return MAX_BYTES - freeBytes > MAX_BYTES / 8;
+    }
 
-/** Counts the token twice, because its request holds a second copy. */
+    /** Counts the token twice, because its request holds a second copy. */
     private static int bytes(String token) {
         return OVERHEAD_BYTES + 2 * token.length();
     }

@@ -74,9 +74,9 @@ final class ConnectionBudget extends BaseFilter {
     private final Map<Rank, Group> groups = new EnumMap<>(Rank.class);
 
     /** The anonymous connections whose handshake has not begun, the oldest first. Guarded by this. */
-private final Set<ConnectionMemory> queued = new LinkedHashSet<>();
+    private final Set<ConnectionMemory> queued = new LinkedHashSet<>();
 
-ConnectionBudget(HeapBudget budget, LongSupplier nanos) {
+    ConnectionBudget(HeapBudget budget, LongSupplier nanos) {
         this.budget = budget;
         this.answers = new UnreadData(budget, Share.UNREAD_ANSWERS, nanos, ConnectionBudget::disconnect);
         this.frames = new UnreadData(budget, Share.UNREAD_FRAMES, nanos, ConnectionBudget::disconnect);
@@ -156,21 +156,22 @@ ConnectionBudget(HeapBudget budget, LongSupplier nanos) {
     }
 
     synchronized void setQueued(ConnectionMemory memory, boolean isQueued) {
-if (isQueued && group(Rank.ANONYMOUS).members.contains(memory)) {
-queued.add(memory);
-} else {
-queued.remove(memory);
-}
-}
+        if (isQueued && group(Rank.ANONYMOUS).members.contains(memory)) {
+            queued.add(memory);
+        } else {
+            queued.remove(memory);
+        }
+    }
 
-/** A long handshake queue gives way first. A short one must not, or idle connections would keep all new ones out. */
-private ConnectionMemory nextToClose(Rank rank) {
-boolean isQueueLong = rank == Rank.ANONYMOUS && queued.size() > 1 + group(rank).members.size() / 4;
-return isQueueLong ? queued.iterator().next() : group(rank).quietest();
-}
+    /** A long handshake queue gives way first. A short one must not, or idle connections would keep all new ones out. */
+    private ConnectionMemory nextToClose(Rank rank) {
+        boolean isQueueLong = rank == Rank.ANONYMOUS
+                && queued.size() > 1 + group(rank).members.size() / 4;
+        return isQueueLong ? queued.iterator().next() : group(rank).quietest();
+    }
 
-private synchronized void remove(ConnectionMemory memory) {
-queued.remove(memory);
+    private synchronized void remove(ConnectionMemory memory) {
+        queued.remove(memory);
         Group group = group(memory.rank);
         if (group.members.remove(memory)) {
             group.bytes -= memory.bytes;

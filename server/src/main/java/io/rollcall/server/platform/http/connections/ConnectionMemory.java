@@ -68,9 +68,11 @@ public final class ConnectionMemory {
     }
 
     /** Notes whether the connection waits for the start of its handshake, so that closing it would waste no work. */
-void setQueued(boolean isQueued) { budget.setQueued(this, isQueued); }
+    void setQueued(boolean isQueued) {
+        budget.setQueued(this, isQueued);
+    }
 
-public boolean isAnonymous() {
+    public boolean isAnonymous() {
         return rank == ConnectionBudget.Rank.ANONYMOUS;
     }
 

@@ -41,7 +41,7 @@ final class HandshakeFilter extends BaseFilter {
         }
         ConnectionMemory.of(connection).holdMore(ConnectionMemory.Use.TLS_INPUT, received.remaining());
         ConnectionMemory.of(connection).setQueued(phase == TlsFilter.Phase.HELLO);
-// Until it is resumed, Grizzly reads nothing more from this connection.
+        // Until it is resumed, Grizzly reads nothing more from this connection.
         context.suspend();
         NextAction suspended = context.getSuspendAction();
         synchronized (connection) {
@@ -62,7 +62,7 @@ final class HandshakeFilter extends BaseFilter {
             CANCEL.remove(connection);
         }
         ConnectionMemory.of(connection).setQueued(false);
-if (phase == TlsFilter.Phase.HELLO && hasLeft(context)) {
+        if (phase == TlsFilter.Phase.HELLO && hasLeft(context)) {
             failures.report(
                     connection,
                     "it left before this node began the handshake. If many clients do, the node needs more CPU");

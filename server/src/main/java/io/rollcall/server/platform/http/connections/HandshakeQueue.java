@@ -1,6 +1,5 @@
 package io.rollcall.server.platform.http.connections;
 
-import java.util.function.BooleanSupplier;
 import io.rollcall.server.platform.Environment;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -8,6 +7,7 @@ import java.util.Comparator;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,9 +24,9 @@ public final class HandshakeQueue {
     private static final int THREADS = Runtime.getRuntime().availableProcessors();
 
     /** The mean time between two new clients while tokens wait. It is short, because anybody can send tokens. */
-private static final long SLOW_PACE_MILLIS = 5;
+    private static final long SLOW_PACE_MILLIS = 5;
 
-private enum Rank {
+    private enum Rank {
         /** The node has paid for this handshake already. */
         BEGUN,
         PEER,
@@ -37,8 +37,8 @@ private enum Rank {
 
     private final Executor executor;
     private final Predicate<InetAddress> isPeer;
-private final BooleanSupplier isBehind;
-private final long pauseMillis;
+    private final BooleanSupplier isBehind;
+    private final long pauseMillis;
 
     /**
      * Within a rank, the newest step runs first. Under overload, the oldest belong to clients that are about to give up.
@@ -51,17 +51,17 @@ private final long pauseMillis;
     private int freeThreads;
 
     /**
- * Creates a queue with a thread for each CPU. Any server that the node calls counts as a peer.
- *
- * @param isBehind whether many tokens wait for their check. More handshakes would then only end in a refusal
- */
-public HandshakeQueue(Environment environment, BooleanSupplier isBehind) {
+     * Creates a queue with a thread for each CPU. Any server that the node calls counts as a peer.
+     *
+     * @param isBehind whether many tokens wait for their check. More handshakes would then only end in a refusal
+     */
+    public HandshakeQueue(Environment environment, BooleanSupplier isBehind) {
         this(environment.threads("handshake-worker", THREADS), THREADS, environment.hosts()::isKnown, isBehind);
     }
 
     HandshakeQueue(Executor executor, int threads, Predicate<InetAddress> isPeer, BooleanSupplier isBehind) {
-this.isBehind = isBehind;
-this.pauseMillis = threads * SLOW_PACE_MILLIS;
+        this.isBehind = isBehind;
+        this.pauseMillis = threads * SLOW_PACE_MILLIS;
         this.executor = executor;
         this.freeThreads = threads;
         this.isPeer = isPeer;
@@ -82,9 +82,9 @@ this.pauseMillis = threads * SLOW_PACE_MILLIS;
     private synchronized Runnable add(Rank rank, Runnable task) {
         Step step = new Step(rank, steps++, task);
         waiting.add(step);
-if (rank != Rank.CLIENT) {
-notify();
-}
+        if (rank != Rank.CLIENT) {
+            notify();
+        }
         if (freeThreads > 0) {
             freeThreads--;
             executor.execute(this::work);
@@ -107,14 +107,14 @@ notify();
     }
 
     @SuppressWarnings("WaitNotInLoop") // a shorter pause does no harm
-private synchronized @Nullable Step next() {
-if (!waiting.isEmpty() && waiting.first().rank == Rank.CLIENT && isBehind.getAsBoolean()) {
-try {
-wait(pauseMillis);
-} catch (InterruptedException stopping) {
-Thread.currentThread().interrupt();
-}
-}
+    private synchronized @Nullable Step next() {
+        if (!waiting.isEmpty() && waiting.first().rank == Rank.CLIENT && isBehind.getAsBoolean()) {
+            try {
+                wait(pauseMillis);
+            } catch (InterruptedException stopping) {
+                Thread.currentThread().interrupt();
+            }
+        }
         if (waiting.isEmpty()) {
             freeThreads++;
         }

@@ -1,11 +1,10 @@
 package io.rollcall.server.platform.http.connections;
 
-import io.rollcall.server.platform.memory.Share;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.platform.tls.TlsFiles;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
@@ -16,6 +15,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ class HandshakeQueueTest {
     private final ExecutorService handshakes = Executors.newSingleThreadExecutor();
     private final HandshakeQueue queue = new HandshakeQueue(handshakes, 1, PEER.getAddress()::equals, () -> false);
     private final HeapBudget budget = new HeapBudget(16 << 20);
-private final Semaphore end = new Semaphore(0);
+    private final Semaphore end = new Semaphore(0);
     private final ExecutorService clients = Executors.newSingleThreadExecutor();
     private final TestAuthority authority;
     private final Connections connections;
@@ -143,44 +143,44 @@ private final Semaphore end = new Semaphore(0);
     }
 
     @Test
-void a_full_budget_closes_waiting_clients_and_keeps_one_whose_handshake_is_done() throws Exception {
-List<HttpConnection> waiting = new ArrayList<>();
-byte[] hello = hello();
-try (HttpConnection done = connect()) {
-done.ask(REQUEST).expect(200);
-keepBusy();
-for (int i = 0; i < 120; i++) {
-waiting.add(new HttpConnection(listener.getPort()));
-waiting.get(i).send(hello);
-Eventually.until(() -> queue.size() + budget.refusals(Share.CONNECTIONS) >= waiting.size());
-}
+    void a_full_budget_closes_waiting_clients_and_keeps_one_whose_handshake_is_done() throws Exception {
+        List<HttpConnection> waiting = new ArrayList<>();
+        byte[] hello = hello();
+        try (HttpConnection done = connect()) {
+            done.ask(REQUEST).expect(200);
+            keepBusy();
+            for (int i = 0; i < 120; i++) {
+                waiting.add(new HttpConnection(listener.getPort()));
+                waiting.get(i).send(hello);
+                Eventually.until(() -> queue.size() + budget.refusals(Share.CONNECTIONS) >= waiting.size());
+            }
 
-assertThat(waiting.get(0).rest()).isEmpty();
-done.ask(REQUEST).expect(200);
-} finally {
-for (HttpConnection each : waiting) {
-each.close();
-}
-}
-}
+            assertThat(waiting.get(0).rest()).isEmpty();
+            done.ask(REQUEST).expect(200);
+        } finally {
+            for (HttpConnection each : waiting) {
+                each.close();
+            }
+        }
+    }
 
-@Test
-void a_new_client_pauses_while_tokens_wait_and_a_peer_does_not() {
-List<String> order = new CopyOnWriteArrayList<>();
-Semaphore asked = new Semaphore(0);
-// The pause grows with the number of threads, so this one outlasts the test.
-HandshakeQueue behind = new HandshakeQueue(handshakes, Integer.MAX_VALUE, PEER.getAddress()::equals, () -> {
-asked.release();
-return true;
-});
-behind.begin(CLIENT, () -> order.add("client"));
-asked.acquireUninterruptibly();
-behind.begin(PEER, () -> order.add("peer"));
+    @Test
+    void a_new_client_pauses_while_tokens_wait_and_a_peer_does_not() {
+        List<String> order = new CopyOnWriteArrayList<>();
+        Semaphore asked = new Semaphore(0);
+        // The pause grows with the number of threads, so this one outlasts the test.
+        HandshakeQueue behind = new HandshakeQueue(handshakes, Integer.MAX_VALUE, PEER.getAddress()::equals, () -> {
+            asked.release();
+            return true;
+        });
+        behind.begin(CLIENT, () -> order.add("client"));
+        asked.acquireUninterruptibly();
+        behind.begin(PEER, () -> order.add("peer"));
 
-Eventually.asserted(() -> assertThat(order).containsExactly("peer"));
-}
+        Eventually.asserted(() -> assertThat(order).containsExactly("peer"));
+    }
 
-@Test
+    @Test
     void the_rest_of_a_hello_may_arrive_during_the_wait() throws Exception {
         byte[] hello = hello();
         keepBusy();
