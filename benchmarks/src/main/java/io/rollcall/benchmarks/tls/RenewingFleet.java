@@ -85,6 +85,6 @@ final class RenewingFleet implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        loop.submit(() -> clients.forEach(FleetClient::disconnect)).syncUninterruptibly();
+        var unused = loop.submit(() -> clients.forEach(FleetClient::disconnect)).syncUninterruptibly();
     }
 }

@@ -80,7 +80,7 @@ final class SecuredSetup implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        threads.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
+        var unused = threads.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
         Disk.remove(folder);
     }
 }

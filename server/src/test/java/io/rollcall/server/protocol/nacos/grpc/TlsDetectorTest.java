@@ -29,7 +29,7 @@ class TlsDetectorTest {
             var unusedToo = channel.write(goAway);
         });
 
-        channel.close().syncUninterruptibly();
+        assertThat(channel.close().isSuccess()).isTrue();
 
         assertThat(List.of(settings.refCnt(), goAway.refCnt())).containsExactly(0, 0);
     }
