@@ -33,6 +33,7 @@ record NewConnections(SecuredSetup setup) {
          "ports": {"https": %s, "server": %s, "serf_lan": %s, "http": -1, "dns": -1, "serf_wan": -1, "grpc": -1}}
         """;
 
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Contender(Server server, byte[] request) {}
 
     void measure(TableReport report) throws IOException, InterruptedException {

@@ -23,7 +23,7 @@ public final class HandshakeQueue {
 
     private static final int THREADS = Runtime.getRuntime().availableProcessors();
 
-    /** The mean time between two new clients while tokens wait. It is short, because anybody can send tokens. */
+    /** The mean time between two new clients while tokens wait. It is short, because strangers send tokens too. */
     private static final long SLOW_PACE_MILLIS = 5;
 
     private enum Rank {
