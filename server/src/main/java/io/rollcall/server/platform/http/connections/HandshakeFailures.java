@@ -23,7 +23,7 @@ final class HandshakeFailures {
      * client times out.
      */
     private static final Pattern UNREADABLE_ALERT =
-            Pattern.compile("Insufficient buffer remaining for AEAD|BAD_DECRYPT|INVALID_OUTER_RECORD_TYPE");
+            Pattern.compile("Insufficient buffer remaining for AEAD|BAD_PACKET_LENGTH");
 
     private final Supplier<X509Certificate> own;
     private final LongAdder failures = new LongAdder();

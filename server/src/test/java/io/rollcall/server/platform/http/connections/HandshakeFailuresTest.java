@@ -24,6 +24,8 @@ class HandshakeFailuresTest {
                     .startsWith("it refuses the certificate");
             assertThat(failures.explain("error:10000418:SSL routines:OPENSSL_internal:TLSV1_ALERT_UNKNOWN_CA"))
                     .startsWith("it refuses the certificate");
+            assertThat(failures.explain("error:10000070:SSL routines:OPENSSL_internal:BAD_PACKET_LENGTH"))
+                    .contains("does the client trust that CA");
             assertThat(failures.explain(null)).contains("took too long");
             assertThat(failures.explain("Insufficient buffer remaining for AEAD cipher fragment (2)"))
                     .contains("took too long");
