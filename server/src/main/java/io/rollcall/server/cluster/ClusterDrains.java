@@ -181,6 +181,10 @@ public final class ClusterDrains {
         exchange(changed, answers -> {
             List<String> unconfirmed = new ArrayList<>(answers.missing());
             unconfirmed.removeAll(PeerCensus.of(peers.get().view()).with(PeerCensus.Contact.DEAD));
+            if (changed.stream().allMatch(row -> row.until() <= row.stamp())) {
+                // A release without lasting drains needs no undrain.
+                unconfirmed.removeAll(answers.withoutAnswer());
+            }
             if (unconfirmed.isEmpty() || loop.nanos() - deadline >= 0) {
                 result.complete(unconfirmed);
             } else {

@@ -206,6 +206,7 @@ class ClusterDrainsTest {
         JsonNode result = post("a", FIRST + "drain?lasting=true&take-last=true&wait=1s");
         assertThat(result.at("/deliveries/public/complete")).hasToString("false");
         assertThat(result.at("/lasting/warnings").toString()).contains("node c has not confirmed");
+        assertThat(result.at("/lasting/unconfirmed")).hasToString("[\"c\"]");
         post("c", FIRST + "undrain");
         cluster.heal();
         pass(20);

@@ -37,6 +37,9 @@ record HostChange(HostClient client, NodeOptions at, JsonOption json, Console co
         }
         HostChangeDocument result = perform(UNDRAIN, client::undrain);
         report(UNDRAIN, result);
+        if (result.lasting() != null && !result.lasting().unconfirmed().isEmpty()) {
+            throw CommandFailedException.refused("some nodes may keep the host drained; look at rollcall cluster");
+        }
         return exitCode(UNDRAIN, result);
     }
 

@@ -5,6 +5,9 @@ import static io.rollcall.client.model.InstanceStatus.OUT_OF_SERVICE;
 import static io.rollcall.client.model.InstanceStatus.UP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.github.tomakehurst.wiremock.WireMockServer;
+import com.github.tomakehurst.wiremock.client.WireMock;
+import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
@@ -108,6 +111,26 @@ class LastingDrainCommandsTest {
     }
 
     @Test
+    void an_undrain_fails_if_a_node_has_not_confirmed_it() {
+        run("drain --host web-1 --lasting").expect(0);
+        String answer = node.json("/api/v1/hosts/web-1/undrain")
+                .toString()
+                .replace("\"unconfirmed\":[]", "\"unconfirmed\":[\"c\"]");
+        WireMockServer cutOff = new WireMockServer(
+                WireMockConfiguration.options().bindAddress("127.0.0.1").dynamicPort());
+        cutOff.start();
+        try {
+            cutOff.stubFor(WireMock.any(WireMock.anyUrl()).willReturn(WireMock.okJson(answer)));
+            assertThat(CommandRun.of("undrain", "--host", "web-1", "--at", "http://127.0.0.1:" + cutOff.port())
+                            .expect(1)
+                            .err())
+                    .contains("some nodes may keep the host drained");
+        } finally {
+            cutOff.stop();
+        }
+    }
+
+    @Test
     void a_drain_ends_after_its_time() {
         assertThat(run("drain --host 10.0.0.1 --lasting --dry-run").err()).contains("--for");
         run("drain --host 10.0.0.1 --lasting --for 30s").expect(0);
@@ -132,6 +155,8 @@ class LastingDrainCommandsTest {
         run("drain shop 1 --lasting").expectFailure(2, "needs --host");
         run("drain --host web-1 --for 1h").expectFailure(2, "needs --lasting");
         run("drain --host web-1 --lasting --reason " + "x".repeat(201)).expectFailure(1, "200 characters");
+        run("drain --host web-* --lasting").expectFailure(1, "without a port or a star");
+        run("drain --host web-1:80 --lasting").expectFailure(1, "without a port or a star");
         node.post(DRAIN + "&for=soon", "").expect(400);
         node.post(
                         DRAIN + "&plan="

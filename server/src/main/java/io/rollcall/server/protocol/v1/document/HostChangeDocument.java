@@ -33,8 +33,13 @@ public record HostChangeDocument(
      *
      * @param namespaces where it begins or ends one; {@code *} stands for all
      * @param staying the drains that still apply to the host or its instances after an undrain
+     * @param unconfirmed the nodes that may run without the change
      */
-    public record Lasting(List<String> namespaces, List<LastingDrainDocument> staying, List<String> warnings) {}
+    public record Lasting(
+            List<String> namespaces,
+            List<LastingDrainDocument> staying,
+            List<String> unconfirmed,
+            List<String> warnings) {}
 
     /** What the request does with an instance. The names of the constants are part of the HTTP API. */
     public enum Step {

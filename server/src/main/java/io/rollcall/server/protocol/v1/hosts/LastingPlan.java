@@ -77,6 +77,10 @@ record LastingPlan(HostRequest request, List<Target> targets, List<LastingDrain>
         }
         List<String> warnings = new ArrayList<>();
         if (found.absence() != null) {
+            if (request.host().matches(".*[*:/,\\s].*")
+                    && IpLiteral.ofHost(request.host()).isEmpty()) {
+                throw ProblemException.badRequest("name one host or IP address, without a port or a star");
+            }
             warnings.add(found.absence());
         }
         if (terms.length() == null
@@ -149,6 +153,7 @@ record LastingPlan(HostRequest request, List<Target> targets, List<LastingDrain>
                                 .limit(Inventory.MAX_LISTED)
                                 .map(drain -> LastingDrainDocument.of(drain, false))
                                 .toList(),
+                        unconfirmed,
                         all);
     }
 }
