@@ -4,11 +4,13 @@ import io.rollcall.client.settings.ApplicationPattern;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.config.rules.NamespacePattern;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The value of {@code fallback}: where namespaces borrow applications. The first rule that matches applies. Immutable. */
 public final class Fallbacks {
@@ -18,7 +20,8 @@ public final class Fallbacks {
     private final List<String> exceptions;
     private final Set<Namespace> lenders = new TreeSet<>();
 
-    private record Rule(NamespacePattern pattern, List<Namespace> lenders) {}
+    /** @param lenders begins with those that are {@code joined} */
+    private record Rule(NamespacePattern pattern, List<Namespace> lenders, List<Namespace> joined) {}
 
     private Fallbacks(List<Rule> rules, List<String> exceptions) {
         this.exceptions = List.copyOf(exceptions);
@@ -27,7 +30,7 @@ public final class Fallbacks {
     }
 
     /**
-     * Parses rules such as {@code public=west north; dev-*=dev}. A mapping in a file has colons in place of {@code =}.
+     * Parses rules such as {@code public=west north; dev-*=+dev}. A mapping in a file has colons in place of {@code =}.
      *
      * @throws IllegalArgumentException with the wrong part
      */
@@ -63,14 +66,26 @@ public final class Fallbacks {
             throw new IllegalArgumentException("'" + text + "' names no fallback");
         }
         NamespacePattern pattern = NamespacePattern.parse(sides[0]);
-        List<Namespace> lenders = Stream.of(sides[1].strip().split("[\\s,]+", -1))
-                .map(Fallbacks::namespace)
-                .distinct()
-                .toList();
+        Set<Namespace> joined = new LinkedHashSet<>();
+        Set<Namespace> others = new LinkedHashSet<>();
+        for (String word : sides[1].strip().split("[\\s,]+", -1)) {
+            if (word.equals("+")) {
+                throw new IllegalArgumentException(
+                        "'" + text + "' has a + without a name; write +NAME without a blank");
+            }
+            boolean joins = word.startsWith("+");
+            Namespace lender = namespace(joins ? word.substring(1) : word);
+            (joins ? joined : others).add(lender);
+            if (joined.contains(lender) && others.contains(lender)) {
+                throw new IllegalArgumentException("'" + text + "' names " + lender + " with and without +");
+            }
+        }
+        List<Namespace> lenders =
+                Stream.concat(joined.stream(), others.stream()).toList();
         if (lenders.stream().anyMatch(lender -> lender.name().equals(pattern.text()))) {
             throw new IllegalArgumentException(pattern + " cannot be its own fallback");
         }
-        return new Rule(pattern, lenders);
+        return new Rule(pattern, lenders, List.copyOf(joined));
     }
 
     private static Namespace namespace(String name) {
@@ -84,14 +99,26 @@ public final class Fallbacks {
         return rules.isEmpty();
     }
 
-    /** The fallbacks of a namespace, in order. A pattern does not apply to the fallbacks that it names. */
+    /** The fallbacks of a namespace, in order. The {@link #joined} ones come first. */
     public List<Namespace> of(Namespace borrower) {
+        Rule rule = ruleOf(borrower);
+        return rule == null ? List.of() : rule.lenders;
+    }
+
+    /** The fallbacks with a {@code +}, whose instances a namespace lists beside its own. */
+    public List<Namespace> joined(Namespace borrower) {
+        Rule rule = ruleOf(borrower);
+        return rule == null ? List.of() : rule.joined;
+    }
+
+    /** A pattern does not apply to the fallbacks that it names. */
+    private @Nullable Rule ruleOf(Namespace borrower) {
         for (Rule rule : rules) {
             if (rule.pattern.matches(borrower.name()) && !rule.lenders.contains(borrower)) {
-                return rule.lenders;
+                return rule;
             }
         }
-        return List.of();
+        return null;
     }
 
     /**
@@ -125,6 +152,11 @@ public final class Fallbacks {
     /** Whether a rule names this namespace as a fallback. */
     public boolean lends(Namespace namespace) {
         return lenders.contains(namespace);
+    }
+
+    /** Whether a rule names this namespace with a {@code +}. */
+    public boolean isJoined(Namespace namespace) {
+        return rules.stream().anyMatch(rule -> rule.joined.contains(namespace));
     }
 
     @Override

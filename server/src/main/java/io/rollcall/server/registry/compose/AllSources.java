@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  * The namespace's own list and the lists of its fallbacks, at one moment. Application names are given without a
  * namespace. Immutable.
  *
+ * @param joined how many views at the start of {@code lent} are joined
  * @param exceptions patterns of the applications that are never borrowed
  */
-record AllSources(RegistryView own, List<RegistryView> lent, Doubts doubts, List<String> exceptions) {
+record AllSources(RegistryView own, List<RegistryView> lent, int joined, Doubts doubts, List<String> exceptions) {
     /**
      * Returns the sorted names of the applications whose instances, deltas or {@link Doubts} have changed in any
      * source.
@@ -42,8 +44,42 @@ record AllSources(RegistryView own, List<RegistryView> lent, Doubts doubts, List
         return Optional.ofNullable(own.applications().get(name)).map(doubts::source);
     }
 
-    List<Source> fallbacks(String name) {
-        return lent.stream()
+    /** Whether there is a fallback that is not joined. */
+    boolean canFailOver() {
+        return joined < lent.size();
+    }
+
+    /** Whether a joined source adds to the list or the deltas of an application. */
+    boolean joins(String name) {
+        return joined > 0
+                && !isExcepted(name)
+                && lent.subList(0, joined).stream()
+                        .anyMatch(view -> !view.part(name).isEmpty());
+    }
+
+    List<Part> ownAndJoined(String name) {
+        return Stream.concat(Stream.of(own), lent.subList(0, joined).stream())
+                .map(view -> view.part(name))
+                .toList();
+    }
+
+    /** The instances of all sources, the own ones first. */
+    List<ApplicationView> applications(String name) {
+        return Stream.concat(Stream.of(own), lent.stream())
+                .flatMap(view -> Stream.ofNullable(view.applications().get(name)))
+                .toList();
+    }
+
+    private boolean isExcepted(String name) {
+        return exceptions.stream().anyMatch(pattern -> ApplicationPattern.matches(pattern, name));
+    }
+
+    private List<Source> fallbacks(String name) {
+        return sources(lent.subList(joined, lent.size()), name);
+    }
+
+    private List<Source> sources(List<RegistryView> views, String name) {
+        return views.stream()
                 .flatMap(view -> Stream.ofNullable(view.applications().get(name)))
                 .map(doubts::source)
                 .toList();
@@ -52,6 +88,17 @@ record AllSources(RegistryView own, List<RegistryView> lent, Doubts doubts, List
     /** Returns the virtual addresses of an application's living instances in the namespace itself. */
     Set<String> servedAliases(String name) {
         return own(name).stream().flatMap(Source::aliasesOfLiving).collect(Collectors.toSet());
+    }
+
+    /** Returns the name and the virtual addresses of an application's living instances in the joined sources. */
+    Set<String> joinedAliases(String name) {
+        if (!joins(name)) {
+            return Set.of();
+        }
+        return sources(lent.subList(0, joined), name).stream()
+                .filter(source -> !source.isStale() && source.hasLiving())
+                .flatMap(source -> Stream.concat(Stream.of(name), source.aliasesOfLiving()))
+                .collect(Collectors.toSet());
     }
 
     Set<String> offeredAliases(String name) {
@@ -66,25 +113,26 @@ record AllSources(RegistryView own, List<RegistryView> lent, Doubts doubts, List
     /**
      * Collects the facts that decide from which source an application is listed.
      *
-     * @param served the {@link #servedAliases} of all applications
+     * @param served tests the {@link #servedAliases} of all applications, and the {@link #joinedAliases} of the others
      */
-    Borrowing of(String name, AliasTable served) {
+    Borrowing of(String name, Join.@Nullable Result union, Predicate<String> served) {
         List<Source> fallbacks = fallbacks(name);
         return new Borrowing(
                 name,
                 own(name).orElse(null),
+                union,
                 fallbacks,
                 Stream.concat(Stream.of(name), fallbacks.stream().flatMap(Source::aliases))
-                        .filter(each -> served.has(each) || hasLiving(each))
+                        .filter(each -> served.test(each) || hasLiving(each))
                         .collect(Collectors.toUnmodifiableSet()),
-                exceptions.stream().anyMatch(pattern -> ApplicationPattern.matches(pattern, name)));
+                isExcepted(name));
     }
 
     /** Returns the chosen instances of an application, together with the deltas of the source that they come from. */
     Part part(String name, Choice choice) {
         Part source = lent.stream()
                 .map(view -> view.part(name))
-                .filter(part -> part.listed() != null && part.listed().name().equals(choice.storedName()))
+                .filter(part -> part.listed() != null && part.listed().name().equals(choice.source()))
                 .findFirst()
                 .orElseGet(() -> own.part(name));
         return new Part(choice.shown(), choice.restOf(source.gone()), choice.restOf(source.changed()));

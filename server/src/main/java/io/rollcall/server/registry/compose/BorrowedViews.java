@@ -3,7 +3,7 @@ package io.rollcall.server.registry.compose;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.config.Fallbacks;
-import io.rollcall.server.registry.view.ApplicationView;
+import io.rollcall.server.registry.view.Block;
 import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.ViewPublisher;
 import java.util.List;
@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The current {@link Layer} of each namespace with fallbacks.
@@ -36,7 +37,7 @@ final class BorrowedViews {
     /** Deltas no longer include earlier switches. Guarded by this. */
     private long oldestNanos;
 
-    private record Rule(List<Namespace> lenders, List<String> exceptions) {}
+    private record Rule(List<Namespace> lenders, int joined, List<String> exceptions) {}
 
     /** @param lent the current instances of a fallback, marked with their origin */
     BorrowedViews(
@@ -66,7 +67,7 @@ final class BorrowedViews {
     }
 
     private Rule rule(Namespace borrower) {
-        return new Rule(fallbacks.of(borrower), fallbacks.exceptions(borrower));
+        return new Rule(fallbacks.of(borrower), fallbacks.joined(borrower).size(), fallbacks.exceptions(borrower));
     }
 
     private boolean isCurrent(AllSources sources, RegistryView own, List<Namespace> lenders) {
@@ -81,8 +82,8 @@ final class BorrowedViews {
     private synchronized Layer offer(Rule rule) {
         Layer offer = offers.computeIfAbsent(rule, first -> new Layer(rule.lenders.size(), publisher.budget()));
         var sources = new AllSources(
-                RegistryView.EMPTY, rule.lenders.stream().map(lent).toList(), doubts, rule.exceptions);
-        offer.step(sources, publisher.nanos(), oldestNanos, this::note);
+                RegistryView.EMPTY, rule.lenders.stream().map(lent).toList(), rule.joined, doubts, rule.exceptions);
+        offer.step(sources, publisher.nanos(), oldestNanos, unreported::add);
         return offer;
     }
 
@@ -94,8 +95,8 @@ final class BorrowedViews {
         }
         Layer layer = borrowers.computeIfAbsent(borrower, first -> new Layer(offer));
         AllSources offered = offer.state().sources();
-        var sources = new AllSources(own, offered.lent(), doubts, offered.exceptions());
-        layer.step(sources, publisher.nanos(), oldestNanos, this::note);
+        var sources = new AllSources(own, offered.lent(), offered.joined(), doubts, offered.exceptions());
+        layer.step(sources, publisher.nanos(), oldestNanos, unreported::add);
         if (own != RegistryView.EMPTY) {
             return layer;
         }
@@ -104,11 +105,25 @@ final class BorrowedViews {
         return offer;
     }
 
-    private void note(Borrowing borrowing, boolean isUnreported) {
-        if (isUnreported) {
-            List<ApplicationView> sources = borrowing.applications();
-            unreported.add(sources.get(sources.size() - 1).instances().get(0).key());
-        }
+    Doubts doubts() {
+        return doubts;
+    }
+
+    /** See {@link Layer#unions}. */
+    synchronized List<RegistryView> unions() {
+        return joiningLayers().map(Layer::unions).toList();
+    }
+
+    /** Whether a list with joined sources has this block. Takes no lock. */
+    boolean hasJoined(Block block) {
+        return joiningLayers()
+                .map(layer -> layer.state().view().applications().get(block.application()))
+                .anyMatch(application -> application != null && application.has(block));
+    }
+
+    private Stream<Layer> joiningLayers() {
+        return Stream.concat(offers.values().stream(), borrowers.values().stream())
+                .filter(layer -> layer.state().sources().joined() > 0);
     }
 
     /** Changes the doubts, and reports the switches that follow. The caller must hold no lock of the publisher. */

@@ -1,14 +1,14 @@
 package io.rollcall.server.registry.compose;
 
-import io.rollcall.client.model.Destination;
-import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.view.ApplicationView;
-import java.net.InetAddress;
+import io.rollcall.server.registry.view.ProcessAddress;
+import io.rollcall.server.registry.view.RegistryView.Part;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,36 +19,43 @@ import org.jspecify.annotations.Nullable;
  * makes this choice. It depends only on the components, so equal records give the same choice on every node.
  *
  * @param name without the namespace
- * @param fallbacks those that have the application, in the order of the rule
- * @param served the names and virtual addresses of these fallbacks that a living own instance of any application serves
+ * @param joined takes the place of {@code own}; null if no joined source has the application
+ * @param fallbacks those that have the application and are not joined, in the order of the rule
+ * @param served the names and virtual addresses of these fallbacks that an instance of rank 1 serves
  */
-record Borrowing(String name, @Nullable Source own, List<Source> fallbacks, Set<String> served, boolean isExcepted) {
+record Borrowing(
+        String name,
+        @Nullable Source own,
+        Join.@Nullable Result joined,
+        List<Source> fallbacks,
+        Set<String> served,
+        boolean isExcepted) {
     /**
      * The instances that callers get.
      *
+     * @param source names the source whose deltas callers get; empty if they get no instance
      * @param leftOut the ids that the chosen fallback has in addition
      */
-    record Choice(Rank rank, @Nullable ApplicationView shown, Set<String> leftOut) {
+    record Choice(Rank rank, String source, @Nullable ApplicationView shown, Set<String> leftOut) {
         static final Choice NOTHING = new Choice(Rank.NONE, null, Set.of());
+
+        Choice(Rank rank, @Nullable ApplicationView shown, Set<String> leftOut) {
+            this(rank, shown == null ? "" : shown.name(), shown, leftOut);
+        }
 
         /** Whether callers of the other choice need more than the changes of one source to get this one. */
         boolean isSwitchFrom(Choice other) {
-            return !storedName().equals(other.storedName()) || !leftOut.equals(other.leftOut);
+            return !source.equals(other.source) || !leftOut.equals(other.leftOut);
         }
 
         @Nullable
         ApplicationView restOf(@Nullable ApplicationView some) {
             return some == null || leftOut.isEmpty() ? some : some.without(leftOut);
         }
-
-        /** Empty if callers get nothing. */
-        String storedName() {
-            return shown == null ? "" : shown.name();
-        }
     }
 
     Choice choose() {
-        Choice best = own == null ? Choice.NOTHING : new Choice(ownRank(own), own.application(), Set.of());
+        Choice best = first();
         for (Source fallback : fallbacks) {
             if (isExcepted || best.rank.compareTo(Rank.CURRENT_FALLBACK) <= 0) {
                 break;
@@ -59,11 +66,18 @@ record Borrowing(String name, @Nullable Source own, List<Source> fallbacks, Set<
         return best;
     }
 
-    private static Rank ownRank(Source own) {
-        if (own.hasLiving()) {
-            return Rank.OWN;
+    private Choice first() {
+        if (joined != null && joined.part().listed() != null) {
+            return new Choice(joined.rank(), joined.source(), joined.part().listed(), Set.of());
         }
-        return own.application().hasUp() ? Rank.OWN_HELD : Rank.NONE;
+        return own == null ? Choice.NOTHING : new Choice(own.ownRank(), own.application(), Set.of());
+    }
+
+    /** Returns the list and the deltas of a choice, if that is the one with the joined sources. */
+    Optional<Part> joinedPart(Choice choice) {
+        return Optional.ofNullable(joined)
+                .filter(result -> result.source().equals(choice.source))
+                .map(Join.Result::part);
     }
 
     private Choice offer(Source fallback) {
@@ -90,32 +104,14 @@ record Borrowing(String name, @Nullable Source own, List<Source> fallbacks, Set<
 
     /** A process can be in two registries, as after an import. Its drain must hold although the other one lists it as UP. */
     private Stream<LiveInstance> drainedHere(Source fallback) {
-        Map<String, List<Destination>> drained = Stream.ofNullable(own)
+        Set<ProcessAddress> drained = Stream.ofNullable(own)
                 .flatMap(source -> source.application().instances().stream())
                 .filter(LiveInstance::isDrained)
-                .map(shown -> Destination.of(shown.encoded().instance()))
-                .collect(Collectors.groupingBy(Borrowing::addressAndPort));
-        if (drained.isEmpty()) {
-            return Stream.empty();
-        }
-        return fallback.application().instances().stream().filter(shown -> {
-            Destination theirs = Destination.of(shown.encoded().instance());
-            return drained.getOrDefault(addressAndPort(theirs), List.of()).stream()
-                    .anyMatch(ours -> mayBeSameHost(ours, theirs));
-        });
-    }
-
-    private static String addressAndPort(Destination destination) {
-        String address = destination.address().toLowerCase(Locale.ROOT);
-        return HostAndPort.ipAddress(address).map(InetAddress::getHostAddress).orElse(address) + " "
-                + destination.port();
-    }
-
-    /** Containers on different hosts often have the same private IP address. Only their host names differ. */
-    private static boolean mayBeSameHost(Destination one, Destination other) {
-        return one.hostName().equalsIgnoreCase(other.hostName())
-                || one.hostName().equals(one.ipAddr())
-                || other.hostName().equals(other.ipAddr());
+                .map(ProcessAddress::of)
+                .collect(Collectors.toSet());
+        return ProcessAddress.search(fallback.application(), drained).values().stream()
+                .flatMap(List::stream)
+                .distinct();
     }
 
     Ranking explain() {
@@ -125,17 +121,25 @@ record Borrowing(String name, @Nullable Source own, List<Source> fallbacks, Set<
                 choice.rank.name(),
                 choice.shown == null
                         ? null
-                        : Namespace.ofStored(choice.storedName()).name(),
+                        : Namespace.ofStored(choice.shown.name()).name(),
                 isExcepted,
                 own == null ? 0 : own.held().all().size(),
                 (int) considered.stream().flatMap(this::drainedHere).count(),
-                (int) considered.stream().flatMap(this::servedHere).count());
+                (int) considered.stream().flatMap(this::servedHere).count(),
+                joinedCounts(choice));
     }
 
-    /** The instances of all sources, the own ones first. */
-    List<ApplicationView> applications() {
-        return Stream.concat(Stream.ofNullable(own), fallbacks.stream())
-                .map(Source::application)
-                .toList();
+    private @Nullable Map<String, Integer> joinedCounts(Choice choice) {
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        joinedPart(choice)
+                .map(Part::listed)
+                .map(ApplicationView::sources)
+                .orElse(Map.of())
+                .forEach((source, listed) -> {
+                    if (own == null || !own.application().name().equals(source)) {
+                        counts.put(Namespace.ofStored(source).name(), listed.total());
+                    }
+                });
+        return counts.isEmpty() ? null : counts;
     }
 }

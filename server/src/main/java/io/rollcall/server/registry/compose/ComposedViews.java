@@ -5,6 +5,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Fallbacks;
+import io.rollcall.server.registry.holds.Census;
 import io.rollcall.server.registry.holds.HoldEvidence;
 import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.holds.Skipping;
@@ -14,6 +15,7 @@ import io.rollcall.server.registry.view.Composition;
 import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.ViewPublisher;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,9 +98,11 @@ public final class ComposedViews {
         borrowed.doubt(before -> new Doubts(holds(), before.stale()));
     }
 
-    /** The view {@link #forEureka}, together with all instances of some remotes. */
+    /** The view {@link #forEureka}, together with all instances of some remotes. It has those of joined ones already. */
     public RegistryView withRegions(Namespace namespace, List<Namespace> regions) {
-        return unions.view(namespace, regions);
+        return unions.view(
+                namespace,
+                regions.stream().filter(region -> !joins(namespace, region)).toList());
     }
 
     /** A fallback as its borrowers see it. The copies of a remote have their {@link Origin} already. */
@@ -108,8 +112,30 @@ public final class ComposedViews {
 
     /** The views whose blocks may keep rendered forms. */
     public List<RegistryView> stored() {
-        return Stream.concat(skipping.all(), Stream.concat(publisher.all().values().stream(), lent.all().stream()))
+        return Stream.of(skipping.all().toList(), publisher.all().values(), lent.all(), borrowed.unions())
+                .flatMap(Collection::stream)
                 .toList();
+    }
+
+    /** Whether a list with joined sources has this block. */
+    public boolean hasJoined(Block block) {
+        return borrowed.hasJoined(block);
+    }
+
+    /** Whether a namespace lists the instances of a source beside its own. */
+    public boolean joins(Namespace namespace, Namespace source) {
+        return fallbacks.joined(namespace).contains(source);
+    }
+
+    /** Counts the instances that callers get from joined sources, except from remotes that cannot be read. */
+    public Census joinedCensus(StoredName application) {
+        List<Namespace> joined = fallbacks.joined(application.namespace());
+        return joined.isEmpty()
+                ? Census.NONE
+                : borrowed.doubts()
+                        .censusOfCurrent(
+                                current(application.namespace()).applications().get(application.text()),
+                                joined::contains);
     }
 
     /** The namespaces whose instances callers of a namespace may get: that namespace, then its fallbacks. */
@@ -171,7 +197,13 @@ public final class ComposedViews {
         Map<String, Need> needs = new HashMap<>();
         publisher.all().forEach((namespace, own) -> {
             if (fallbacks.of(namespace).contains(remote)) {
-                own.applications().names().forEach(name -> needs.put(name, Need.STANDBY));
+                own.applications()
+                        .names()
+                        .forEach(name -> needs.put(
+                                name,
+                                fallbacks.isJoined(remote) && !fallbacks.excepts(namespace, name)
+                                        ? Need.BORROWED
+                                        : Need.STANDBY));
             }
         });
         absent.stream()

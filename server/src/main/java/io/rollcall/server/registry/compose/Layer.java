@@ -1,11 +1,13 @@
 package io.rollcall.server.registry.compose;
 
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.compose.Borrowing.Choice;
 import io.rollcall.server.registry.view.ApplicationView;
 import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.RegistryView.Part;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -39,20 +41,18 @@ final class Layer {
      */
     record State(AllSources sources, RegistryView below, RegistryView view) {}
 
-    /** Is called whenever an application's sources or their {@link Doubts} have changed. */
+    /** Is called if an application has switched its source although none of its instances has changed. */
     interface Listener {
-        /**
-         * {@code isUnreported} is true if the application switched its source although none of its instances changed.
-         */
-        void chosen(Borrowing borrowing, boolean isUnreported);
+        void switched(InstanceKey anyInstance);
     }
 
-    private record Entry(Borrowing borrowing, Choice choice, long removalBytes) {}
+    private record Entry(Borrowing borrowing, @Nullable Join join, Choice choice, long bytes, long removalBytes) {}
 
     private final @Nullable Layer offer;
     private final HeapBudget budget;
     private final AliasTable served;
     private final AliasTable offered;
+    private final AliasTable joined;
     private final Map<String, Entry> entries = new HashMap<>();
 
     /**
@@ -69,9 +69,10 @@ final class Layer {
         this.budget = budget;
         this.served = new AliasTable(budget);
         this.offered = new AliasTable(budget);
+        this.joined = new AliasTable(budget);
         RegistryView none = RegistryView.EMPTY;
         this.state = new State(
-                new AllSources(none, Collections.nCopies(fallbacks, none), Doubts.NONE, List.of()), none, none);
+                new AllSources(none, Collections.nCopies(fallbacks, none), 0, Doubts.NONE, List.of()), none, none);
     }
 
     Layer(Layer offer) {
@@ -79,6 +80,7 @@ final class Layer {
         this.budget = offer.budget;
         this.served = new AliasTable(budget);
         this.offered = offer.offered;
+        this.joined = offer.joined;
         this.state = new State(offer.state.sources, offer.state.view, offer.state.view);
     }
 
@@ -87,7 +89,26 @@ final class Layer {
     }
 
     Ranking explain(String name) {
-        return state.sources.of(name, served).explain();
+        Entry entry = entries.getOrDefault(name, offer == null ? null : offer.entries.get(name));
+        return borrowing(name, state.sources, entry == null ? null : entry.borrowing.joined())
+                .explain();
+    }
+
+    /** Returns a view of the applications that this layer has joined. No other view has all their blocks. */
+    RegistryView unions() {
+        Map<String, Part> parts = new HashMap<>();
+        entries.forEach((name, entry) ->
+                entry.borrowing.joinedPart(entry.choice).ifPresent(part -> parts.put(name, state.view.part(name))));
+        return RegistryView.EMPTY.withParts(parts, state.view.version(), state.view);
+    }
+
+    /** The joined instances of the application itself serve no name here, because own duplicates may cover them. */
+    private Borrowing borrowing(String name, AllSources sources, Join.@Nullable Result union) {
+        return sources.of(
+                name,
+                union,
+                alias -> served.has(alias)
+                        || (sources.joined() > 0 && joined.applications(alias).anyMatch(other -> !other.equals(name))));
     }
 
     /**
@@ -100,7 +121,9 @@ final class Layer {
         State before = state;
         RegistryView below = offer == null ? RegistryView.EMPTY : offer.state.view;
         Set<String> names = sources.changedSince(before.sources);
-        List.copyOf(names).forEach(name -> updateAliases(name, before.sources, sources, names));
+        if (sources.canFailOver()) {
+            List.copyOf(names).forEach(name -> updateAliases(name, before.sources, sources, names));
+        }
         names.addAll(below.partsChangedSince(before.below));
         List<String> expired = switchedNanos.entrySet().stream()
                 .takeWhile(switched -> switched.getValue() - oldestNanos < 0)
@@ -111,26 +134,36 @@ final class Layer {
 
         Map<String, Part> parts = new HashMap<>();
         for (String name : names) {
-            parts.put(name, choose(name, sources, nanos, listener).orElseGet(() -> below.part(name)));
+            parts.put(name, choose(name, sources, nanos, oldestNanos, listener).orElseGet(() -> below.part(name)));
         }
         long version = Math.max(before.view.version() + 1, sources.own().version() + below.version());
         state = new State(sources, below, parts.isEmpty() ? before.view : before.view.withParts(parts, version, below));
     }
 
     /**
-     * Updates the aliases of an application. If the namespace's own instances start or stop serving a name, adds all
+     * Updates the aliases of an application. If own or joined instances start or stop serving a name, adds all
      * fallback applications with that name or alias to {@code concerned}.
      */
     private void updateAliases(String name, AllSources before, AllSources now, Set<String> concerned) {
+        Set<String> wereJoined = before.joinedAliases(name);
+        Set<String> areJoined = now.joinedAliases(name);
+        List<String> turned = new ArrayList<>();
+        if (!wereJoined.equals(areJoined)) {
+            turned.addAll(wereJoined);
+            turned.addAll(areJoined);
+        }
         if (offer == null) {
             offered.replace(name, before.offeredAliases(name), now.offeredAliases(name));
-            return;
+            joined.replace(name, wereJoined, areJoined);
+        } else {
+            turned.addAll(served.replace(name, before.servedAliases(name), now.servedAliases(name)));
+            if (before.hasLiving(name) != now.hasLiving(name)) {
+                turned.add(name);
+            }
         }
-        List<String> turned = served.replace(name, before.servedAliases(name), now.servedAliases(name));
-        if (before.hasLiving(name) != now.hasLiving(name)) {
-            turned.add(name);
-        }
-        turned.stream().filter(offer.entries::containsKey).forEach(concerned::add);
+        turned.stream()
+                .filter((offer == null ? entries : offer.entries)::containsKey)
+                .forEach(concerned::add);
         turned.stream().flatMap(offered::applications).forEach(concerned::add);
     }
 
@@ -138,19 +171,25 @@ final class Layer {
      * Chooses the instances that this layer lists for an application. Returns empty if the layer needs no entry of its
      * own for it.
      */
-    private Optional<Part> choose(String name, AllSources sources, long nanos, Listener listener) {
-        Borrowing borrowing = sources.of(name, served);
+    private Optional<Part> choose(String name, AllSources sources, long nanos, long oldestNanos, Listener listener) {
+        Borrowing borrowing = borrowing(name, sources, null);
         boolean isConcerned = borrowing.own() != null
                 || sources.own().recent().gone().get(name) != null
+                || (offer == null && sources.joins(name))
                 || (!borrowing.fallbacks().isEmpty()
                         && (offer == null || !borrowing.served().isEmpty()));
         Entry known = forget(name);
         if (known == null && !isConcerned) {
             return Optional.empty();
         }
+        Join join = null;
+        if (sources.joins(name)) {
+            join = known == null || known.join == null ? new Join() : known.join;
+            borrowing = borrowing(name, sources, join.update(name, sources, nanos, oldestNanos));
+        }
         Choice choice = known != null && known.borrowing.equals(borrowing)
                 ? known.choice
-                : chooseAgain(known, borrowing, nanos, listener);
+                : chooseAgain(known, borrowing, sources, nanos, listener);
         boolean isSwitched = switchedNanos.containsKey(name);
         if (!isSwitched && !isConcerned) {
             return Optional.empty();
@@ -160,15 +199,18 @@ final class Layer {
                 removals == null ? 0 : (long) REMOVAL_BYTES * removals.counts().total();
         // Omitting the removals is safe: the delta's hash code then differs, and the client reads the full list.
         boolean fits = bytes > 0 && budget.tryTake(Share.DELTAS, bytes);
-        entries.put(name, new Entry(borrowing, choice, fits ? bytes : 0));
-        budget.take(Share.REGISTRY, ENTRY_BYTES);
+        Entry entry =
+                new Entry(borrowing, join, choice, ENTRY_BYTES + (join == null ? 0 : join.bytes()), fits ? bytes : 0);
+        entries.put(name, entry);
+        budget.take(Share.REGISTRY, entry.bytes);
         return Optional.of(
                 isSwitched
                         ? new Part(choice.shown(), fits ? removals : null, choice.shown())
-                        : sources.part(name, choice));
+                        : borrowing.joinedPart(choice).orElseGet(() -> sources.part(name, choice)));
     }
 
-    private Choice chooseAgain(@Nullable Entry known, Borrowing borrowing, long nanos, Listener listener) {
+    private Choice chooseAgain(
+            @Nullable Entry known, Borrowing borrowing, AllSources sources, long nanos, Listener listener) {
         String name = borrowing.name();
         Choice choice = borrowing.choose();
         boolean isSwitch = choice.isSwitchFrom(
@@ -177,16 +219,18 @@ final class Layer {
         if (isSwitch || (known == null && offer != null && offer.switchedNanos.containsKey(name))) {
             switchedNanos.put(name, nanos);
         }
-        listener.chosen(
-                borrowing,
-                isSwitch && state.sources.of(name, served).applications().equals(borrowing.applications()));
+        List<ApplicationView> applications = isSwitch ? sources.applications(name) : List.of();
+        if (!applications.isEmpty() && applications.equals(state.sources.applications(name))) {
+            listener.switched(
+                    applications.get(applications.size() - 1).instances().get(0).key());
+        }
         return choice;
     }
 
     private @Nullable Entry forget(String name) {
         Entry known = entries.remove(name);
         if (known != null) {
-            budget.giveBack(Share.REGISTRY, ENTRY_BYTES);
+            budget.giveBack(Share.REGISTRY, known.bytes);
             budget.giveBack(Share.DELTAS, known.removalBytes);
         }
         return known;

@@ -4,7 +4,7 @@ package io.rollcall.server.registry.compose;
 public enum Need {
     /** A borrower has had instances of it, and none is living. */
     FAILOVER,
-    /** No borrower has instances of it. */
+    /** It is joined, or no borrower has instances of it. */
     BORROWED,
     /** A later failover would need it. */
     STANDBY,

@@ -2,7 +2,7 @@ package io.rollcall.server.registry.compose;
 
 /** The order in which callers get the sources of an application. A source has a rank if it has an instance that is UP. */
 public enum Rank {
-    /** Own instances, of which one is UP and not held. A remembered one counts, so that a restart causes no failover. */
+    /** Own and joined instances, of which one is UP and not held. A remembered one counts, so that a restart causes no failover. */
     OWN,
     /** A remote whose copy is current, or a namespace with an instance that is UP and not held. */
     CURRENT_FALLBACK,
@@ -10,6 +10,6 @@ public enum Rank {
     OWN_HELD,
     /** A remote that cannot be read, or a namespace whose instances are held. */
     STALE_FALLBACK,
-    /** No source has an instance that is UP, so callers get the own ones. */
+    /** No source has an instance that is UP, so callers get the own and the joined ones. */
     NONE
 }

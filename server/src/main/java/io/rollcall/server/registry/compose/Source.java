@@ -15,7 +15,15 @@ record Source(ApplicationView application, HeldIds held, boolean isStale) {
 
     boolean hasLiving() {
         return application.counts().of(InstanceStatus.UP) > held.all().size()
-                || held.census(application).living() > 0;
+                || held.census(application, application.name()).living() > 0;
+    }
+
+    /** The rank of these instances in their own namespace. */
+    Rank ownRank() {
+        if (hasLiving()) {
+            return Rank.OWN;
+        }
+        return application.hasUp() ? Rank.OWN_HELD : Rank.NONE;
     }
 
     private List<LiveInstance> living() {

@@ -9,6 +9,16 @@ package io.rollcall.server.registry.holds;
 public record Census(int living, int held, int skipped, int down, int starting, int drained) {
     public static final Census NONE = new Census(0, 0, 0, 0, 0, 0);
 
+    public Census plus(Census other) {
+        return new Census(
+                living + other.living,
+                held + other.held,
+                skipped + other.skipped,
+                down + other.down,
+                starting + other.starting,
+                drained + other.drained);
+    }
+
     public int total() {
         return living + held + down + starting + drained;
     }

@@ -30,21 +30,21 @@ public record HeldIds(Set<String> all, Set<String> skipped) {
         return instance.isRemembered() ? Liveness.REMEMBERED : Liveness.CONFIRMED;
     }
 
-    /** Visits only the held instances. */
-    public Census census(ApplicationView application) {
+    /** Counts the instances of one of the {@link ApplicationView#sources}. Visits only the held ones. */
+    public Census census(ApplicationView application, String source) {
         int held = 0;
         int withoutCalls = 0;
         int shownAsUnknown = 0;
         for (String id : all) {
             LiveInstance instance = application.get(id);
-            if (instance != null) {
+            if (instance != null && instance.key().app().equals(source)) {
                 Liveness liveness = liveness(instance);
                 held += liveness.isHeld() ? 1 : 0;
                 withoutCalls += liveness == Liveness.SKIPPED ? 1 : 0;
                 shownAsUnknown += instance.isSkipped() ? 1 : 0;
             }
         }
-        StatusCounts counts = application.counts();
+        StatusCounts counts = application.sources().getOrDefault(source, StatusCounts.ZERO);
         return new Census(
                 counts.of(InstanceStatus.UP) + shownAsUnknown - held,
                 held,

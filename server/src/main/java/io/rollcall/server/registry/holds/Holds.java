@@ -5,6 +5,7 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.view.ApplicationView;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +27,19 @@ public record Holds(Map<StoredName, HeldIds> byApplication) {
     }
 
     public Census census(@Nullable ApplicationView application) {
-        return application == null
-                ? Census.NONE
-                : of(new StoredName(application.name())).census(application);
+        return census(application, any -> true);
+    }
+
+    /** Counts only the instances of the wanted {@link ApplicationView#sources}. */
+    public Census census(@Nullable ApplicationView application, Predicate<StoredName> wanted) {
+        Census sum = Census.NONE;
+        if (application != null) {
+            for (String source : application.sources().keySet()) {
+                StoredName name = new StoredName(source);
+                sum = wanted.test(name) ? sum.plus(of(name).census(application, source)) : sum;
+            }
+        }
+        return sum;
     }
 
     /** The applications whose held or skipped instances differ. */

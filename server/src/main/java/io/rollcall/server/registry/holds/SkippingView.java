@@ -5,12 +5,10 @@ import io.rollcall.server.registry.view.ApplicationChange;
 import io.rollcall.server.registry.view.ApplicationView;
 import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.RegistryView.Part;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -69,22 +67,11 @@ record SkippingView(RegistryView source, Map<String, Set<String>> skipped, Regis
         if (now == null) {
             return null;
         }
-        Set<String> changed = new TreeSet<>(change.ids());
+        SortedSet<String> changed = new TreeSet<>(change.ids());
         changed.addAll(IdSets.differing(idsOf(change.name()), ids));
-        List<LiveInstance> present = new ArrayList<>();
-        Set<String> absent = new HashSet<>();
-        for (String id : changed) {
+        return ApplicationView.updated(shown, changed, id -> {
             LiveInstance instance = now.get(id);
-            if (instance == null) {
-                absent.add(id);
-            } else {
-                present.add(ids.contains(id) ? instance.skipped() : instance);
-            }
-        }
-        if (shown == null) {
-            return ApplicationView.of(present);
-        }
-        ApplicationView next = present.isEmpty() ? shown : shown.with(present);
-        return absent.isEmpty() ? next : next.without(absent);
+            return instance != null && ids.contains(id) ? instance.skipped() : instance;
+        });
     }
 }

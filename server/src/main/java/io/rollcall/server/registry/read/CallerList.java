@@ -115,19 +115,21 @@ public final class CallerList {
         return view.firstWithId(id);
     }
 
-    /** The namespace that supplies an application; null if the application does not exist. */
+    /** The first namespace that supplies an application; null if the application does not exist. */
     public @Nullable Namespace origin(String application) {
         return view.origin(namespace.stored(application));
     }
 
     /**
      * Whether callers of an application rely on its instances in {@code other}. They always rely on their own namespace,
-     * and on a fallback unless another namespace supplies the application.
+     * and on a fallback unless only other namespaces supply the application.
      */
     public boolean dependsOn(String application, Namespace other) {
-        Namespace origin = origin(application);
+        ApplicationView found = application(application);
         return other.equals(namespace)
-                || (origin == null ? views.origins(namespace).contains(other) : origin.equals(other));
+                || (found == null
+                        ? views.origins(namespace).contains(other)
+                        : found.sources().containsKey(other.stored(Namespace.shown(found.name()))));
     }
 
     /** Whether the list can have instances that no write stream of its namespace explains. */

@@ -53,9 +53,11 @@ public final class ViewPins {
         LiveInstance first = block.instances().get(0);
         RegistryView view = viewOf(first);
         ApplicationView application = view.applications().get(first.key().app());
-        if (application == null || !application.has(block)) {
+        if ((application == null || !application.has(block)) && !views.hasJoined(block)) {
             tally.add(block, block.bytesWithoutInstances());
-            block.instances().forEach(shown -> addReplaced(shown, view, tally));
+            block.instances()
+                    .forEach(shown -> addReplaced(
+                            shown, shown.key().app().equals(first.key().app()) ? view : viewOf(shown), tally));
         }
     }
 

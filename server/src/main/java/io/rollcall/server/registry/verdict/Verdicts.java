@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.verdict;
 
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.InstanceEventListener;
 import io.rollcall.replication.replica.state.LiveInstance;
@@ -238,7 +239,7 @@ public final class Verdicts {
     Facts facts(StoredName application) {
         boolean isOwn = isOwn(application);
         ApplicationView view = isOwn ? own(application) : shown(application);
-        Census census = census(view);
+        Census census = isOwn ? census(view).plus(views.joinedCensus(application)) : census(view);
         List<LiveInstance> remaining = view == null || census.living() > 0 ? List.of() : view.instances();
         Facts.Past past = incidents
                 .read(application, incident -> Optional.of(incident.past(publisher.nanos())))
@@ -261,8 +262,18 @@ public final class Verdicts {
                 Facts.Remaining.of(remaining),
                 past,
                 expectation,
-                shown == null || shown.name().equals(application.text()) ? null : Namespace.ofStored(shown.name()),
+                shown == null ? null : fallback(application, shown),
                 isCutOff.getAsBoolean());
+    }
+
+    /** Returns the first source with an instance that is UP, or null if that is the application's own namespace. */
+    private static @Nullable Namespace fallback(StoredName application, ApplicationView shown) {
+        return shown.sources().entrySet().stream()
+                .filter(source -> source.getValue().of(InstanceStatus.UP) > 0)
+                .findFirst()
+                .map(source -> Namespace.ofStored(source.getKey()))
+                .filter(source -> !source.equals(application.namespace()))
+                .orElse(null);
     }
 
     Census census(@Nullable ApplicationView view) {

@@ -5,10 +5,14 @@ import io.rollcall.client.model.StatusCounts;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** One application as clients see it. Immutable. */
@@ -20,6 +24,10 @@ public final class ApplicationView implements ListVersion {
     private final String shownName;
     private final List<Block> blocks;
     private final StatusCounts counts;
+
+    /** Null if all instances have the application's name. */
+    private final @Nullable Map<String, StatusCounts> sources;
+
     private @Nullable Endpoints endpoints;
 
     /** Computed on first use; 0 before that. */
@@ -28,6 +36,12 @@ public final class ApplicationView implements ListVersion {
     private volatile @Nullable List<String> otherVips;
 
     private ApplicationView(String name, List<Block> blocks, StatusCounts counts) {
+        this(name, blocks, counts, null);
+    }
+
+    private ApplicationView(
+            String name, List<Block> blocks, StatusCounts counts, @Nullable Map<String, StatusCounts> sources) {
+        this.sources = sources;
         this.name = name;
         this.shownName = Namespace.shown(name);
         this.blocks = blocks;
@@ -46,7 +60,45 @@ public final class ApplicationView implements ListVersion {
         return instances.isEmpty() ? null : of(List.copyOf(instances.values()));
     }
 
-    /** The stored name, which includes the namespace. */
+    /**
+     * Returns a view in which some ids have other instances, or the same view if none differs. Unchanged blocks stay.
+     *
+     * @param now returns null for an id that must be absent
+     */
+    @SuppressWarnings("ReferenceEquality") // instances are immutable, so a change has a new identity
+    public static @Nullable ApplicationView updated(
+            @Nullable ApplicationView before, SortedSet<String> ids, Function<String, @Nullable LiveInstance> now) {
+        List<LiveInstance> present = new ArrayList<>();
+        Set<String> absent = new HashSet<>();
+        for (String id : ids) {
+            LiveInstance instance = now.apply(id);
+            if (instance == (before == null ? null : before.get(id))) {
+                continue;
+            }
+            if (instance == null) {
+                absent.add(id);
+            } else {
+                present.add(instance);
+            }
+        }
+        if (before == null) {
+            return present.isEmpty() ? null : of(present);
+        }
+        ApplicationView next = present.isEmpty() ? before : before.with(present);
+        return absent.isEmpty() ? next : next.without(absent);
+    }
+
+    /** Returns the same instances with the given {@link #sources}. */
+    public ApplicationView withSources(Map<String, StatusCounts> inOrder) {
+        return new ApplicationView(inOrder.keySet().iterator().next(), blocks, counts, inOrder);
+    }
+
+    /** The numbers of instances by their stored application name. Only a list with joined sources has several names. */
+    public Map<String, StatusCounts> sources() {
+        return sources == null ? Map.of(name, counts) : sources;
+    }
+
+    /** The stored name, which includes the namespace of the first source. */
     public String name() {
         return name;
     }

@@ -46,6 +46,8 @@ public final class Block {
 
     private volatile @Nullable Parsed parsed;
 
+    private volatile long @Nullable [] addressFingerprints;
+
     private record Parsed(List<Endpoint> endpoints, long bytes) {}
 
     /** The compressed form after a block that ends with {@code last}, whose text is the dictionary. */
@@ -235,6 +237,18 @@ public final class Block {
             parsed = kept.admit(made.bytes) ? made : null;
         }
         return made.endpoints;
+    }
+
+    /** The {@link ProcessAddress#fingerprint} of each instance. The caller must not change the array. */
+    long[] addressFingerprints() {
+        long[] made = addressFingerprints;
+        if (made == null) {
+            made = Stream.of(sorted)
+                    .mapToLong(shown -> ProcessAddress.of(shown).fingerprint())
+                    .toArray();
+            addressFingerprints = made;
+        }
+        return made;
     }
 
     /** The heap of the forms that this block keeps. */

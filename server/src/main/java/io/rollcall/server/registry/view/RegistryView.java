@@ -28,7 +28,13 @@ public record RegistryView(long version, ApplicationIndex applications, RecentCh
      * the deltas. A component is null if it would have no instances.
      */
     public record Part(
-            @Nullable ApplicationView listed, @Nullable ApplicationView gone, @Nullable ApplicationView changed) {}
+            @Nullable ApplicationView listed, @Nullable ApplicationView gone, @Nullable ApplicationView changed) {
+        public static final Part NONE = new Part(null, null, null);
+
+        public boolean isEmpty() {
+            return listed == null && gone == null;
+        }
+    }
 
     public Part part(String application) {
         return new Part(
@@ -83,7 +89,7 @@ public record RegistryView(long version, ApplicationIndex applications, RecentCh
         return found == null ? List.of() : found.instances();
     }
 
-    /** The namespace from which this view has an application; null if it lacks it. */
+    /** The namespace of the first source of an application; null if it lacks it. */
     public @Nullable Namespace origin(String application) {
         ApplicationView found = applications.get(application);
         return found == null ? null : Namespace.ofStored(found.name());

@@ -118,7 +118,7 @@ class RankingTest {
                 Skipping.NEVER);
 
         assertThat(reader.ranking(new Namespace("dev-b"), "orders"))
-                .contains(new Ranking("OWN_HELD", "dev-b", false, 1, 0, 0));
+                .contains(new Ranking("OWN_HELD", "dev-b", false, 1, 0, 0, null));
     }
 
     @Test
@@ -129,7 +129,7 @@ class RankingTest {
         put("public", at("CART-V2", "10.0.0.1").withVips(new Vips(null, "cart")));
         assertThat(ids("cart")).isEmpty();
         assertThat(ids("canary")).containsExactly("10.1.0.3");
-        assertThat(ranking("cart")).isEqualTo(new Ranking("NONE", null, false, 0, 0, 1));
+        assertThat(ranking("cart")).isEqualTo(new Ranking("NONE", null, false, 0, 0, 1, null));
 
         views.updateHolds(ViewFixtures.held(Map.of(new StoredName("CART-V2"), Set.of("10.0.0.1"))), Skipping.NEVER);
 
@@ -210,10 +210,10 @@ class RankingTest {
 
             List<RegistryView> lent = List.of(views.lent(west.name()), views.lent(north.name()));
             Layer offer = new Layer(lent.size(), new HeapBudget(1L << 30));
-            Layer.Listener none = (borrowing, isUnreported) -> {};
-            offer.step(new AllSources(RegistryView.EMPTY, lent, doubts, List.of("DB")), 0, 0, none);
+            Layer.Listener none = key -> {};
+            offer.step(new AllSources(RegistryView.EMPTY, lent, 0, doubts, List.of("DB")), 0, 0, none);
             Layer fresh = new Layer(offer);
-            fresh.step(new AllSources(publisher.own(Namespace.PUBLIC), lent, doubts, List.of("DB")), 0, 0, none);
+            fresh.step(new AllSources(publisher.own(Namespace.PUBLIC), lent, 0, doubts, List.of("DB")), 0, 0, none);
             for (String app : APPS) {
                 assertThat(views.current(Namespace.PUBLIC).instances(app))
                         .as("round %d", round)
