@@ -219,10 +219,12 @@ public final class HttpTransport implements RegistryTransport {
         }
         if (request instanceof RegistryRequest.Renew renew) {
             String version = "?status=" + renew.status() + "&lastDirtyTimestamp=" + renew.lastDirtyTimestamp();
-            return OutgoingRequest.of("PUT", base + "apps/" + path(renew.key()) + version);
+            return OutgoingRequest.of("PUT", base + "apps/" + path(renew.key()) + version)
+                    .repeatable();
         }
         if (request instanceof RegistryRequest.Cancel cancel) {
-            return OutgoingRequest.of("DELETE", base + "apps/" + path(cancel.key()));
+            return OutgoingRequest.of("DELETE", base + "apps/" + path(cancel.key()))
+                    .repeatable();
         }
         if (request instanceof RegistryRequest.Drain drain) {
             String url = root(server) + "api/v1/instances/" + path(drain.key()) + "/drain?wait="

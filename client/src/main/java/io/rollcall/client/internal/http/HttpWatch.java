@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -128,7 +127,7 @@ public final class HttpWatch implements RegistryTransport.Stream {
     private static boolean isEventStream(AnswerHead head) {
         String encoding = head.header("Content-Encoding");
         return head.status() == 200
-                && head.header("Content-Type").toLowerCase(Locale.ROOT).startsWith("text/event-stream")
+                && head.isEventStream()
                 && (encoding.isEmpty() || encoding.equalsIgnoreCase("identity"));
     }
 

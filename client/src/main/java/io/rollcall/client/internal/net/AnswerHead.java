@@ -34,6 +34,10 @@ public record AnswerHead(int status, boolean isHttp11, Map<String, String> heade
         return isHttp11 && !header("Connection").toLowerCase(Locale.ROOT).contains("close");
     }
 
+    public boolean isEventStream() {
+        return header("Content-Type").toLowerCase(Locale.ROOT).startsWith("text/event-stream");
+    }
+
     /** Reads up to the first byte of the body, and skips interim answers. */
     static AnswerHead read(InputStream connection) throws IOException {
         InputStream in = new LimitedInputStream(connection, MAX_BYTES);

@@ -87,13 +87,16 @@ public final class BlockingHttp implements AutoCloseable {
     public OpenAnswer open(OutgoingRequest request) throws IOException {
         ServerRoute route = ServerRoute.of(request.uri(), options.proxies);
         Optional<SSLContext> tls = route.isSecure() ? options.tls.get() : Optional.empty();
-        ServerConnection used = idle.take(route, tls, hosts.addresses(route.firstHost(), firstLookUp));
+        ServerConnection used = idle.take(
+                route,
+                tls,
+                hosts.candidates(route.firstHost(), route.firstPort(), firstLookUp)
+                        .get(0));
         if (used != null) {
             try {
                 return exchange(used, request);
             } catch (ServerConnection.UnansweredException closedMeanwhile) {
-                // A write is never repeated, because the server may have applied it.
-                if (!request.isRead()) {
+                if (!request.isRepeatable()) {
                     throw closedMeanwhile;
                 }
             }
@@ -103,9 +106,15 @@ public final class BlockingHttp implements AutoCloseable {
 
     private OpenAnswer exchange(ServerConnection connection, OutgoingRequest request) throws IOException {
         try {
-            return new OpenAnswer(connection.exchange(request), connection, idle);
+            AnswerHead head = connection.exchange(request);
+            // 502 and 504 come from a proxy in front of a server that has failed.
+            if (head.status() >= 502 && head.status() <= 504) {
+                connection.demote();
+            }
+            return new OpenAnswer(head, connection, idle);
         } catch (IOException | RuntimeException | Error failed) {
             connection.close();
+            connection.demote();
             // If a firewall has dropped this connection, the idle ones to the same server would time out too.
             idle.close(connection.route());
             throw failed;

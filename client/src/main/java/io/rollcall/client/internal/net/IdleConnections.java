@@ -48,18 +48,17 @@ final class IdleConnections {
     }
 
     /**
-     * Removes and returns a usable connection that has this route and TLS context, and leads to one of the addresses.
+     * Removes and returns a usable connection that has this route and TLS context, and leads to the address.
      * Returns null if there is none.
      */
-    synchronized @Nullable ServerConnection take(
-            ServerRoute route, Optional<SSLContext> tls, List<InetAddress> addresses) {
+    synchronized @Nullable ServerConnection take(ServerRoute route, Optional<SSLContext> tls, InetAddress address) {
         for (Iterator<Idle> all = idle.iterator(); all.hasNext(); ) {
             Idle next = all.next();
             if (next.connection.route().equals(route)) {
                 all.remove();
                 if (!isExpired(next)
                         && next.connection.tls().equals(tls)
-                        && addresses.contains(next.connection.address())
+                        && address.equals(next.connection.address())
                         && next.connection.isUsable()) {
                     return next.connection;
                 }

@@ -4,8 +4,10 @@ import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.model.HostAndPort;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
@@ -21,6 +23,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Resolves the names of servers, and keeps their last addresses for as long as DNS fails or hangs. Java cannot tell a
@@ -88,7 +91,7 @@ public final class KnownHosts {
     }
 
     /**
-     * Returns at least one address. The one that accepted the last connection is the first.
+     * Returns at least one address. Their order stays the same even if DNS rotates them.
      *
      * @param host a name or an IP address
      * @param wait how long to wait if the host has never been resolved; the look-up continues after that time
@@ -103,30 +106,46 @@ public final class KnownHosts {
         }
     }
 
+    /** Returns the {@link #addresses} in the order in which to try them. The last one to fail at this port is last. */
+    List<InetAddress> candidates(String host, int port, Duration wait) throws IOException {
+        List<InetAddress> all = addresses(host, wait);
+        return all.size() == 1 ? all : host(host).byFailure(all, port);
+    }
+
+    /** Makes an address the last of the {@link #candidates}. A server that hangs still accepts connections. */
+    void demote(String host, InetAddress address, int port) {
+        host(host).demote(new InetSocketAddress(address, port));
+    }
+
     /**
-     * Connects to the first of the host's {@link #addresses} that accepts. An interrupt closes the channel.
+     * Connects to the first of the host's {@link #candidates} that accepts. An interrupt closes the channel.
      *
      * @param timeout applies once to the host's first DNS look-up, and once more to connecting
-     * @throws IOException the failure of the first address; a {@link java.net.ConnectException} if that refused
+     * @throws IOException a {@link ConnectException} if the first address with a route refused
      */
     public SocketChannel connect(String host, int port, Duration timeout) throws IOException {
-        List<InetAddress> addresses = addresses(host, timeout);
+        List<InetAddress> addresses = candidates(host, port, timeout);
         long start = nanos.getAsLong();
         long leftMillis = Math.max(1, timeout.toMillis());
         List<IOException> failures = new ArrayList<>();
         for (int i = 0; i < addresses.size() && leftMillis > 0; i++) {
             long share = Math.max(SHORTEST_ATTEMPT_MILLIS, leftMillis / (addresses.size() - i));
             try {
-                SocketChannel channel =
-                        open(new InetSocketAddress(addresses.get(i), port), Math.min(share, leftMillis));
-                host(host).prefer(addresses.get(i));
-                return channel;
+                return open(new InetSocketAddress(addresses.get(i), port), Math.min(share, leftMillis));
             } catch (IOException failed) {
+                demote(host, addresses.get(i), port);
+                if (Thread.currentThread().isInterrupted()) {
+                    throw failed;
+                }
                 failures.add(failed);
             }
             leftMillis = timeout.minusNanos(nanos.getAsLong() - start).toMillis();
         }
-        throw failures.get(0);
+        // On a machine without IPv6, the failure of an IPv6 address would hide the real cause.
+        throw failures.stream()
+                .filter(each -> each instanceof ConnectException || each instanceof SocketTimeoutException)
+                .findFirst()
+                .orElse(failures.get(0));
     }
 
     private static SocketChannel open(InetSocketAddress address, long timeoutMillis) throws IOException {
@@ -182,6 +201,10 @@ public final class KnownHosts {
     private final class Host {
         private final String name;
         private final boolean isLiteral;
+
+        /** The addresses and ports at which a request has failed, the latest one last. Guarded by this. */
+        private final List<InetSocketAddress> demoted = new ArrayList<>();
+
         private volatile List<InetAddress> addresses;
         private volatile boolean hasFailed;
         private volatile Attempt last = new Attempt(nanos.getAsLong() - REFRESH.toNanos(), new CountDownLatch(0));
@@ -248,16 +271,20 @@ public final class KnownHosts {
         }
 
         private synchronized void replace(List<InetAddress> found) {
-            addresses = addresses.isEmpty() ? List.copyOf(found) : withFirst(addresses.get(0), found);
+            addresses = Stream.concat(addresses.stream().filter(found::contains), found.stream())
+                    .distinct()
+                    .toList();
+            demoted.removeIf(each -> !found.contains(each.getAddress()));
         }
 
-        synchronized void prefer(InetAddress address) {
-            addresses = withFirst(address, addresses);
+        synchronized void demote(InetSocketAddress address) {
+            demoted.remove(address);
+            demoted.add(address);
         }
 
-        private static List<InetAddress> withFirst(InetAddress first, List<InetAddress> all) {
+        synchronized List<InetAddress> byFailure(List<InetAddress> all, int port) {
             return all.stream()
-                    .sorted(Comparator.comparing(each -> !each.equals(first)))
+                    .sorted(Comparator.comparingInt(each -> demoted.indexOf(new InetSocketAddress(each, port))))
                     .toList();
         }
 

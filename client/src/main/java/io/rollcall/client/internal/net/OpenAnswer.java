@@ -43,6 +43,10 @@ public final class OpenAnswer implements AutoCloseable {
             idle.add(connection);
         } else {
             connection.close();
+            // An interrupt is the normal end of a watch. For any other answer, it means that the time is up.
+            if (Thread.currentThread().isInterrupted() && !head.isEventStream()) {
+                connection.demote();
+            }
         }
     }
 }

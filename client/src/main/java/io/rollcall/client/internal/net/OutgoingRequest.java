@@ -9,9 +9,10 @@ import java.util.Map;
  * illegal characters.
  *
  * @param headers without {@code Host}, {@code User-Agent} and {@code Content-Length}
+ * @param isRepeatable whether the request is sent again if an idle connection dies. The server may then get it twice
  */
 @SuppressWarnings("ArrayRecordComponent") // never modified or compared
-public record OutgoingRequest(String method, URI uri, Map<String, String> headers, byte[] body) {
+public record OutgoingRequest(String method, URI uri, Map<String, String> headers, byte[] body, boolean isRepeatable) {
     public OutgoingRequest {
         if (uri.getHost() == null
                 || !("http".equalsIgnoreCase(uri.getScheme()) || "https".equalsIgnoreCase(uri.getScheme()))) {
@@ -28,6 +29,11 @@ public record OutgoingRequest(String method, URI uri, Map<String, String> header
         });
     }
 
+    /** Creates a request that is repeatable only if it is a read. */
+    public OutgoingRequest(String method, URI uri, Map<String, String> headers, byte[] body) {
+        this(method, uri, headers, body, method.equals("GET"));
+    }
+
     public static OutgoingRequest of(String method, String url) {
         return new OutgoingRequest(method, URI.create(url), Map.of(), new byte[0]);
     }
@@ -39,11 +45,15 @@ public record OutgoingRequest(String method, URI uri, Map<String, String> header
     public OutgoingRequest with(Map<String, String> more) {
         Map<String, String> all = new HashMap<>(headers);
         all.putAll(more);
-        return new OutgoingRequest(method, uri, all, body);
+        return new OutgoingRequest(method, uri, all, body, isRepeatable);
     }
 
     public OutgoingRequest withBody(String type, byte[] bytes) {
-        return new OutgoingRequest(method, uri, headers, bytes).with("Content-Type", type);
+        return new OutgoingRequest(method, uri, headers, bytes, isRepeatable).with("Content-Type", type);
+    }
+
+    public OutgoingRequest repeatable() {
+        return new OutgoingRequest(method, uri, headers, body, true);
     }
 
     boolean isRead() {

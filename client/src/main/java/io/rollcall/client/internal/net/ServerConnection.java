@@ -35,6 +35,8 @@ final class ServerConnection {
 
     private final ServerRoute route;
     private final Optional<SSLContext> tls;
+    private final KnownHosts hosts;
+    private final InetAddress address;
     private final SocketChannel channel;
     private final InputStream in;
     private final OutputStream out;
@@ -48,10 +50,13 @@ final class ServerConnection {
         }
     }
 
-    private ServerConnection(ServerRoute route, Optional<SSLContext> tls, SocketChannel channel, Socket socket)
+    private ServerConnection(
+            ServerRoute route, Optional<SSLContext> tls, KnownHosts hosts, SocketChannel channel, Socket socket)
             throws IOException {
         this.route = route;
         this.tls = tls;
+        this.hosts = hosts;
+        this.address = channel.socket().getInetAddress();
         this.channel = channel;
         this.in = new BufferedInputStream(socket.getInputStream());
         this.out = new BufferedOutputStream(socket.getOutputStream(), 2_048);
@@ -60,18 +65,21 @@ final class ServerConnection {
     static ServerConnection open(ServerRoute route, Optional<SSLContext> tls, KnownHosts hosts, Duration timeout)
             throws IOException {
         SocketChannel channel = hosts.connect(route.firstHost(), route.firstPort(), timeout);
+        InetAddress address = channel.socket().getInetAddress();
         try {
             return new ServerConnection(
                     route,
                     tls,
+                    hosts,
                     channel,
                     route.isSecure() ? secure(route, tls, channel.socket(), timeout) : channel.socket());
-        } catch (SocketTimeoutException late) {
-            channel.close();
-            throw new HttpTimeoutException(
-                    "it accepts the connection, but does not complete the TLS handshake in time: does its process hang?");
         } catch (IOException | RuntimeException | Error failed) {
             channel.close();
+            hosts.demote(route.firstHost(), address, route.firstPort());
+            if (failed instanceof SocketTimeoutException) {
+                throw new HttpTimeoutException(
+                        "it accepts the connection, but does not complete the TLS handshake in time: does its process hang?");
+            }
             throw failed;
         }
     }
@@ -128,7 +136,12 @@ final class ServerConnection {
     }
 
     InetAddress address() {
-        return channel.socket().getInetAddress();
+        return address;
+    }
+
+    /** Sends later requests to another address of the host, if it has one. */
+    void demote() {
+        hosts.demote(route.firstHost(), address, route.firstPort());
     }
 
     InputStream input() {

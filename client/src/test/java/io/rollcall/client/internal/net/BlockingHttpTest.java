@@ -37,6 +37,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The test plays the server. Only the test's resolver knows the name {@code registry}. */
@@ -51,7 +52,7 @@ class BlockingHttpTest {
             loop::nanos);
 
     @AutoClose("shutdownNow")
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final ExecutorService threads = Executors.newSingleThreadExecutor();
 
     @AutoClose
     private final ServerSocket server;
@@ -208,7 +209,7 @@ class BlockingHttpTest {
     }
 
     @Test
-    void only_a_read_is_repeated_if_the_server_closes_a_used_connection() throws Exception {
+    void a_read_is_repeated_and_a_registration_is_not_if_the_server_closes_a_used_connection() throws Exception {
         Future<WholeAnswer> sent;
         try (Socket first = idleConnection()) {
             sent = send("GET");
@@ -220,6 +221,67 @@ class BlockingHttpTest {
             receive(second);
         }
         assertThat(failure(sent).why()).startsWith("no answer before it closed the connection");
+    }
+
+    @Test
+    void a_repeatable_write_is_repeated_once() throws Exception {
+        OutgoingRequest cancel =
+                OutgoingRequest.of("DELETE", "http://" + authority).repeatable().with("Accept", "*/*");
+        Future<WholeAnswer> sent;
+        try (Socket first = idleConnection()) {
+            sent = threads.submit(() -> http.send(cancel, 100));
+            receive(first);
+        }
+        try (Socket second = accept()) {
+            assertThat(receive(second)).startsWith("DELETE /");
+        }
+
+        assertThat(failure(sent).why()).startsWith("no answer before it closed the connection");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hangs", "503", "handshake"})
+    void the_next_request_goes_to_another_address_after_a_failure(String fault) throws Exception {
+        InetAddress other = InetAddress.getByAddress(new byte[] {127, 0, 0, 2});
+        dns.put("registry", List.of(LOOPBACK, other));
+        Future<WholeAnswer> failing = send("PUT", (fault.equals("handshake") ? "https://" : "http://") + authority);
+        try (Socket first = accept();
+                ServerSocket healthy = new ServerSocket(server.getLocalPort(), 1, other)) {
+            if (fault.equals("hangs")) {
+                receive(first);
+                failing.cancel(true);
+            } else {
+                write(first, 503);
+            }
+            healthy.setSoTimeout((int) PATIENCE.toMillis());
+
+            Future<WholeAnswer> sent = send("PUT");
+
+            try (Socket second = healthy.accept()) {
+                assertThat(answer(sent, second)).isEqualTo("PUT / HTTP/1.1 at " + authority);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"application/json, 127.0.0.2", "text/event-stream, 127.0.0.1"})
+    void an_interrupted_body_is_a_failure_unless_it_is_a_watch(String type, String next) throws Exception {
+        dns.put("registry", List.of(LOOPBACK, InetAddress.getByAddress(new byte[] {127, 0, 0, 2})));
+        Future<WholeAnswer> sent = threads.submit(() -> {
+            try (OpenAnswer answer = http.open(OutgoingRequest.of("GET", "http://" + authority))) {
+                Thread.currentThread().interrupt();
+                return answer.whole(100);
+            }
+        });
+        try (Socket socket = accept()) {
+            socket.getOutputStream().write(EurekaJson.utf8("HTTP/1.1 200\r\nContent-Type: " + type + "\r\n\r\n"));
+            failure(sent);
+        }
+
+        assertThat(hosts.candidates("registry", server.getLocalPort(), PATIENCE)
+                        .get(0)
+                        .getHostAddress())
+                .isEqualTo(next);
     }
 
     @Test

@@ -110,7 +110,22 @@ class KnownHostsTest {
         try (ServerSocket server = new ServerSocket(0, 1, NEW);
                 SocketChannel channel = hosts.connect("a", server.getLocalPort(), Eventually.PATIENCE)) {
             assertThat(channel.socket().getInetAddress()).isEqualTo(NEW);
+            assertThat(hosts.candidates("a", server.getLocalPort(), Duration.ZERO))
+                    .containsExactly(NEW, OLD);
         }
-        assertThat(addressesAfter(KnownHosts.REFRESH)).containsExactly(NEW, OLD);
+    }
+
+    @Test
+    void a_failed_address_stays_last_at_its_port_even_if_dns_rotates() throws IOException {
+        InetAddress third = HostAndPort.ipAddress("127.0.0.3").orElseThrow();
+        dns.put("a", List.of(OLD, NEW, third));
+        hosts.prepare("a");
+        hosts.demote("a", OLD, 1);
+        hosts.demote("a", NEW, 1);
+        dns.put("a", List.of(NEW, third, OLD));
+
+        assertThat(addressesAfter(KnownHosts.REFRESH)).containsExactly(OLD, NEW, third);
+        assertThat(hosts.candidates("a", 1, Duration.ZERO)).containsExactly(third, OLD, NEW);
+        assertThat(hosts.candidates("a", 2, Duration.ZERO)).containsExactly(OLD, NEW, third);
     }
 }
