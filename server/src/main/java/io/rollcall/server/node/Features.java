@@ -48,9 +48,7 @@ public final class Features {
 
     /** Reads a configuration with all keys as {@link Config#resolve} does, and lets the features validate it. */
     public static Config resolve(Optional<Path> file, Map<String, String> environment, Map<String, String> flags) {
-        Config config = Config.resolve(KEYS, file, environment, flags);
-        validate(ALL, config);
-        return config;
+        return Config.resolve(KEYS, file, environment, flags, config -> validate(ALL, config));
     }
 
     /** Returns the defaults of all keys, overridden by the given values. */

@@ -100,6 +100,7 @@ public class LocalNode implements HttpTarget, AutoCloseable {
         private HttpTuning tuning = PATIENT;
         private boolean inRealTime;
         private boolean onDisk;
+        private Map<String, String> variables = Map.of();
 
         private TestEnvironment.@Nullable Simulation simulation;
 
@@ -121,6 +122,11 @@ public class LocalNode implements HttpTarget, AutoCloseable {
         /** Uses the heap budget of another heap than that of this process. */
         public Setup heap(long bytes) {
             heapBytes = bytes;
+            return this;
+        }
+
+        public Setup variables(String... environment) {
+            variables = settings(environment);
             return this;
         }
 
@@ -199,7 +205,9 @@ public class LocalNode implements HttpTarget, AutoCloseable {
 
         resolver = environment.dns();
         node = new Node(
-                Config.resolve(Features.keys(features), Optional.empty(), Map.of(), settings), environment, features);
+                Config.resolve(Features.keys(features), Optional.empty(), setup.variables, settings),
+                environment,
+                features);
         budget = node.budget();
         replica = node.core().replica();
         entries = node.core().entries();

@@ -11,10 +11,12 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ public final class Config {
     private static final Pattern WORD = Pattern.compile("//[^\\s;]+");
 
     private final Map<Key<?>, Value> settings;
+    private final List<String> droppedVariables;
     private @Nullable InetAddress bindAddress;
 
     /**
@@ -41,8 +44,9 @@ public final class Config {
      */
     public record Value(String text, Object value, String source) {}
 
-    private Config(Map<Key<?>, Value> settings) {
+    private Config(Map<Key<?>, Value> settings, List<String> droppedVariables) {
         this.settings = settings;
+        this.droppedVariables = List.copyOf(droppedVariables);
     }
 
     /**
@@ -54,11 +58,44 @@ public final class Config {
      */
     public static Config resolve(
             KeyTable keys, Optional<Path> file, Map<String, String> environment, Map<String, String> flags) {
+        return resolve(keys, file, environment, flags, config -> {});
+    }
+
+    /** Same as the other {@code resolve}, with further checks that throw {@link InvalidConfigException}. */
+    public static Config resolve(
+            KeyTable keys,
+            Optional<Path> file,
+            Map<String, String> environment,
+            Map<String, String> flags,
+            Consumer<Config> checks) {
+        try {
+            return read(keys, file, environment, flags, List.of()).checked(checks);
+        } catch (InvalidConfigException wrong) {
+            // Earlier releases started without these variables, so their expansion must not stop a node.
+            List<String> expanded = EnvironmentVariables.needingExpansion(keys, environment);
+            if (expanded.isEmpty()) {
+                throw wrong;
+            }
+            Map<String, String> rest = new HashMap<>(environment);
+            expanded.forEach(rest::remove);
+            Config config = read(keys, file, rest, flags, expanded).checked(checks);
+            log.warn("ignored: {}, because {}", String.join(", ", expanded), wrong.getMessage());
+            return config;
+        }
+    }
+
+    private static Config read(
+            KeyTable keys,
+            Optional<Path> file,
+            Map<String, String> environment,
+            Map<String, String> flags,
+            List<String> removed) {
         List<String> warnings = new ArrayList<>();
-        Map<String, RawValue> found = new LinkedHashMap<>(EurekaVariables.read(environment, warnings));
+        List<String> dropped = new ArrayList<>(removed);
+        Map<String, RawValue> found = new LinkedHashMap<>(EurekaVariables.read(environment, warnings, dropped));
         Optional<Path> path = file.map(ConfigFile::locate);
         path.ifPresent(named -> found.putAll(ConfigFile.read(keys, named, warnings)));
-        found.putAll(EnvironmentVariables.read(keys, environment, warnings));
+        found.putAll(EnvironmentVariables.read(keys, environment, warnings, dropped));
         flags.forEach((name, text) -> found.put(name, RawValue.ofFlag(text, "flag --" + name)));
         UnknownKeys.requireNone(keys, found);
         ValueExpansion expansion = new ValueExpansion(environment, warnings);
@@ -67,7 +104,7 @@ public final class Config {
         warnings.forEach(log::warn);
         path.ifPresent(named -> found.replaceAll((name, given) ->
                 given.isFromFile() ? NamedPaths.besideConfig(keys.get(name), given, named, log::info) : given));
-        return new Config(withDefaults(keys, found)).checked();
+        return new Config(withDefaults(keys, found), dropped);
     }
 
     /** Returns the defaults, overridden by the given values of core keys. For tests and embedding. */
@@ -97,7 +134,7 @@ public final class Config {
     }
 
     /** Checks rules that involve several keys. */
-    private Config checked() {
+    private Config checked(Consumer<Config> more) {
         Exposure.requirePermitted(this, bindAddress());
         if (!get(Keys.ISSUERS).isEmpty() && get(Keys.ACCESS_FILE).isEmpty()) {
             throw new InvalidConfigException(named(Keys.ISSUERS)
@@ -124,7 +161,21 @@ public final class Config {
                                     + " address",
                             member.address()));
         }
+        more.accept(this);
         return this;
+    }
+
+    /** The names of the environment variables that are ignored, because their values are invalid or their names misspelled. */
+    public List<String> droppedVariables() {
+        return droppedVariables;
+    }
+
+    /** One sentence for each dropped variable. It leaves out the value, which may have a secret. */
+    public List<String> warnings() {
+        return droppedVariables.stream()
+                .map(name -> "the environment variable " + name
+                        + " is ignored; rollcall config and the log of the start say why")
+                .toList();
     }
 
     /** The rules of {@code fallback} with the exceptions of {@code fallback-except}. */

@@ -24,8 +24,14 @@ final class EnvironmentVariables {
 
     private EnvironmentVariables() {}
 
-    /** Returns the values by key name, and adds warnings about ignored variables. */
-    static Map<String, RawValue> read(KeyTable table, Map<String, String> environment, List<String> warnings) {
+    /**
+     * Returns the values by key name, and adds warnings about ignored variables.
+     *
+     * @param dropped receives the names of the ignored variables that were probably meant as settings
+     */
+    static Map<String, RawValue> read(
+            KeyTable table, Map<String, String> environment, List<String> warnings, List<String> dropped) {
+        ValueExpansion expansion = new ValueExpansion(environment, warnings);
         Map<String, Key<?>> keys = new LinkedHashMap<>();
         table.all().forEach(key -> keys.put(key.environmentName(), key));
         Map<String, RawValue> found = new LinkedHashMap<>();
@@ -43,11 +49,13 @@ final class EnvironmentVariables {
                 links.add(variable);
             } else if (key != null) {
                 RawValue given = RawValue.typed(text, "environment variable " + variable);
-                if (MisspelledVariables.isStrict(key) || given.fits(key, warnings)) {
+                if (MisspelledVariables.isStrict(key) || expansion.fits(key, given)) {
                     found.put(key.name(), given);
+                } else {
+                    dropped.add(variable);
                 }
             } else {
-                ignore(table, variable, others, warnings);
+                ignore(table, variable, others, warnings, dropped);
             }
         });
         warnOfServiceLinks(links, warnings);
@@ -56,6 +64,22 @@ final class EnvironmentVariables {
                     + "; rollcall config lists the settings");
         }
         return found;
+    }
+
+    /** Returns the variables that a node may ignore, and whose values are valid only after their expansion. */
+    static List<String> needingExpansion(KeyTable table, Map<String, String> environment) {
+        ValueExpansion expansion = new ValueExpansion(environment, new ArrayList<>());
+        List<String> variables = new ArrayList<>();
+        for (Key<?> key : table.all()) {
+            String text = environment.get(key.environmentName());
+            if (text != null && !MisspelledVariables.isStrict(key)) {
+                RawValue given = RawValue.typed(text, "");
+                if (!key.allows(given.withoutComment()) && expansion.fits(key, given)) {
+                    variables.add(key.environmentName());
+                }
+            }
+        }
+        return variables;
     }
 
     static void warnOfServiceLinks(List<String> links, List<String> warnings) {
@@ -70,7 +94,8 @@ final class EnvironmentVariables {
                 || (variable.endsWith("_PORT") && SERVICE_ADDRESS.matcher(text).matches());
     }
 
-    private static void ignore(KeyTable table, String variable, List<String> others, List<String> warnings) {
+    private static void ignore(
+            KeyTable table, String variable, List<String> others, List<String> warnings, List<String> dropped) {
         Optional<String> message = MisspelledVariables.hint(variable, table.names())
                 .map(hint -> "environment variable " + variable + " sets nothing; " + hint
                         + ". Rename the variable if it belongs to another program");
@@ -80,6 +105,7 @@ final class EnvironmentVariables {
             throw new InvalidConfigException(message.get());
         } else {
             warnings.add(message.get());
+            dropped.add(variable);
         }
     }
 }

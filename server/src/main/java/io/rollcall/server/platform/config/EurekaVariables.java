@@ -26,8 +26,8 @@ final class EurekaVariables {
 
     private EurekaVariables() {}
 
-    /** Returns the values by key name, and adds a warning for each variable that it ignores. No warning has a secret. */
-    static Map<String, RawValue> read(Map<String, String> environment, List<String> warnings) {
+    /** Works like {@link EnvironmentVariables#read}. No warning has a secret. */
+    static Map<String, RawValue> read(Map<String, String> environment, List<String> warnings, List<String> dropped) {
         Map<String, RawValue> found = new LinkedHashMap<>();
         if (!"true".equals(environment.get(SWITCH))) {
             return found;
@@ -44,14 +44,16 @@ final class EurekaVariables {
             if (EnvironmentVariables.isServiceLink(variable, text)) {
                 links.add(variable);
             } else if (!text.isBlank()) {
-                take(variable, text, found, warnings);
+                take(variable, text, found, new ValueExpansion(environment, warnings), dropped);
             }
         }
         EnvironmentVariables.warnOfServiceLinks(links, warnings);
         return found;
     }
 
-    private static void take(String variable, String text, Map<String, RawValue> found, List<String> warnings) {
+    private static void take(
+            String variable, String text, Map<String, RawValue> found, ValueExpansion expansion, List<String> dropped) {
+        List<String> warnings = expansion.warnings();
         RawValue given = RawValue.typed(text, "environment variable " + variable);
         String name = keyOf(variable);
         RawValue first = found.get(name);
@@ -59,8 +61,10 @@ final class EurekaVariables {
             warnings.add("ignored: " + given.source() + "; " + advice(variable));
         } else if (first != null) {
             warnings.add("ignored: " + given.source() + "; the " + first.source() + " already sets " + name);
-        } else if (given.fits(KeyTable.CORE.get(name), warnings)) {
+        } else if (expansion.fits(KeyTable.CORE.get(name), given)) {
             found.put(name, given);
+        } else {
+            dropped.add(variable);
         }
     }
 

@@ -2,6 +2,7 @@ package io.rollcall.server.platform.config;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Finds the setting that an unknown {@code ROLLCALL_} variable probably means. */
 final class MisspelledVariables {
@@ -23,12 +24,22 @@ final class MisspelledVariables {
             limits.watchers-per-address limits.watcher-lag workers cache-mib health.enabled health.checks
             health.allow health.parallel shutdown.grace log.level log.format log.requests""";
 
+    /** Later keys that restrict something. A node that ignored their variable would allow more than its operator meant. */
+    private static final Set<String> GUARDS = Set.of(
+            "access.strict-vips",
+            "addresses.allow",
+            "fallback-except",
+            "limits.instances-per-namespace",
+            "dns.allow",
+            "dns.namespaces",
+            "dns.connections",
+            "dns.resolve-hosts");
+
     private MisspelledVariables() {}
 
-    /** Whether a variable with a value that the key does not allow stops the start. It does not for newer keys. */
+    /** Whether a variable with a value that the key does not allow stops the start.  */
     static boolean isStrict(Key<?> key) {
-        return key.equals(Keys.ACCESS_STRICT_VIPS)
-                || List.of(STRICT_KEYS.split("\\s")).contains(key.name());
+        return GUARDS.contains(key.name()) || List.of(STRICT_KEYS.split("\\s")).contains(key.name());
     }
 
     /** Whether a variable that sets nothing is certainly a mistake. */

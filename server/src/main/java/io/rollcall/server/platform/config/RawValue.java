@@ -1,6 +1,5 @@
 package io.rollcall.server.platform.config;
 
-import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -62,16 +61,5 @@ record RawValue(@Nullable String text, String earlier, String source, String com
     String withoutComment() {
         String whole = Objects.requireNonNullElse(text, "");
         return comment.isEmpty() ? whole : unquoted(whole.substring(0, whole.length() - comment.length()));
-    }
-
-    /** Whether the key allows this value. If not, adds a warning that the value is ignored. */
-    boolean fits(Key<?> key, List<String> warnings) {
-        try {
-            var unused = key.read(withoutComment(), source);
-            return true;
-        } catch (InvalidConfigException wrong) {
-            warnings.add("ignored: " + wrong.getMessage());
-            return false;
-        }
     }
 }

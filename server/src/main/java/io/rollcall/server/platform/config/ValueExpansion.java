@@ -4,6 +4,7 @@ import io.rollcall.server.platform.config.rules.ListSpelling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,6 +59,21 @@ record ValueExpansion(Map<String, String> environment, List<String> warnings) {
         }
         boolean onlyComment = uncommented.isEmpty() && !key.allows(meant);
         return onlyComment ? RawValue.none(given.source()) : RawValue.of(meant, given.source());
+    }
+
+    /** Whether the key allows the expanded value. If not, adds a warning that the value is ignored. */
+    boolean fits(Key<?> key, RawValue given) {
+        // A value that fits is expanded again later, and gets its warnings then.
+        String text = new ValueExpansion(environment, new ArrayList<>())
+                .replace(key, given)
+                .text();
+        try {
+            var unused = key.read(text == null ? key.fallback() : text, given.source());
+            return true;
+        } catch (InvalidConfigException wrong) {
+            warnings.add("ignored: " + wrong.getMessage());
+            return false;
+        }
     }
 
     /** The value is left out, because it may have a secret. */

@@ -137,6 +137,7 @@ public record ClusterResource(NodeContext node) {
             access.warning().ifPresent(warnings::add);
         }
         node.issuers().map(Issuers::warnings).ifPresent(warnings::addAll);
+        warnings.addAll(node.config().warnings());
         node.lastListWarning().ifPresent(warnings::add);
         return warnings;
     }

@@ -3,11 +3,17 @@ package io.rollcall.server.platform.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.server.CommandRun;
+import io.rollcall.server.node.Features;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.http.AccessList;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,8 +21,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EnvironmentVariablesTest {
     private final List<String> warnings = new ArrayList<>();
 
+    private final List<String> dropped = new ArrayList<>();
+
     private Map<String, RawValue> read(Map<String, String> environment) {
-        return EnvironmentVariables.read(KeyTable.CORE, environment, warnings);
+        return EnvironmentVariables.read(KeyTable.CORE, environment, warnings, dropped);
     }
 
     @ParameterizedTest
@@ -69,6 +77,58 @@ class EnvironmentVariablesTest {
     void a_variable_that_earlier_releases_ignored_does_not_stop_the_start(String variable, String warning) {
         assertThat(read(Map.of(variable, "http://proxy:3128/?"))).isEmpty();
         assertThat(warnings).singleElement().asString().contains(variable, warning);
+        assertThat(dropped).containsExactly(variable);
+    }
+
+    private static Config resolve(String variable, String value) {
+        return Config.resolve(Features.KEYS, Optional.empty(), Map.of(variable, value, "SET", "53"), Map.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ROLLCALL_ADDRESSES_ALLOW, prod=10.0.0.0/166",
+        "ROLLCALL_ADDRESSES_ALLOW, ${UNSET}",
+        "ROLLCALL_LIMITS_INSTANCES_PER_NAMESPACE, many",
+        "ROLLCALL_DNS_ALLOW, office",
+        "ROLLCALL_DNS_NAMESPACES, a/b",
+        "ROLLCALL_DNS_CONNECTIONS, 0",
+        "ROLLCALL_DNS_RESOLVE_HOSTS, never"
+    })
+    void an_invalid_guard_stops_the_start(String variable, String value) {
+        assertThatThrownBy(() -> resolve(variable, value))
+                .isInstanceOf(InvalidConfigException.class)
+                .hasMessageContaining(variable);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "dns.port, ${SET}, 53",
+        "addresses.allow, ${UNSET:prod=10.0.0.0/16}, prod=10.0.0.0/16",
+        "fallback, [dev=public], dev=public"
+    })
+    void a_variable_is_expanded_before_it_is_checked(String key, String value, String meant) {
+        Config config = resolve(Key.environmentName(key), value);
+
+        assertThat(config.shown(Features.KEYS.get(key))).isEqualTo(meant);
+        assertThat(config.warnings()).isEmpty();
+    }
+
+    @Test
+    void doctor_reports_a_dropped_variable_of_a_running_node_without_its_value() {
+        try (LocalNode node =
+                LocalNode.with().variables("ROLLCALL_DNS_PORT=hidden").start()) {
+            assertThat(CommandRun.of("doctor", "--at", node.url()).expect(1).out())
+                    .contains("the environment variable ROLLCALL_DNS_PORT is ignored")
+                    .doesNotContain("hidden");
+        }
+    }
+
+    @Test
+    void invalid_issuers_stop_the_start_if_the_access_file_needs_them(@TempDir Path folder) {
+        AccessList access = new AccessList(folder).when("pods", "read", "kube:sub=*");
+
+        assertThatThrownBy(LocalNode.with(access.settings()).variables("ROLLCALL_ISSUERS=kube=")::start)
+                .hasMessageContaining("invalid environment variable ROLLCALL_ISSUERS");
     }
 
     @Test

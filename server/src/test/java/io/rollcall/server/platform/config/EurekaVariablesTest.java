@@ -49,8 +49,8 @@ class EurekaVariablesTest {
     void a_value_that_does_not_fit_is_ignored_with_a_warning() {
         List<String> warnings = new ArrayList<>();
 
-        Map<String, RawValue> found =
-                EurekaVariables.read(Map.of(EurekaVariables.SWITCH, "true", "SERVER_PORT", "http"), warnings);
+        Map<String, RawValue> found = EurekaVariables.read(
+                Map.of(EurekaVariables.SWITCH, "true", "SERVER_PORT", "http"), warnings, new ArrayList<>());
 
         assertThat(found).isEmpty();
         assertThat(warnings)
@@ -88,7 +88,8 @@ class EurekaVariablesTest {
                         "EUREKA_CLIENT_FETCH_REGISTRY=false",
                         "EUREKA_SERVICE_HOST=10.0.0.1",
                         "SPRING_PROFILES_ACTIVE=docker"),
-                warnings);
+                warnings,
+                new ArrayList<>());
 
         assertThat(found).containsOnly(Map.entry("port", RawValue.of("9000", "environment variable SERVER_PORT")));
         assertThat(warnings)
