@@ -8,6 +8,7 @@ import io.rollcall.raft.PersistentStore;
 import io.rollcall.replication.eureka.EurekaTransport;
 import io.rollcall.replication.peer.PeerTransport;
 import io.rollcall.server.platform.discovery.Dns;
+import java.net.ProxySelector;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All that a node takes from the world around it: clocks, random numbers, threads, memory, a resolver, the way to its peers
@@ -73,7 +75,20 @@ public interface Environment extends AutoCloseable {
     KnownHosts hosts();
 
     /** Creates an HTTP client that ends with the node. See {@link BlockingHttp.Options} for the parameters. */
-    BlockingHttp http(Loop loop, Duration connectTimeout, Duration requestTimeout, Optional<SSLContext> tls);
+    BlockingHttp http(
+            Loop loop,
+            Duration connectTimeout,
+            Duration requestTimeout,
+            Optional<SSLContext> tls,
+            @Nullable ProxySelector proxies);
+
+    /** Creates an HTTP client that uses no proxy. */
+    default BlockingHttp http(Loop loop, Duration connectTimeout, Duration requestTimeout, Optional<SSLContext> tls) {
+        return http(loop, connectTimeout, requestTimeout, tls, null);
+    }
+
+    /** The proxies for servers outside the company's network. */
+    ProxySelector proxies();
 
     /** The resolver for the host names that clients register. */
     Dns dns();

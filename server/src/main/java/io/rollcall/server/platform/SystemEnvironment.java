@@ -6,9 +6,11 @@ import io.rollcall.client.loop.Loop;
 import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.server.platform.discovery.Dns;
 import io.rollcall.server.platform.discovery.JdkDns;
+import java.net.ProxySelector;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -21,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** The real clocks, random numbers, threads and heap of this process. */
 public class SystemEnvironment implements Environment {
@@ -89,11 +92,23 @@ public class SystemEnvironment implements Environment {
     }
 
     @Override
-    public BlockingHttp http(Loop loop, Duration connectTimeout, Duration requestTimeout, Optional<SSLContext> tls) {
+    public BlockingHttp http(
+            Loop loop,
+            Duration connectTimeout,
+            Duration requestTimeout,
+            Optional<SSLContext> tls,
+            @Nullable ProxySelector proxies) {
         BlockingHttp http = new BlockingHttp(
-                BlockingHttp.Options.direct(realLimit(connectTimeout), realLimit(requestTimeout), tls), hosts(), loop);
+                new BlockingHttp.Options(realLimit(connectTimeout), realLimit(requestTimeout), () -> tls, proxies),
+                hosts(),
+                loop);
         endings.add(http::close);
         return http;
+    }
+
+    @Override
+    public ProxySelector proxies() {
+        return Objects.requireNonNullElseGet(ProxySelector.getDefault(), () -> ProxySelector.of(null));
     }
 
     @Override

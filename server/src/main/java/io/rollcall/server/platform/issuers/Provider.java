@@ -1,6 +1,5 @@
 package io.rollcall.server.platform.issuers;
 
-import io.rollcall.client.internal.net.BlockingHttp;
 import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.client.internal.net.WholeAnswer;
 import io.rollcall.client.loop.Loop;
@@ -11,6 +10,7 @@ import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.rules.Issuer;
 import io.rollcall.server.platform.files.TextFile;
 import java.io.IOException;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
+import javax.net.ssl.SSLContext;
 
 /** Calls the server of an issuer, with limits on time and size, and without redirects. Thread-safe. */
 public final class Provider {
@@ -35,7 +36,7 @@ public final class Provider {
     private final Issuer issuer;
     private final Loop loop;
     private final Executor threads;
-    private final BlockingHttp http;
+    private final ProviderRoutes routes;
     private final Optional<TrustedFile> trusted;
 
     /** Throws {@link InvalidConfigException} if a file of the issuer is unusable. */
@@ -56,7 +57,14 @@ public final class Provider {
         }
         threads = environment.threads(
                 "issuer-" + issuer.name() + "-io", issuer.signIn().isPresent() ? SIGN_IN_THREADS : 1);
-        http = environment.http(loop, CONNECT_TIMEOUT, TIMEOUT, trusted.map(TrustedFile::context));
+        Optional<SSLContext> tls = trusted.map(TrustedFile::context);
+        ProxySelector proxies = environment.proxies();
+        // A token-file suggests a Kubernetes API, which can have any name or address.
+        routes = new ProviderRoutes(
+                environment.http(loop, CONNECT_TIMEOUT, TIMEOUT, tls),
+                environment.http(loop, CONNECT_TIMEOUT, TIMEOUT, tls, proxies),
+                proxies,
+                issuer.tokenFile().isPresent());
     }
 
     /**
@@ -89,11 +97,7 @@ public final class Provider {
     /** Sends a request as it is, and returns the answer of any status. Blocks, so use it within {@link #call}. */
     public WholeAnswer send(OutgoingRequest request) throws ProviderException {
         trusted.ifPresent(TrustedFile::refresh);
-        try {
-            return http.send(request, MAX_BYTES);
-        } catch (IOException failed) {
-            throw new ProviderException(request.uri() + ": " + ProviderException.reason(failed));
-        }
+        return routes.send(request);
     }
 
     /** Reads {@code secret-file}, so that a new secret needs no restart. Blocks. */
