@@ -10,12 +10,15 @@ import io.rollcall.server.platform.config.rules.Issuer;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricPage;
 import java.net.InetAddress;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,11 +37,15 @@ public final class Issuers implements TokenVerifier {
 
     private Issuers(Config config, Environment environment) {
         Loop loop = environment.loop("tokens");
+        Map<String, SavedKeys> saved = new HashMap<>();
         all = config.get(Keys.ISSUERS).stream()
                 .map(issuer -> new IssuerKeys(
-                        issuer, new Provider(issuer, environment, loop), new SavedKeys(config, issuer), loop))
+                        issuer,
+                        new Provider(issuer, environment, loop),
+                        saved.computeIfAbsent(issuer.keySource(), source -> new SavedKeys(config, issuer)),
+                        loop))
                 .toList();
-        checks = new TokenChecks(new TokenRules(all, environment.wall()), loop);
+        checks = new TokenChecks(new TokenRules(environment.wall()), loop);
     }
 
     /**
@@ -75,7 +82,16 @@ public final class Issuers implements TokenVerifier {
 
     /** Checks a JWT of any issuer. Callbacks on the future must not block, because all checks share one thread. */
     public CompletableFuture<TokenResult> check(String token, InetAddress sender) {
-        return checks.check(token, sender).thenApply(this::counted);
+        return checks.check(token, all, sender).thenApply(this::counted);
+    }
+
+    /** Like {@link #check}, but tries one entry first. An ID token can also have the audience of an earlier entry. */
+    public CompletableFuture<TokenResult> checkPreferring(IssuerKeys first, String token, InetAddress sender) {
+        return checks.check(
+                        token,
+                        Stream.concat(Stream.of(first), all.stream()).distinct().toList(),
+                        sender)
+                .thenApply(this::counted);
     }
 
     @Override
@@ -111,7 +127,7 @@ public final class Issuers implements TokenVerifier {
 
     /** One sentence for each issuer whose keys the node cannot fetch or save. */
     public List<String> warnings() {
-        return all.stream().flatMap(IssuerKeys::warnings).toList();
+        return all.stream().flatMap(IssuerKeys::warnings).distinct().toList();
     }
 
     /** Adds the metrics, which have no samples on a node without issuers. */

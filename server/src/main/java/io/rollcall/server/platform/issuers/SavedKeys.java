@@ -2,6 +2,7 @@ package io.rollcall.server.platform.issuers;
 
 import io.rollcall.client.wire.Sha256;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.config.rules.Issuer;
 import io.rollcall.server.platform.files.DataFolder;
 import io.rollcall.server.platform.files.PrivateFile;
@@ -14,30 +15,56 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The last good keys of an issuer in {@code data-dir}, for a restart while the provider is down. Thread-safe. */
+/**
+ * The last good keys of one {@link Issuer#keySource} in {@code data-dir}, for a restart while the provider is down.
+ * Thread-safe.
+ *
+ * <p>Release 9d7bd99d names its file by the URL alone. That file is read after an upgrade, and kept current for a
+ * rollback, unless the URL has several sources.
+ */
 final class SavedKeys {
     private static final Logger log = LoggerFactory.getLogger(SavedKeys.class);
 
+    /** Begins a copy for a rollback, which may be from another source. Release 9d7bd99d ignores the field. */
+    private static final String COPY = "{\"copy\":true,";
+
     private final Issuer issuer;
     private final Path file;
+    private final Path fileOfUrl;
+    private final boolean isOnlySource;
     private String saved = "";
     private volatile Optional<String> warning = Optional.empty();
 
-    /** The file name is a hash of the issuer's URL, so the old keys are not used after the URL changes. */
     SavedKeys(Config config, Issuer issuer) {
         this.issuer = issuer;
-        byte[] hash = Sha256.newDigest().digest(issuer.url().getBytes(StandardCharsets.UTF_8));
-        file = config.nodeFile("keys-" + HexFormat.of().formatHex(hash, 0, 16));
+        file = file(config, issuer.keySource());
+        fileOfUrl = file(config, issuer.url());
+        isOnlySource = config.get(Keys.ISSUERS).stream()
+                .filter(other -> other.url().equals(issuer.url()))
+                .allMatch(other -> other.keySource().equals(issuer.keySource()));
     }
 
-    SigningKeys read() {
+    private static Path file(Config config, String owner) {
+        byte[] hash = Sha256.newDigest().digest(owner.getBytes(StandardCharsets.UTF_8));
+        return config.nodeFile("keys-" + HexFormat.of().formatHex(hash, 0, 16));
+    }
+
+    synchronized SigningKeys read() {
+        return (isOnlySource ? read(fileOfUrl) : Optional.<SigningKeys>empty())
+                .or(() -> read(file))
+                .orElse(SigningKeys.NONE);
+    }
+
+    private Optional<SigningKeys> read(Path from) {
+        if (!Files.exists(from)) {
+            return Optional.empty();
+        }
         try {
-            return Files.exists(file)
-                    ? SigningKeys.parse(file.toString(), Provider.read("the file", file))
-                    : SigningKeys.NONE;
+            String json = Provider.read("the file", from);
+            return json.startsWith(COPY) ? Optional.empty() : Optional.of(SigningKeys.parse(from.toString(), json));
         } catch (ProviderException unusable) {
             log.warn("ignored the saved keys of issuer {}: {}", issuer.name(), unusable.getMessage());
-            return SigningKeys.NONE;
+            return Optional.empty();
         }
     }
 
@@ -48,6 +75,11 @@ final class SavedKeys {
             if (!json.equals(saved) || !Files.exists(file)) {
                 DataFolder.createFor(file);
                 PrivateFile.replace(file, json);
+                if (isOnlySource) {
+                    PrivateFile.replace(fileOfUrl, COPY + json.substring(1));
+                } else {
+                    Files.deleteIfExists(fileOfUrl);
+                }
                 saved = json;
             }
             warning = Optional.empty();

@@ -9,7 +9,6 @@ import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.KeyOperation;
-import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jwt.SignedJWT;
@@ -30,6 +29,9 @@ final class SigningKeys {
     private static final int MAX_KEYS = 100;
 
     private static final int MIN_RSA_BITS = 2_048;
+
+    /** A SPIFFE bundle marks its keys for tokens with jwt-svid. */
+    private static final Set<String> USES = Set.of("sig", "jwt-svid");
 
     /**
      * A public key with its verifier.
@@ -79,7 +81,7 @@ final class SigningKeys {
     private static Optional<Entry> usable(Map<String, Object> json) {
         try {
             JWK key = JWK.parse(json);
-            if ((key.getKeyUse() != null && !key.getKeyUse().equals(KeyUse.SIGNATURE))
+            if ((key.getKeyUse() != null && !USES.contains(key.getKeyUse().identifier()))
                     || (key.getKeyOperations() != null
                             && !key.getKeyOperations().contains(KeyOperation.VERIFY))) {
                 return Optional.empty();

@@ -2,6 +2,7 @@ package io.rollcall.server.platform.issuers;
 
 import io.rollcall.client.loop.Loop;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -24,7 +25,7 @@ final class TokenChecks {
         this.loop = loop;
     }
 
-    CompletableFuture<TokenResult> check(String token, InetAddress sender) {
+    CompletableFuture<TokenResult> check(String token, List<IssuerKeys> issuers, InetAddress sender) {
         if (token.length() > MAX_TOKEN_CHARS) {
             return CompletableFuture.completedFuture(
                     new TokenResult.Invalid("the token has more than " + MAX_TOKEN_CHARS + " characters"));
@@ -32,33 +33,43 @@ final class TokenChecks {
         if (!forThread.add(token, sender)) {
             return CompletableFuture.completedFuture(BUSY);
         }
-        return CompletableFuture.completedFuture(token).thenComposeAsync(text -> decide(text, sender), loop::execute);
+        return CompletableFuture.completedFuture(token)
+                .thenComposeAsync(text -> decide(text, issuers, sender), loop::execute);
     }
 
     boolean isBehind() {
         return forThread.isFilling();
     }
 
-    private CompletableFuture<TokenResult> decide(String token, InetAddress sender) {
+    private CompletableFuture<TokenResult> decide(String token, List<IssuerKeys> issuers, InetAddress sender) {
         forThread.remove(token, sender);
-        TokenRules.Decision first = rules.decide(token);
+        TokenRules.Decision first = rules.decide(token, issuers);
         if (first.lacksKey().isEmpty()) {
             return CompletableFuture.completedFuture(first.result());
         }
         if (!forKeys.add(token, sender)) {
             return CompletableFuture.completedFuture(BUSY);
         }
-        IssuerKeys source = first.lacksKey().get();
-        SigningKeys tried = source.keys();
-        return source.lookUp().thenApply(areCurrent -> {
-            forKeys.remove(token, sender);
-            if (!areCurrent) {
-                return new TokenResult.Undecided("this node lacks the token's key, and cannot fetch the keys of issuer "
-                        + source.issuer().name());
-            }
-            return source.keys().equals(tried)
-                    ? first.result()
-                    : rules.decide(token).result();
-        });
+        List<IssuerKeys> lacking = first.lacksKey();
+        List<SigningKeys> tried = keysOf(lacking);
+        List<CompletableFuture<Boolean>> areCurrent =
+                lacking.stream().map(IssuerKeys::lookUp).toList();
+        return CompletableFuture.allOf(areCurrent.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> {
+                    forKeys.remove(token, sender);
+                    TokenRules.Decision last = keysOf(lacking).equals(tried) ? first : rules.decide(token, issuers);
+                    for (int i = 0; i < lacking.size(); i++) {
+                        if (!areCurrent.get(i).join() && last.lacksKey().contains(lacking.get(i))) {
+                            return new TokenResult.Undecided(
+                                    "this node lacks the token's key, and cannot fetch the keys of issuer "
+                                            + lacking.get(i).issuer().name());
+                        }
+                    }
+                    return last.result();
+                });
+    }
+
+    private static List<SigningKeys> keysOf(List<IssuerKeys> issuers) {
+        return issuers.stream().map(IssuerKeys::keys).toList();
     }
 }

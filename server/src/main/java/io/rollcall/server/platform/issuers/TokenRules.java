@@ -6,13 +6,13 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.server.platform.access.proof.ProofStanding;
+import io.rollcall.server.platform.config.rules.Issuer;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -23,25 +23,23 @@ final class TokenRules {
     static final Duration LEEWAY = Duration.ofSeconds(60);
 
     private static final int SHOWN_CHARS = 200;
-    private static final Pattern TYPES = Pattern.compile("(?i)(application/)?(at\\+)?jwt");
+    private static final Pattern TYPES = Pattern.compile("(?i)(application/)?((at\\+)?jwt|jose)");
 
-    private final Map<String, IssuerKeys> byUrl;
     private final InstantSource wall;
 
     /**
      * The result for a token with the current keys.
      *
-     * @param lacksKey the issuer whose newer keys could change the result
+     * @param lacksKey the issuers whose newer keys could change the result
      */
-    record Decision(TokenResult result, Optional<IssuerKeys> lacksKey) {}
+    record Decision(TokenResult result, List<IssuerKeys> lacksKey) {}
 
-    TokenRules(List<IssuerKeys> issuers, InstantSource wall) {
-        byUrl = issuers.stream()
-                .collect(Collectors.toUnmodifiableMap(each -> each.issuer().url(), each -> each));
+    TokenRules(InstantSource wall) {
         this.wall = wall;
     }
 
-    Decision decide(String text) {
+    /** A token belongs to the first issuer whose URL, audience and key fit. */
+    Decision decide(String text, List<IssuerKeys> issuers) {
         SignedJWT token;
         JWTClaimsSet claims;
         try {
@@ -59,32 +57,50 @@ final class TokenRules {
         }
         if (header.getType() != null
                 && !TYPES.matcher(header.getType().getType()).matches()) {
-            return invalid("the token has the type " + shown(header.getType()) + ", and needs JWT or at+jwt");
+            return invalid("the token has the type " + shown(header.getType()) + ", and needs JWT, at+jwt or JOSE");
         }
-        IssuerKeys source = claims.getIssuer() == null ? null : byUrl.get(claims.getIssuer());
-        if (source == null) {
+        List<IssuerKeys> ofUrl = issuers.stream()
+                .filter(each -> each.issuer().url().equals(claims.getIssuer()))
+                .toList();
+        if (ofUrl.isEmpty()) {
             return invalid(
                     "the token has the issuer " + shown(claims.getIssuer()) + ", which the setting issuers lacks");
         }
-        List<SigningKeys.Entry> keys = source.keys().withId(header.getKeyID());
-        for (SigningKeys.Entry key : keys) {
-            if (key.hasSigned(token)) {
-                return checkClaims(source, key, claims);
+        List<IssuerKeys> ofAudience = ofUrl.stream()
+                .filter(each -> claims.getAudience().contains(each.issuer().audience()))
+                .toList();
+        // Only the sender of a valid signature learns the right audience.
+        return checkSignature(token, claims, ofAudience.isEmpty() ? ofUrl : ofAudience);
+    }
+
+    private Decision checkSignature(SignedJWT token, JWTClaimsSet claims, List<IssuerKeys> candidates) {
+        String id = token.getHeader().getKeyID();
+        for (IssuerKeys source : candidates) {
+            for (SigningKeys.Entry key : source.keys().withId(id)) {
+                if (key.hasSigned(token)) {
+                    return claims.getAudience().contains(source.issuer().audience())
+                            ? checkClaims(source, key, claims)
+                            : invalid("the token has the audience " + shown(claims.getAudience()) + ", and needs "
+                                    + anyOf(candidates, Issuer::audience));
+                }
             }
         }
-        String issuer = "issuer " + source.issuer().name();
-        String reason = keys.isEmpty()
-                ? "the token has the key id " + shown(header.getKeyID()) + ", which " + issuer + " lacks"
+        List<IssuerKeys> lacking = candidates.stream()
+                .filter(each -> each.keys().withId(id).isEmpty())
+                .toList();
+        String issuer = "issuer " + anyOf(candidates, Issuer::name);
+        String reason = lacking.equals(candidates)
+                ? "the token has the key id " + shown(id) + ", which " + issuer + " lacks"
                 : "the token's signature is not from " + issuer;
-        boolean mayBeNewKey = keys.isEmpty() || header.getKeyID() == null;
-        return new Decision(new TokenResult.Invalid(reason), mayBeNewKey ? Optional.of(source) : Optional.empty());
+        return new Decision(new TokenResult.Invalid(reason), id == null ? candidates : lacking);
+    }
+
+    private static String anyOf(List<IssuerKeys> issuers, Function<Issuer, String> part) {
+        return issuers.stream().map(IssuerKeys::issuer).map(part).distinct().collect(Collectors.joining(" or "));
     }
 
     private Decision checkClaims(IssuerKeys source, SigningKeys.Entry key, JWTClaimsSet claims) {
-        String audience = source.issuer().audience();
-        if (!claims.getAudience().contains(audience)) {
-            return invalid("the token has the audience " + shown(claims.getAudience()) + ", and needs " + audience);
-        }
+
         if (claims.getSubject() == null || claims.getSubject().isEmpty()) {
             return invalid("the token lacks the claim sub");
         }
@@ -102,12 +118,11 @@ final class TokenRules {
         if (new TokenLife(source, key.thumbprint(), end).at(now) instanceof ProofStanding.Invalid ended) {
             return invalid(ended.cause());
         }
-        return new Decision(
-                new TokenResult.Valid(source, key.thumbprint(), claims.toJSONObject(), end), Optional.empty());
+        return new Decision(new TokenResult.Valid(source, key.thumbprint(), claims.toJSONObject(), end), List.of());
     }
 
     private static Decision invalid(String reason) {
-        return new Decision(new TokenResult.Invalid(reason), Optional.empty());
+        return new Decision(new TokenResult.Invalid(reason), List.of());
     }
 
     private static String shown(@Nullable Object value) {

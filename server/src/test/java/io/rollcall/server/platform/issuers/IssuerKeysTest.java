@@ -85,6 +85,16 @@ class IssuerKeysTest {
     }
 
     @Test
+    void a_spiffe_bundle_has_keys_for_tokens_of_the_type_jose() throws IOException {
+        Path file = Files.writeString(
+                kube.folder.resolve("keys"), kube.issuer.keySet().replace("[{", "[{\"use\":\"jwt-svid\","));
+        kube.start("keys=" + file);
+
+        kube.renew(TestIssuer.sign(kube.issuer.key(), Map.of("alg", "ES256", "typ", "JOSE"), kube.claims()))
+                .expect(200);
+    }
+
+    @Test
     void an_unusable_answer_leaves_the_keys_and_the_warning_explains_it() {
         kube.start("");
         Map.of(

@@ -81,7 +81,7 @@ class IssuerSettingTest {
             a=https://a.test audience=b sign-in=1h keys=c | needs discovery
             certificate=https://a.test audience=b | another meaning
             a=https://a.test audience=b;A=https://c.test audience=b | this name
-            a=https://a.test audience=b;c=https://a.test audience=d | same URL
+            a=https://a.test audience=b;c=https://a.test audience=b | same URL
             a=https://a.test audience=b sign-in=1h;c=https://c.test audience=b sign-in=1h | only one
             a=https://a.test audience=b | need access.file
             """)

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One entry of the setting {@code issuers}.
@@ -18,7 +20,7 @@ import java.util.Optional;
  * @param nameClaim the claim that names the caller
  * @param keysUrl the URL of the keys, which replaces discovery. At most one of it and {@code keysFile} is present
  * @param tokenFile contains the Bearer token for fetching the discovery document and the keys
- * @param grace how long an expired token may still be accepted while the issuer is down; zero for no grace period
+ * @param grace how long an expired token keeps its instances alive; zero for no grace period
  */
 public record Issuer(
         String name,
@@ -39,6 +41,13 @@ public record Issuer(
      * @param scopes the OAuth scopes, which always include {@code openid}
      */
     public record SignIn(Duration life, Optional<Path> secretFile, List<String> scopes) {}
+
+    /** Identifies where the keys come from. Two Kubernetes clusters can have the same URL and different keys. */
+    public String keySource() {
+        return Stream.of(keysUrl, keysFile, trustedFile, tokenFile)
+                .map(part -> part.map(Object::toString).orElse(""))
+                .collect(Collectors.joining("\n", url + "\n", ""));
+    }
 
     /**
      * Parses a URL of a provider. The URL must use https or a loopback address, because whoever can forge the

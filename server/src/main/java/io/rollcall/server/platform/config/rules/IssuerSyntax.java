@@ -54,7 +54,10 @@ public final class IssuerSyntax {
 
     private static void requireDistinct(Issuer issuer, Issuer earlier) {
         require(!issuer.name().equalsIgnoreCase(earlier.name()), "two issuers have this name");
-        require(!issuer.url().equals(earlier.url()), "it has the same URL as " + earlier.name());
+        require(
+                !issuer.keySource().equals(earlier.keySource())
+                        || !issuer.audience().equals(earlier.audience()),
+                "it would get no token, because it has the same URL, audience and keys as " + earlier.name());
         require(
                 issuer.signIn().isEmpty() || earlier.signIn().isEmpty(),
                 "only one issuer may have sign-in, and " + earlier.name() + " has it");

@@ -50,7 +50,7 @@ final class CodeExchange {
                     Problem.overloaded("too many sign-ins are waiting for issuer " + issuer.name())));
         }
         return provider.redeem(code)
-                .thenCompose(tokens -> issuers.check(tokens.id(), sender)
+                .thenCompose(tokens -> issuers.checkPreferring(provider.source(), tokens.id(), sender)
                         .thenApply(result -> claims(result, code))
                         .thenCompose(
                                 claims -> provider.userinfo(tokens).thenApply(userinfo -> proof(claims, userinfo))))
