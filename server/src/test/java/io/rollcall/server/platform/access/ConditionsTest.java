@@ -42,11 +42,15 @@ class ConditionsTest {
             read sso:c=staff                        | Staff               | none
             read sso:c=staff                        | staff2              | none
             read sso:c=b                            | a b                 | none
-                    read sso:c={word:b}                     | a b                 | read
-                    read sso:c={word:b}                     | ab bc               | none
-                    read@{ns} sso:c={word:r.{ns}}           | r.a x r.b           | read@a and read@b
-                    read sso:c=st*                          | staff               | none
+            read sso:c={word:b}                     | a b                 | read
+            read sso:c={word:b}                     | ab bc               | none
+            read@{ns} sso:c={word:r.{ns}}           | r.a x r.b           | read@a and read@b
+            read sso:c=st*                          | staff               | none
             read sso:c=*                            | any thing           | read
+            read sso:c={*}@example.org              | a.b@example.org     | read
+            read sso:c={*}@example.org              | a@example.org.evil  | none
+            register={app} sso:c=org/{app}:{*}      | org/cart:ref:a/b    | register=CART
+            register={app} sso:c={*}/{app}          | a/b/cart            | register=CART
             read sso:other=*                        | any                 | none
             read kube:c=*                           | any                 | none
             """)
@@ -95,6 +99,8 @@ class ConditionsTest {
             read sso:groups=hidden staff         | %20
             register=A sso:a=hidden sso:b=c      | one condition
             register=A, sso:a=hidden sso:b=c     | one condition
+            register={*} sso:a=hidden{*}         | a role cannot use {*}
+            register={app} sso:a={app}-{*}       | between them
             read sha256:hidden sso:b=c           | one condition
             """)
     void a_wrong_line_is_explained_without_its_value(String line, String words) {
@@ -112,7 +118,7 @@ class ConditionsTest {
     }
 
     @Test
-    void a_spelling_that_probably_matches_nobody_causes_a_warning() {
+    void a_spelling_that_probably_matches_no_caller_causes_a_warning() {
         Map.of("c=\"a\"", "quotes", "c=*@example.org", "only a star", "scope=a", "scope={word:VALUE}")
                 .forEach((condition, words) -> assertThat(
                                 file("read sso:" + condition).warnings(Path.of("access")))
@@ -120,7 +126,7 @@ class ConditionsTest {
                         .asString()
                         .startsWith("access, line 1: ")
                         .contains(words));
-        for (String condition : List.of("scope=*", "scope={word:a}", "c=o'neil")) {
+        for (String condition : List.of("scope=*", "scope={word:a}", "c=o'neil", "c={*}@example.org")) {
             assertThat(file("read sso:" + condition).warnings(Path.of("access")))
                     .isEmpty();
         }

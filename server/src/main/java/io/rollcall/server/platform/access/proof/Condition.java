@@ -5,14 +5,16 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A condition on a {@link Proof}, written as {@code SOURCE:CLAIM=VALUE}. Immutable. */
 public final class Condition {
     private static final Pattern FORM = Pattern.compile("([\\w.-]+):([^=]+)=(.*)", Pattern.DOTALL);
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\s\\p{Cntrl}]", Pattern.UNICODE_CHARACTER_CLASS);
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(app|ns)}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(app|ns|\\*)}");
+
+    /** Matches any text, so no role may use it. A plain star within a value keeps its released meaning. */
+    private static final String ANY = "{*}";
 
     /** Release 9d7bd99d refuses these braces, so no line of its files can gain a match. */
     private static final Pattern ONE_WORD = Pattern.compile("\\{word:([^ ]+)}");
@@ -74,16 +76,25 @@ public final class Condition {
 
     private static List<String> placeholders(String text) {
         String rest = PLACEHOLDER.matcher(text).replaceAll("");
-        require(!rest.contains("{") && !rest.contains("}"), "the only placeholders are {app} and {ns}");
+        require(
+                !rest.contains("{") && !rest.contains("}"),
+                "the only placeholders are {app} and {ns}, and {*} in a condition");
         return PLACEHOLDER.matcher(text).results().map(MatchResult::group).toList();
     }
 
     private static String expression(String value) {
         String[] literals = PLACEHOLDER.split(value, -1);
-        require(
-                literals.length < 3 || !literals[1].matches(CHARACTER + "*"),
-                "{app} and {ns} need a character between them that neither can contain, such as : or / or a dot");
-        return Stream.of(literals).map(Pattern::quote).collect(Collectors.joining("(" + CHARACTER + "{1,255})"));
+        List<String> placeholders = placeholders(value);
+        StringBuilder expression = new StringBuilder(Pattern.quote(literals[0]));
+        for (int i = 1; i < literals.length; i++) {
+            require(
+                    i == placeholders.size() || !literals[i].matches(CHARACTER + "*"),
+                    "two placeholders need a character between them that no name can contain, such as : or / or a dot");
+            expression
+                    .append(placeholders.get(i - 1).equals(ANY) ? "(.+)" : "(" + CHARACTER + "{1,255})")
+                    .append(Pattern.quote(literals[i]));
+        }
+        return expression.toString();
     }
 
     private static void require(boolean holds, String message) {
@@ -100,13 +111,14 @@ public final class Condition {
     /** Says why the condition probably matches fewer callers than its author meant. */
     public Optional<String> warning() {
         if (value.matches("[\"'].*|.*[\"']")) {
-            return Optional.of("quotes are part of the value, so the condition probably matches nobody; remove them");
+            return Optional.of(
+                    "quotes are part of the value, so the condition probably matches no caller; remove them");
         }
         if (value.equals("*")) {
             return Optional.empty();
         }
-        if (value.contains("*")) {
-            return Optional.of("a * within a value matches only a star; name each value, or use {app} or {ns}");
+        if (value.replace(ANY, "").contains("*")) {
+            return Optional.of("a * within a value matches only a star; write {*} for any text");
         }
         return !matchesWords && (claim.equals("scope") || claim.equals("scp"))
                 ? Optional.of("the condition does not match one of several scopes with spaces between; write " + claim
@@ -142,6 +154,7 @@ public final class Condition {
      */
     public String fillWithStars(String template) {
         for (String used : placeholders(template)) {
+            require(!used.equals(ANY), "a role cannot use {*}; write * there, or use {app} or {ns}");
             require(placeholders.contains(used), "the role has " + used + ", so the condition needs it too");
         }
         return PLACEHOLDER.matcher(template).replaceAll("*");
