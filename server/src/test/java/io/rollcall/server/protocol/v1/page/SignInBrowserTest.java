@@ -6,6 +6,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cli.login.RunningLogin;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.files.PrivateFile;
+import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.server.process.NpmPackage;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
@@ -151,8 +152,11 @@ class SignInBrowserTest extends HeadlessBrowserTest {
     @Test
     void a_person_starts_in_her_namespace_and_is_logged_out_when_her_line_is_removed() throws IOException {
         start(NODE_PORT, ISSUER + " audience=without-secret");
-        signIn(ROOT, "carol");
-        read("#applications", "/ns/shop/eureka/");
+        try (CapturedLog audit = new CapturedLog("rollcall.audit")) {
+            signIn(ROOT, "carol");
+            read("#applications", "/ns/shop/eureka/");
+            assertThat(audit.linesWith("with 403")).isEmpty();
+        }
 
         PrivateFile.replace(folder.resolve("access"), "admins admin company:groups=/admins\n");
 

@@ -73,7 +73,35 @@ export function Page({ signIn }) {
     logOut();
     setLogin({ hasEnded: false });
   };
-  return login ? h(Login, { ...login, done: () => setLogin(null) }) : h(Shell, { key: namespace(), address, leave });
+  if (login) return h(Login, { ...login, done: () => setLogin(null) });
+  return h(NamespaceGuard, { key: namespace(), address, leave });
+}
+
+/**
+ * Moves an identity without rights in the default namespace to its own. The shell waits for that decision, because
+ * each refused request would be a warning in the audit log.
+ * @param {{address: Address, leave: () => void}} props
+ */
+function NamespaceGuard({ address, leave }) {
+  /** @type {Polled<Identity>} */
+  const identity = usePolled(inNamespace("api/v1/identity"), 10_000);
+  // The node refuses this route only if no line of the access file matches the sign-in any more.
+  const hasNoRole = identity.failure instanceof Refusal && identity.failure.status === 403;
+  useEffect(() => {
+    if (hasNoRole) dispatchEvent(new Event(LOGIN_NEEDED));
+  }, [hasNoRole]);
+  /** @type {Polled<Namespaces>} */
+  const listed = usePolled("api/v1/namespaces", 10_000);
+  const granted = (identity.value?.namespaces ?? []).filter((pattern) => !pattern.includes("*"));
+  const readable = [...(listed.value?.namespaces ?? []).map(({ name }) => name), ...granted];
+  const isDefault = namespace() === PUBLIC;
+  const own = isDefault && listed.value !== null && !readable.includes(PUBLIC) ? readable[0] : undefined;
+  useEffect(() => {
+    if (own !== undefined) location.replace(link({ ns: own, view: address.view }));
+  }, [own]);
+  const isWaiting = isDefault && [identity, listed].some(({ value, failure }) => value === null && failure === null);
+  if (isWaiting || own !== undefined) return h("main", null, pending(null));
+  return h(Shell, { address, leave, identity, readable });
 }
 
 /** Returns the node's time, and renders again each second. @param {string | undefined} nodeTime */
@@ -131,8 +159,8 @@ function registryView({ view, host, app, id }) {
   return app ? (id ? InstanceView : Application) : Applications;
 }
 
-/** @param {{address: Address, leave: () => void}} props */
-function Shell({ address, leave }) {
+/** @param {{address: Address, leave: () => void, identity: Polled<Identity>, readable: string[]}} props */
+function Shell({ address, leave, identity, readable }) {
   const watched = useWatch(inNamespace("api/v1/watch"));
   /** @type {Polled<PageState>} */
   const page = usePolled(inNamespace("page.json"));
@@ -144,13 +172,6 @@ function Shell({ address, leave }) {
   const cluster = usePolled(inNamespace("api/v1/cluster"));
   /** @type {Polled<Findings>} */
   const findings = usePolled(inNamespace("page/findings"));
-  /** @type {Polled<Identity>} */
-  const identity = usePolled(inNamespace("api/v1/identity"), 10_000);
-  // The node refuses this route only if no line of the access file matches the sign-in any more.
-  const hasNoRole = identity.failure instanceof Refusal && identity.failure.status === 403;
-  useEffect(() => {
-    if (hasNoRole) dispatchEvent(new Event(LOGIN_NEEDED));
-  }, [hasNoRole]);
   const now = useNow(page.value?.now);
   const nodes = summaries.value?.nodes ?? [];
   const applications = judged.value?.applications ?? [];
@@ -197,7 +218,7 @@ function Shell({ address, leave }) {
           name === "" && unavailable > 0 && h("span", { class: "badge bad", title: "Unavailable" }, unavailable),
           name === "cluster" && problems.length > 0 &&
             h("span", { class: `badge ${problems[0].tone}`, title: "Problems" }, problems.length)))),
-      h(NamespaceChoice, { tab, identity: identity.value }),
+      h(NamespaceChoice, { tab, readable }),
       h("span", { id: "connection", role: "status" }, state(connection.tone, connection.word)),
       identity.value?.name && h("span", { id: "identity", title: rightsOf(identity.value) },
         foreign(identity.value.name), button("Log out", leave))),
@@ -215,19 +236,8 @@ function Shell({ address, leave }) {
     h("p", { id: "outcome", role: "status" }, printable(outcome)));
 }
 
-/**
- * Shows nothing while there is only the default namespace. Moves an identity without rights there to its own.
- * @param {{tab: string, identity: Identity | null}} props
- */
-function NamespaceChoice({ tab, identity }) {
-  /** @type {Polled<Namespaces>} */
-  const { value } = usePolled("api/v1/namespaces", 10_000);
-  const granted = (identity?.namespaces ?? []).filter((pattern) => !pattern.includes("*"));
-  const readable = [...(value?.namespaces ?? []).map(({ name }) => name), ...granted];
-  const own = value !== null && namespace() === PUBLIC && !readable.includes(PUBLIC) ? readable[0] : undefined;
-  useEffect(() => {
-    if (own !== undefined) location.replace(link({ ns: own, view: tab }));
-  }, [own]);
+/** Shows nothing while there is only the default namespace. @param {{tab: string, readable: string[]}} props */
+function NamespaceChoice({ tab, readable }) {
   /** @type {Polled<{troubled: string[]}>} */
   const trouble = usePolled("page/namespaces", 10_000);
   const troubled = trouble.value?.troubled ?? [];
