@@ -275,7 +275,7 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} refused its access file and uses an older version"
+          summary: "{{ $labels.instance }} has an error in its access file"
           runbook: docs/runbook.md#the-access-file-has-an-error
 
       # A node fetches the keys each minute, so one failed fetch does not fire.

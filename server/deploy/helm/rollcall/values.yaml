@@ -39,7 +39,7 @@ kubernetesIssuer:
   # The field issuer of `kubectl get --raw /.well-known/openid-configuration`.
   url: https://kubernetes.default.svc.cluster.local
   audience: rollcall
-  # Such as 1h: how long expired tokens count while the API server is down. Empty for no grace.
+  # Such as 1h: how long expired tokens keep their instances alive. Empty for no grace.
   grace: ""
 
 # Such as 2g, and well below the memory limit. Empty for 60 % of that limit, unless env has ROLLCALL_JAVA_OPTS.

@@ -270,7 +270,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: rollcall, instance: "a:8761" }
             exp_annotations:
-              summary: a:8761 refused its access file and uses an older version
+              summary: a:8761 has an error in its access file
               runbook: docs/runbook.md#the-access-file-has-an-error
 
   - name: one issuer stays down, and another fails once

@@ -35,7 +35,7 @@ final class Certificates {
 
     private Certificates() {}
 
-    /** A common name with its keys. */
+    /** A common name with its keys. An empty name gives a certificate without a subject. */
     record Party(String name, KeyPair keys) {}
 
     /**
@@ -52,7 +52,11 @@ final class Certificates {
                 der(SEQUENCE, AUTHORITY_KEY_ID, der(OCTETS, der(SEQUENCE, der(0x80, id(issuer.keys.getPublic()))))),
                 hosts.isEmpty()
                         ? der(SEQUENCE, BASIC_CONSTRAINTS, TRUE, der(OCTETS, der(SEQUENCE, TRUE)))
-                        : der(SEQUENCE, ALTERNATIVE_NAMES, der(OCTETS, names(hosts))));
+                        : der(
+                                SEQUENCE,
+                                ALTERNATIVE_NAMES,
+                                subject.name.isEmpty() ? TRUE : new byte[0],
+                                der(OCTETS, names(hosts))));
         byte[] content = der(
                 SEQUENCE,
                 VERSION_3,
@@ -60,7 +64,7 @@ final class Certificates {
                 ECDSA_WITH_SHA256,
                 new X500Principal("CN=" + issuer.name).getEncoded(),
                 der(SEQUENCE, time(from), time(until)),
-                new X500Principal("CN=" + subject.name).getEncoded(),
+                new X500Principal(subject.name.isEmpty() ? "" : "CN=" + subject.name).getEncoded(),
                 key.getEncoded(),
                 der(0xa3, extensions));
         Signature signature = Signature.getInstance("SHA256withECDSA");

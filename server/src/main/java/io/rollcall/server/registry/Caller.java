@@ -50,6 +50,10 @@ public record Caller(
         return new Caller(RequestOrigin.CLIENT, identity, address, protocol, () -> protocol + " request");
     }
 
+    public boolean hasExpiredToken() {
+        return identity != null && identity.hasExpired();
+    }
+
     public boolean isEurekaServer() {
         return origin == RequestOrigin.EUREKA_PEER;
     }

@@ -29,6 +29,7 @@ public sealed interface Outcome {
     /** Why a change failed. Except after {@link #IN_DOUBT}, nothing was changed. */
     enum Reason {
         FORBIDDEN,
+        TOKEN_EXPIRED,
         ADDRESS_NOT_ALLOWED,
         /** The id exists in the other mode. */
         WRONG_MODE,

@@ -28,12 +28,17 @@ import org.jspecify.annotations.Nullable;
 public final class Permissions {
 
     private static final int FORBIDDEN = 403;
+    private static final int UNAUTHORIZED = 401;
 
     private volatile @Nullable AccessControl access;
 
     private volatile Predicate<InstanceKey> isCopy = key -> false;
 
-    Permissions() {}
+    private final KeepAliveRule keepAlive;
+
+    Permissions(KeepAliveRule keepAlive) {
+        this.keepAlive = keepAlive;
+    }
 
     /** Refuses every change of the keys in the namespaces of remotes, whoever asks. */
     void protectCopies(Predicate<InstanceKey> copies) {
@@ -52,7 +57,7 @@ public final class Permissions {
         return Optional.ofNullable(why == null ? null : refuse(caller, "namespace " + namespace, why));
     }
 
-    /** Returns the instances of a batch that the caller may not change, and audits them as one refusal. */
+    /** Returns the instances of a batch that the caller may not even renew, and audits them as one refusal. */
     public Set<InstanceKey> refused(Caller caller, Stream<InstanceKey> batch) {
         List<InstanceKey> refused =
                 batch.filter(key -> whyNot(caller, key) != null).toList();
@@ -64,7 +69,7 @@ public final class Permissions {
         return Set.copyOf(refused);
     }
 
-    /** Null if the caller may change or renew an instance. */
+    /** Null if the caller may renew an instance. */
     Outcome.@Nullable Refused refusal(Caller caller, InstanceKey key) {
         String why = whyNot(caller, key);
         return why == null ? null : refuse(caller, Namespace.shown(key).toString(), why);
@@ -81,6 +86,11 @@ public final class Permissions {
         Identity identity = caller.identity();
         if (refusal != null || identity == null) {
             return refusal;
+        }
+        if (identity.hasExpired()) {
+            return keepAlive.allows(change)
+                    ? null
+                    : refuse(caller, Namespace.shown(change.key()).toString(), Identity.EXPIRED);
         }
         if (change instanceof Change.Register register) {
             return refusal(caller, identity, register.incoming().instance());
@@ -111,7 +121,7 @@ public final class Permissions {
         if (caller.isEurekaServer()) {
             return identity.refusal(Role.EUREKA, Namespace.PUBLIC);
         }
-        return identity.refusalToChange(StoredName.of(key));
+        return identity.forKeepAlive().refusalToChange(StoredName.of(key));
     }
 
     private @Nullable String anonymous() {
@@ -137,11 +147,17 @@ public final class Permissions {
     }
 
     private Outcome.Refused refuse(Caller caller, String subject, String why) {
+        boolean hasExpired = caller.hasExpiredToken();
         AccessControl control = access;
         if (control != null) {
-            control.audit().refused(sender(caller), line(caller, subject), FORBIDDEN, Excerpt.of(why, 300));
+            control.audit()
+                    .refused(
+                            sender(caller),
+                            line(caller, subject),
+                            hasExpired ? UNAUTHORIZED : FORBIDDEN,
+                            Excerpt.of(why, 300));
         }
-        return new Outcome.Refused(Outcome.Reason.FORBIDDEN, why);
+        return new Outcome.Refused(hasExpired ? Outcome.Reason.TOKEN_EXPIRED : Outcome.Reason.FORBIDDEN, why);
     }
 
     private static String line(Caller caller, String subject) {

@@ -45,7 +45,7 @@ public final class Registry {
     private final ConsistencyRules rules;
     private final EphemeralOperations ephemeral;
     private final PersistentOperations persistent;
-    private final Permissions permissions = new Permissions();
+    private final Permissions permissions;
     private final LateWriteGuard lateWrites = new LateWriteGuard();
     private final EurekaPeerRequests eurekaPeers;
     private final InstanceHistory history;
@@ -72,6 +72,7 @@ public final class Registry {
         this.replica = replica;
         this.entries = entries;
         this.rules = rules;
+        this.permissions = new Permissions(new KeepAliveRule(replica, rules));
         this.ephemeral = new EphemeralOperations(replica, lateWrites);
         this.persistent = new PersistentOperations(
                 replica, entries, new EntryChanges(replica, entries.proposals(), history), lateWrites);

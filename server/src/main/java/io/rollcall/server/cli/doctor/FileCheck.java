@@ -4,6 +4,7 @@ import io.rollcall.client.tls.IdentityFiles;
 import io.rollcall.client.tls.UnusableFileException;
 import io.rollcall.server.feature.Finding;
 import io.rollcall.server.node.RaftConfig;
+import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.CredentialsFile;
@@ -32,9 +33,7 @@ record FileCheck(Config config) implements Check {
     public List<Finding> run() {
         List<Finding> found = new ArrayList<>();
         open(found, () -> config.get(Keys.CLUSTER_SECRET_FILE).ifPresent(ClusterSecret::read));
-        open(found, () -> config.get(Keys.ACCESS_FILE)
-                .ifPresent(
-                        file -> AccessFile.read(file).warnings(file).forEach(line -> found.add(Finding.note(line)))));
+        open(found, () -> config.get(Keys.ACCESS_FILE).ifPresent(file -> checkAccessFile(file, found)));
         open(found, () -> TlsFiles.open(config));
         open(found, this::openRaftFiles);
         open(found, () -> TlsFiles.trusted(config, Keys.RAFT_TRUSTED_FILE));
@@ -52,6 +51,12 @@ record FileCheck(Config config) implements Check {
         } catch (InvalidConfigException unusable) {
             found.add(Finding.problem(String.valueOf(unusable.getMessage())));
         }
+    }
+
+    private void checkAccessFile(Path file, List<Finding> found) {
+        AccessFile read = AccessFile.read(file);
+        read.unknownSources(file, AccessControl.sources(config)).forEach(line -> found.add(Finding.problem(line)));
+        read.warnings(file).forEach(line -> found.add(Finding.note(line)));
     }
 
     private void openRaftFiles() {

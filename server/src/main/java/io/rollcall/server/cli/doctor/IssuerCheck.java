@@ -5,11 +5,14 @@ import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.config.rules.Issuer;
 import io.rollcall.server.platform.issuers.IssuerKeys;
 import io.rollcall.server.platform.issuers.Issuers;
 import io.rollcall.server.platform.issuers.ProviderException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Fetches the keys of each issuer as a node does, but saves nothing. */
 record IssuerCheck(Config config) implements Check {
@@ -20,10 +23,22 @@ record IssuerCheck(Config config) implements Check {
                     .flatMap(issuers -> issuers.all().stream())
                     .map(IssuerCheck::probe)
                     .toList();
-            return running.stream().map(CompletableFuture::join).toList();
+            return Stream.concat(
+                            running.stream().map(CompletableFuture::join),
+                            config.get(Keys.ISSUERS).stream()
+                                    .filter(issuer -> issuer.grace().isZero())
+                                    .map(IssuerCheck::adviseGrace))
+                    .toList();
         } catch (InvalidConfigException unusable) {
             return List.of(Finding.problem(String.valueOf(unusable.getMessage())));
         }
+    }
+
+    private static Finding adviseGrace(Issuer issuer) {
+        return Finding.note(
+                "Issuer " + issuer.name()
+                        + " has no grace. If it stops issuing tokens, the instances that use them expire.",
+                "Add grace=1h to its entry in the setting 'issuers', unless only people sign in there.");
     }
 
     private static CompletableFuture<Finding> probe(IssuerKeys keys) {

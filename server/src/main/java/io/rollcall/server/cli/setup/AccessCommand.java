@@ -12,6 +12,7 @@ import io.rollcall.server.platform.access.ChosenSecret;
 import io.rollcall.server.platform.access.GeneratedSecret;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.proof.Condition;
+import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.files.UpdateLock;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -232,6 +233,8 @@ public final class AccessCommand {
             AccessFile before = reading.get();
             change.apply(before).write(file);
             return before;
+        } catch (InvalidConfigException wrong) {
+            throw new CommandFailedException(wrong.getMessage() + ". The file is unchanged");
         } catch (IOException refused) {
             throw new CommandFailedException("cannot write " + file + ": "
                     + (refused instanceof NoSuchFileException ? "its directory does not exist" : refused));

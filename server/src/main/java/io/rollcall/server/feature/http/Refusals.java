@@ -13,6 +13,7 @@ public final class Refusals {
         String why = refused.why();
         return switch (refused.reason()) {
             case FORBIDDEN -> new Problem(ProblemCode.NOT_ALLOWED, why);
+            case TOKEN_EXPIRED -> new Problem(ProblemCode.UNKNOWN_CREDENTIALS, why);
             case ADDRESS_NOT_ALLOWED -> new Problem(ProblemCode.ADDRESS_NOT_ALLOWED, why);
             case WRONG_MODE -> new Problem(ProblemCode.WRONG_MODE, why);
             case PRECONDITION_FAILED -> new Problem(ProblemCode.PRECONDITION_FAILED, why);

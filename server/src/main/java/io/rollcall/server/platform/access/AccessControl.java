@@ -8,12 +8,14 @@ import io.rollcall.server.platform.access.proof.TokenVerifier;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.config.rules.Issuer;
 import io.rollcall.server.platform.memory.HeapBudget;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,29 +44,50 @@ public record AccessControl(
             Predicate<StoredName> isRegistered,
             HeapBudget budget,
             @Nullable TokenVerifier verifier) {
-        Set<String> sources = new HashSet<>(verifier == null ? Set.of() : verifier.sources());
-        config.get(Keys.TLS_CLIENT_TRUSTED_FILE).ifPresent(authorities -> sources.add(Proof.CERTIFICATE));
-        AccessFile first = read(file, sources);
+        AccessFile first = read(file);
+        Set<String> sources = sources(config);
+        String variable = Keys.ISSUERS.environmentName();
+        if (config.droppedVariables().contains(variable)
+                && !first.unknownSources(file, sources).isEmpty()) {
+            // A rollout would otherwise succeed, and lock out all clients with tokens.
+            throw new InvalidConfigException("access.file needs the issuers of the invalid environment variable "
+                    + variable + "; rollcall config says why it is invalid");
+        }
         Loop loop = environment.loop("access-file");
         ProofLogins proofs = new ProofLogins(first, verifier, environment.wall(), loop, budget);
         LoginTokens tokens = new LoginTokens(config, environment.wall(), environment.random());
         Credentials credentials = new Credentials(first, environment.loop("passwords"), tokens, proofs);
         return new AccessControl(
                 credentials,
-                new AccessFileReloads(
-                        file, first, loop, next -> credentials.replace(next.requireSources(file, sources))),
+                new AccessFileReloads(file, first, sources, loop, credentials::replace),
                 new VipRules(config.get(Keys.ACCESS_STRICT_VIPS), credentials, isRegistered),
                 new AuditLog(environment::nanos),
                 new UnsecuredCallers(environment::nanos),
                 config.get(Keys.ACCESS_ANONYMOUS).equals("all"));
     }
 
-    private static AccessFile read(Path file, Set<String> sources) {
+    /** The sources that a condition can name. */
+    public static Set<String> sources(Config config) {
+        return Stream.concat(
+                        config.get(Keys.ISSUERS).stream().map(Issuer::name),
+                        config.get(Keys.TLS_CLIENT_TRUSTED_FILE).stream().map(authorities -> Proof.CERTIFICATE))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static AccessFile read(Path file) {
         try {
-            return AccessFile.read(file).requireSources(file, sources);
+            return AccessFile.read(file);
         } catch (InvalidConfigException wrong) {
             throw new InvalidConfigException("access.file: " + wrong.getMessage());
         }
+    }
+
+    /** The login of a request; null for an anonymous sender. An expired token never gives fewer rights than no token. */
+    public @Nullable Login loginOf(Verdict verdict) {
+        return verdict instanceof Verdict.Known known
+                        && !(admitsAnonymous && known.login().identity().hasExpired())
+                ? known.login()
+                : null;
     }
 
     /** Follows the changes of the file from now on. */
@@ -72,7 +95,7 @@ public record AccessControl(
         reloads.start();
     }
 
-    /** Present while the file has an error, and an older version is in use. */
+    /** Present while the file has an error, or a line with an unknown source. */
     public Optional<String> warning() {
         return reloads.warning();
     }

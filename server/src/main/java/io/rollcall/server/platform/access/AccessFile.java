@@ -6,6 +6,7 @@ import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.files.PrivateFile;
 import io.rollcall.server.platform.files.TextFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -197,31 +199,31 @@ public final class AccessFile {
         return new Entry(Identity.parse(columns.get(0), role), secret);
     }
 
-    /**
-     * Checks that each condition names a source that the node knows, and returns this file.
-     *
-     * @throws InvalidConfigException if a source is unknown; the message names the line
-     */
-    AccessFile requireSources(Path file, Set<String> known) {
-        for (int i = 0; i < lines.size(); i++) {
-            if (lines.get(i).permit instanceof Rule rule && !known.contains(rule.condition.source())) {
-                String why = rule.condition.source().equals(Proof.CERTIFICATE)
-                        ? "a condition on a certificate needs the setting tls.client-trusted-file"
-                        : "the source of the condition is not in the setting issuers; this node knows "
-                                + (known.isEmpty() ? "no source" : String.join(", ", new TreeSet<>(known)));
-                throw new InvalidConfigException(file + ", line " + (i + 1) + ": " + why);
-            }
-        }
-        return this;
+    /** Returns a warning for each condition whose source the node lacks. It quotes nothing from the file. */
+    public List<String> unknownSources(Path file, Set<String> known) {
+        return warnings(file, condition -> Optional.of(condition.source())
+                .filter(source -> !known.contains(source))
+                .map(source -> "the line matches no caller, because " + whyUnknown(source, known)));
+    }
+
+    private static String whyUnknown(String source, Set<String> known) {
+        return source.equals(Proof.CERTIFICATE)
+                ? "a condition on a certificate needs the setting tls.client-trusted-file"
+                : "its source is not in the setting issuers; this node knows "
+                        + (known.isEmpty() ? "no source" : String.join(", ", new TreeSet<>(known)));
     }
 
     /** Returns the warnings about conditions, each with its line. */
     public List<String> warnings(Path file) {
+        return warnings(file, Condition::warning);
+    }
+
+    private List<String> warnings(Path file, Function<Condition, Optional<String>> check) {
         List<String> warnings = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             if (lines.get(i).permit instanceof Rule rule) {
                 String place = file + ", line " + (i + 1) + ": ";
-                rule.condition.warning().ifPresent(why -> warnings.add(place + why));
+                check.apply(rule.condition).ifPresent(why -> warnings.add(place + why));
             }
         }
         return warnings;
@@ -256,14 +258,29 @@ public final class AccessFile {
 
     /** Returns this file without some permits. All other lines stay as they are, comments too. */
     public AccessFile without(Predicate<Permit> removed) {
-        return new AccessFile(lines.stream()
+        AccessFile rest = new AccessFile(lines.stream()
                 .filter(line -> line.permit == null || !removed.test(line.permit))
                 .toList());
+        // A node would refuse a blank file, and keep the removed line in use.
+        return isBlank(rest.lines()) ? EMPTY : rest;
     }
 
-    /** Writes a file that only its owner may read, or replaces one, whose owner and permissions stay. */
+    /**
+     * Writes a file that only its owner may read, or replaces one, whose owner and permissions stay.
+     *
+     * @throws InvalidConfigException if a node would refuse the file, or read other lines from it
+     */
     public void write(Path file) throws IOException {
-        PrivateFile.replace(file, String.join("\n", lines()) + "\n");
+        String text = String.join("\n", lines()) + "\n";
+        if (text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
+            throw new InvalidConfigException(
+                    file + " would have more than " + (MAX_BYTES >> 20) + " MiB; remove unused names");
+        }
+        if (!parse(file, text.lines().toList()).permits().equals(permits())) {
+            throw new InvalidConfigException(
+                    file + ": a node would read the new line differently; remove its spaces and each #");
+        }
+        PrivateFile.replace(file, text);
     }
 
     List<String> lines() {

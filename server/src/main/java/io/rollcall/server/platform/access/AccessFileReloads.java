@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +27,7 @@ final class AccessFileReloads {
     private static final Duration SETTLING = Duration.ofMillis(100);
 
     private final Path file;
+    private final Set<String> sources;
     private final Loop loop;
     private final Consumer<AccessFile> changed;
     private Reading decided;
@@ -37,26 +40,30 @@ final class AccessFileReloads {
     /**
      * Prepares to reload the file.
      *
-     * @param changed receives each new version, and may refuse it with an {@link InvalidConfigException}
+     * @param changed receives each new version
      */
-    AccessFileReloads(Path file, AccessFile first, Loop loop, Consumer<AccessFile> changed) {
+    AccessFileReloads(Path file, AccessFile first, Set<String> sources, Loop loop, Consumer<AccessFile> changed) {
         this.file = file;
+        this.sources = sources;
         this.loop = loop;
         this.changed = changed;
         decided = new Reading(first.lines(), "");
         last = decided;
-        logWarnings(first);
+        warnAbout(first);
     }
 
-    private void logWarnings(AccessFile version) {
-        version.warnings(file).forEach(line -> log.warn("access.file: {}", line));
+    private void warnAbout(AccessFile version) {
+        List<String> unknown = version.unknownSources(file, sources);
+        warning = unknown.stream().findFirst().map(line -> "access.file: " + line);
+        Stream.concat(unknown.stream(), version.warnings(file).stream())
+                .forEach(line -> log.warn("access.file: {}", line));
     }
 
     void start() {
         loop.after(INTERVAL, this::readAgain);
     }
 
-    /** Present while the file has an error. */
+    /** Present while the file has an error, or a line with an unknown source. */
     Optional<String> warning() {
         return warning;
     }
@@ -87,8 +94,7 @@ final class AccessFileReloads {
             }
             AccessFile next = AccessFile.parse(file, now.lines);
             changed.accept(next);
-            logWarnings(next);
-            warning = Optional.empty();
+            warnAbout(next);
             log.info(
                     "access.file: {} was read again; it has {} passwords{}",
                     file,

@@ -15,10 +15,14 @@ import org.jspecify.annotations.Nullable;
  * The name and the rights of a caller. A caller may have several grants. An action is allowed only if a single grant
  * permits all of it.
  *
- * @param grants exactly one after a login by password; otherwise one or more
+ * @param grants exactly one after a login by password; none for an expired token; otherwise one or more
  * @param hasProof whether the caller has logged in with a token, a certificate or a sign-in
+ * @param beforeExpiry null unless the caller has an expired token. It names the instances that the token keeps alive
  */
-public record Identity(String name, List<RoleGrant> grants, boolean hasProof) {
+public record Identity(String name, List<RoleGrant> grants, boolean hasProof, @Nullable Identity beforeExpiry) {
+    public static final String EXPIRED =
+            "the token has expired; within grace, it only keeps a listed instance alive, unchanged";
+
     private static final int LONGEST_NAME = 128;
 
     private static final List<Role> WEAKEST_FIRST =
@@ -26,9 +30,13 @@ public record Identity(String name, List<RoleGrant> grants, boolean hasProof) {
 
     public Identity {
         grants = List.copyOf(grants);
-        if (grants.isEmpty()) {
-            throw new IllegalArgumentException("an identity needs a grant");
+        if (grants.isEmpty() == (beforeExpiry == null)) {
+            throw new IllegalArgumentException("an identity has grants unless it has expired");
         }
+    }
+
+    public Identity(String name, List<RoleGrant> grants, boolean hasProof) {
+        this(name, grants, hasProof, null);
     }
 
     public Identity(String name, Role role, List<String> patterns) {
@@ -86,9 +94,23 @@ public record Identity(String name, List<RoleGrant> grants, boolean hasProof) {
                 .anyMatch(grant -> grant.has(Role.OPERATE) && grant.namespaces().isEmpty());
     }
 
-    /** Whether this caller has all the grants that the other caller has. */
+    /** Returns this caller without grants, so that each check fails unless it uses {@link #forKeepAlive}. */
+    Identity expired() {
+        return new Identity(name, List.of(), true, this);
+    }
+
+    public boolean hasExpired() {
+        return beforeExpiry != null;
+    }
+
+    /** The rights for a request that only keeps a listed instance alive. */
+    public Identity forKeepAlive() {
+        return beforeExpiry == null ? this : beforeExpiry;
+    }
+
+    /** Whether this caller has all the rights that the other caller has. */
     public boolean covers(Identity other) {
-        return grants.containsAll(other.grants);
+        return other.hasExpired() ? forKeepAlive().covers(other.forKeepAlive()) : grants.containsAll(other.grants);
     }
 
     public boolean mayRead(Namespace namespace) {
@@ -133,6 +155,9 @@ public record Identity(String name, List<RoleGrant> grants, boolean hasProof) {
     public @Nullable String refusal(Role needed, Namespace namespace) {
         if (has(needed, namespace)) {
             return null;
+        }
+        if (hasExpired()) {
+            return EXPIRED;
         }
         if (!hasSomewhere(needed) || mayRead(namespace)) {
             String where = hasSomewhere(needed) ? " in the namespace " + namespace : "";

@@ -69,7 +69,7 @@ public final class ProofLogins {
         private int heapBytesWith(@Nullable Verdict verdict) {
             int bytes = BASE_BYTES + proof.heapBytes();
             if (verdict instanceof Verdict.Known known) {
-                for (RoleGrant grant : known.login().identity().grants()) {
+                for (RoleGrant grant : known.login().identity().forKeepAlive().grants()) {
                     bytes += GRANT_BYTES
                             + grant.roleText().length()
                             + TEXT_BYTES
@@ -136,6 +136,11 @@ public final class ProofLogins {
 
     /** Checks the proof of a sign-in. It stays valid until it expires, even if the issuer's keys change. */
     public Verdict checkSignIn(Proof proof) {
+        // The access file may still have the lines of a removed issuer.
+        if (verifier == null || !verifier.sources().contains(proof.source())) {
+            return Verdict.RefusedProof.invalid(
+                    "the sign-in is from issuer " + proof.source() + ", which the setting issuers lacks");
+        }
         return check(new Held(
                 proof,
                 now -> now.isBefore(proof.end())

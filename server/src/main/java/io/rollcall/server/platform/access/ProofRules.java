@@ -68,10 +68,14 @@ final class ProofRules {
         }
         if (standing == ProofStanding.Valid.IN_GRACE) {
             grants.removeIf(grant -> grant.role() != Role.READ && grant.role() != Role.REGISTER);
+        } else if (standing == ProofStanding.Valid.KEEP_ALIVE) {
+            grants.removeIf(grant -> grant.role() != Role.REGISTER);
         }
-        return grants.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Identity(shown(proof, name), List.copyOf(grants), true));
+        if (grants.isEmpty()) {
+            return Optional.empty();
+        }
+        Identity identity = new Identity(shown(proof, name), List.copyOf(grants), true);
+        return Optional.of(standing == ProofStanding.Valid.KEEP_ALIVE ? identity.expired() : identity);
     }
 
     /**
@@ -82,6 +86,10 @@ final class ProofRules {
         if (standing == ProofStanding.Valid.IN_GRACE) {
             return Verdict.RefusedProof.invalid(
                     "the token has expired, and grace applies only to the roles read and register");
+        }
+        if (standing == ProofStanding.Valid.KEEP_ALIVE) {
+            return Verdict.RefusedProof.invalid(
+                    "the token has expired, and grace applies only to the role register while the issuer serves its keys");
         }
         List<String> claims =
                 proof.source().equals(Proof.CERTIFICATE) ? Proof.CERTIFICATE_CLAIMS : claims(proof.source());

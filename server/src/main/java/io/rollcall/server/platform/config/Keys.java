@@ -250,7 +250,7 @@ public final class Keys {
     public static final Key<Optional<Boolean>> REMEMBER = add(
             Key.autoFlag(
                     "remember",
-                    "Whether the node saves its last list for a restart. `auto` means true with peers, Eureka servers, DNS, the catalog, Nacos, or a `bind` beyond loopback."));
+                    "Whether the node saves its last list for a restart. `auto` means true with peers, Eureka servers, DNS, the catalog, Nacos, an issuer's `grace`, or a `bind` beyond loopback."));
 
     static {
         addAll(ReplicatorSettings.class);

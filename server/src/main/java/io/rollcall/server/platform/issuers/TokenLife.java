@@ -18,8 +18,9 @@ record TokenLife(IssuerKeys source, String thumbprint, Instant end) implements P
         if (now.isBefore(end)) {
             return ProofStanding.Valid.FULLY;
         }
-        return now.isBefore(end.plus(source.issuer().grace())) && source.mayHaveBeenDown()
-                ? ProofStanding.Valid.IN_GRACE
-                : new ProofStanding.Invalid("the token expired at " + end.minus(TokenRules.LEEWAY));
+        if (!now.isBefore(end.plus(source.issuer().grace()))) {
+            return new ProofStanding.Invalid("the token expired at " + end.minus(TokenRules.LEEWAY));
+        }
+        return source.mayHaveBeenDown() ? ProofStanding.Valid.IN_GRACE : ProofStanding.Valid.KEEP_ALIVE;
     }
 }

@@ -54,7 +54,12 @@ public record ApplicationResource(Registry registry, RegistryReader reader, Call
 
     @POST
     @Path("{app}")
-    @RoutePolicy(role = Role.REGISTER, replicated = true, pool = WorkerPool.CHANGES, fastPath = FastRegistrations.class)
+    @RoutePolicy(
+            role = Role.REGISTER,
+            replicated = true,
+            pool = WorkerPool.CHANGES,
+            registration = true,
+            fastPath = FastRegistrations.class)
     public CompletionStage<Response> register(
             @PathParam("app") String app,
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,

@@ -77,7 +77,7 @@ public record NativeInstanceResource(
 
     /** The body is a Eureka registration in JSON, which may omit the application and the ID. */
     @PUT
-    @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.CHANGES)
+    @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.CHANGES, registration = true)
     public CompletionStage<Response> put(
             @Context InstanceRequest asked,
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,

@@ -63,6 +63,27 @@ class AccessCommandTest {
     }
 
     @Test
+    void removing_the_only_line_leaves_a_file_that_a_node_accepts() throws IOException {
+        Files.writeString(file(), "ops admin sha256:" + "ab".repeat(32) + "\n");
+
+        access("remove", "ops").expect(0);
+
+        assertThat(secrets()).isEmpty();
+    }
+
+    @Test
+    void add_writes_no_line_that_a_node_would_refuse() throws IOException {
+        access("add", "ops", "admin").expect(0);
+        String before = Files.readString(file());
+
+        assertThat(access("add", "two\u00a0words", "read").expect(2).err()).contains("line 3");
+        access("add", "shop", "register=A #B").expect(2);
+        access("add", "shop", "register=A\nB").expect(2);
+
+        assertThat(file()).hasContent(before);
+    }
+
+    @Test
     void only_add_accepts_an_empty_file() throws IOException {
         for (String empty : List.of("", " \r\n\n")) {
             Files.writeString(file(), empty);

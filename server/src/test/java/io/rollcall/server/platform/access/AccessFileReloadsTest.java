@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,7 @@ class AccessFileReloadsTest {
         new AccessFileReloads(
                         file,
                         AccessFile.read(file),
+                        Set.of(),
                         loop,
                         next -> versions.add(next.entries().size()))
                 .start();

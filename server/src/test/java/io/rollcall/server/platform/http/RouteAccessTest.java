@@ -7,6 +7,7 @@ import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.RawRequest;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -217,6 +218,32 @@ class RouteAccessTest {
         access = new AccessList(folder);
         ROLES.forEach(access::add);
         shared = access.node();
+    }
+
+    @Test
+    void an_expired_token_opens_only_the_routes_that_keep_an_instance_alive(@TempDir Path folder) throws Exception {
+        try (TestProofs proofs =
+                        new TestProofs(folder).permit("own", "register=*").permit("own", "admin");
+                LocalNode node = proofs.node("issuers=" + proofs.issuer.entry("sso") + " grace=1h")
+                        .start()) {
+            node.pass(Duration.ofSeconds(1));
+            node.register("ORDERS", "o-1");
+            String login = "Bearer " + proofs.issuer.token("own", Duration.ofMinutes(-2));
+
+            assertThat(REQUESTS.stream()
+                            .filter(request -> !request.kind.matches("anyone|peer"))
+                            .filter(request -> request.raw(request.method(), "X-None")
+                                            .header("Authorization", login)
+                                            .sendTo(node)
+                                            .status()
+                                    != 401)
+                            .map(Request::route))
+                    .containsExactly(
+                            "PUT /{base}/apps/{app}/{id}",
+                            "POST /{base}/apps/{app}",
+                            "PUT /api/v1/instances/{app}/{id}",
+                            "POST /api/v1/renewals");
+        }
     }
 
     @Test

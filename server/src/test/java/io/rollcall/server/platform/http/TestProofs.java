@@ -67,7 +67,7 @@ public final class TestProofs implements AutoCloseable {
         all.put("tls.certificates-file", own.certificate().toString());
         all.put("tls.client-trusted-file", workloads.certificate().toString());
         all.put("tls.required", "false");
-        all.put("issuers", issuer.entry("sso"));
+        all.putIfAbsent("issuers", issuer.entry("sso"));
         // In a shared directory, the node could find the saved keys of an earlier issuer with the same port.
         all.putAll(LocalNode.settings("data-dir=" + data, "remember=false", "proxies.restart-grace=0s"));
         return LocalNode.with(all).on(time);

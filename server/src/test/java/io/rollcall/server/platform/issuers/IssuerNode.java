@@ -5,6 +5,7 @@ import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.files.PrivateFile;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,10 @@ final class IssuerNode implements AutoCloseable {
     final TestIssuer issuer = new TestIssuer(time);
     final Path folder;
     private final AccessList access;
+
+    /** A node ignores a last list from another port. */
+    private final int port = Ports.free();
+
     private @Nullable LocalNode node;
 
     IssuerNode(Path folder) throws IOException {
@@ -42,7 +47,10 @@ final class IssuerNode implements AutoCloseable {
     void startWith(String issuers) {
         stop();
         node = LocalNode.with(
-                        "issuers=" + issuers, "access.file=" + access.path(), "data-dir=" + folder.resolve("data"))
+                        "port=" + port,
+                        "issuers=" + issuers,
+                        "access.file=" + access.path(),
+                        "data-dir=" + folder.resolve("data"))
                 .on(time)
                 .start();
         time.pass(Duration.ofMillis(1));

@@ -87,11 +87,10 @@ class ProviderOutageTest {
     void damaged_saved_keys_are_replaced() throws IOException {
         kube.start("");
         try (Stream<Path> files = Files.list(kube.folder.resolve("data"))) {
-            Files.writeString(
-                    files.filter(file -> file.toString().contains("+keys-"))
-                            .findFirst()
-                            .orElseThrow(),
-                    "{\"keys");
+            for (Path file :
+                    files.filter(each -> each.toString().contains("+keys-")).toList()) {
+                Files.writeString(file, "{\"keys");
+            }
         }
         kube.start("");
         kube.issuer.fail();
@@ -115,15 +114,15 @@ class ProviderOutageTest {
     }
 
     @Test
-    void grace_ends_five_minutes_after_the_last_failed_fetch() {
+    void the_right_to_read_ends_five_minutes_after_the_last_failed_fetch() {
         kube.start("grace=1h");
         String token = kube.token(Duration.ZERO);
         kube.issuer.fail();
         kube.time.pass(MINUTE);
         kube.issuer.recover();
         kube.time.pass(Duration.ofSeconds(299));
-        kube.renew(token).expect(200);
+        kube.node().get("/eureka/apps", "Authorization", "Bearer " + token).expect(200);
         kube.time.pass(Duration.ofSeconds(1));
-        kube.renew(token).expectProblem(401, "expired");
+        kube.node().get("/eureka/apps", "Authorization", "Bearer " + token).expectProblem(401, "expired");
     }
 }

@@ -66,7 +66,7 @@ class TokenRulesTest {
 
     @Test
     void nbf_and_exp_have_a_minute_of_leeway_also_for_a_remembered_token() {
-        kube.start("grace=1h");
+        kube.start("");
         long now = kube.time.instant().getEpochSecond();
         renewWith("nbf", now + 60).expect(200);
         renewWith("nbf", now + 61).expectProblem(401, "not valid before");

@@ -7,6 +7,7 @@ import io.rollcall.client.RegistryChange;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.process.RollcallJar;
 import io.rollcall.server.process.RollcallProcess;
@@ -77,7 +78,7 @@ class RenewedProofsIT {
 
     @Test
     void no_watcher_sees_a_removal_until_the_clients_leave() throws Exception {
-        RollcallProcess node = startNode();
+        RollcallProcess node = startNode("");
         RegistryClient byToken =
                 java("JAVA-TOKEN", url, ClientSettings.builder().token(proofs.tokens.token()));
         RegistryClient byCertificate = java(
@@ -118,6 +119,35 @@ class RenewedProofsIT {
     }
 
     @Test
+    void with_grace_all_instances_outlast_their_last_tokens_and_a_crash_of_the_node() throws Exception {
+        RollcallProcess node = startNode(" grace=1h");
+        RegistryClient watcher = java(
+                "JAVA-PASSWORD",
+                url.replace("//", "//apps:" + AccessList.secret("apps") + "@"),
+                ClientSettings.builder());
+        java("JAVA-TOKEN", url, ClientSettings.builder().token(proofs.tokens.token()));
+        nacos("nacos-token", NacosPrograms.WITH_OIDC, "nacos.client.auth.oidc.");
+        command("command-token", "--credentials-file=" + proofs.tokens.token());
+        springWithToken("spring-client", SpringClient.Transport.REST_CLIENT);
+        awaitApplications(List.of(watcher), 5);
+
+        proofs.stopRenewals();
+        Eventually.until(() -> node.output().contains(Identity.EXPIRED));
+        node.kill();
+        node.with("proxies.restart-grace=20s").started();
+        Eventually.pass(UNTIL_REMOVAL);
+
+        assertThat(removals).as(node.output()).isEmpty();
+        assertThat(proofs.authority
+                        .at(port)
+                        .get("/page.json", "Authorization", AccessList.basic("apps"))
+                        .expect(200)
+                        .json()
+                        .get("remembered"))
+                .isEmpty();
+    }
+
+    @Test
     void the_manual_shows_the_bean_that_runs_here() throws IOException {
         String source = Files.readString(
                 Path.of("src/test/java", EurekaToken.class.getName().replace('.', '/') + ".java"));
@@ -132,7 +162,7 @@ class RenewedProofsIT {
                 () -> assertThat(watcher.directory().applicationNames()).hasSize(count)));
     }
 
-    private RollcallProcess startNode() throws IOException {
+    private RollcallProcess startNode(String issuerOptions) throws IOException {
         TestIdentity own = proofs.authority.issue("node");
         Path access = new AccessList(folder).add("apps", "register=*").path();
         Files.writeString(
@@ -142,7 +172,7 @@ class RenewedProofsIT {
         return open(new RollcallProcess("node", "127.0.0.1", port))
                 .with(
                         "access.file=" + access,
-                        "issuers=" + proofs.issuer.entry("company"),
+                        "issuers=" + proofs.issuer.entry("company") + issuerOptions,
                         "tls.key-file=" + own.key(),
                         "tls.certificates-file=" + own.certificate(),
                         "tls.client-trusted-file=" + proofs.authority.certificate(),

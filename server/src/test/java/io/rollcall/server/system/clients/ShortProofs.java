@@ -46,6 +46,12 @@ final class ShortProofs implements AutoCloseable {
         renewals = timer.scheduleWithFixedDelay(this::renew, RENEWAL_SECONDS, RENEWAL_SECONDS, TimeUnit.SECONDS);
     }
 
+    /** Stops issuing tokens. The issuer still serves its keys. */
+    void stopRenewals() {
+        renewals.cancel(false);
+        issuer.route("/token", request -> new TestIssuer.Response(503, "{}"));
+    }
+
     private String token() {
         return issuer.token("shop", LIFE.minus(LEEWAY));
     }

@@ -7,7 +7,10 @@ public sealed interface ProofStanding {
     enum Valid implements ProofStanding {
         FULLY,
         /** The token has expired while its issuer is down. Only lines with the roles read and register apply. */
-        IN_GRACE
+        IN_GRACE,
+
+        /** The token has expired, and its issuer serves keys. Lines with the role register only keep instances alive. */
+        KEEP_ALIVE
     }
 
     /** The cause goes to the caller and the log, so it must contain no token. */

@@ -154,8 +154,25 @@ public final class ClientCertificates {
 
     private static ProofStanding.Invalid invalid(X509Certificate[] chain, String problem) {
         return new ProofStanding.Invalid("the client certificate '"
-                + Excerpt.of(chain[0].getSubjectX500Principal().getName(), LONGEST_NAME) + "' from '"
+                + Excerpt.of(owner(chain[0]), LONGEST_NAME) + "' from '"
                 + Excerpt.of(chain[0].getIssuerX500Principal().getName(), LONGEST_NAME) + "' " + problem);
+    }
+
+    /** The subject, or else the first alternative name. A SPIFFE certificate needs no subject. */
+    private static String owner(X509Certificate certificate) {
+        String subject = certificate.getSubjectX500Principal().getName();
+        try {
+            Collection<List<?>> names = subject.isEmpty() ? certificate.getSubjectAlternativeNames() : null;
+            return Stream.ofNullable(names)
+                    .flatMap(Collection::stream)
+                    .map(name -> name.get(1))
+                    .filter(String.class::isInstance)
+                    .findFirst()
+                    .map(Object::toString)
+                    .orElse(subject);
+        } catch (CertificateParsingException broken) {
+            return subject;
+        }
     }
 
     /** The result of checking a chain against one version of the CAs. */

@@ -139,7 +139,7 @@ public final class AccessFilter extends BaseFilter {
 
     private NextAction decide(FilterChainContext context, HttpRequestPacket request, Verdict verdict, long began) {
         Route route = routes.of(request);
-        Login sender = verdict instanceof Verdict.Known known ? known.login() : null;
+        Login sender = access.loginOf(verdict);
         Problem problem = null;
         if (sender != null) {
             problem = AccessRules.refusal(sender.identity(), route, request);

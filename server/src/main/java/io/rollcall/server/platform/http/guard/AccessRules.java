@@ -22,7 +22,11 @@ final class AccessRules {
     private AccessRules() {}
 
     /** Explains why a known caller may not send a request; null if it may. */
-    static @Nullable Problem refusal(Identity caller, Route route, HttpRequestPacket request) {
+    static @Nullable Problem refusal(Identity sender, Route route, HttpRequestPacket request) {
+        if (sender.hasExpired() && !route.keepsAlive()) {
+            return new Problem(ProblemCode.UNKNOWN_CREDENTIALS, Identity.EXPIRED);
+        }
+        Identity caller = sender.forKeepAlive();
         Role needed = route.isReplicated() && ReplicationHeaders.mark(request) ? Role.EUREKA : route.role();
         Namespace namespace = route.scope() == Scope.PUBLIC ? Namespace.PUBLIC : ContextPath.namespace(request);
         String app = needed == Role.REGISTER ? route.application(request) : null;

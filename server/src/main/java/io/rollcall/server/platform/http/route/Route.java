@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A row of the {@link RouteTable}, with a label such as {@code PUT /{base}/apps/{app}/{id}}.
  *
  * @param isWrite whether the request may change more than a lease
+ * @param keepsAlive whether the request renews or registers, so that the registry decides on an expired token
  * @param segmentsAfterApp how many segments of the path follow the name of the application; {@link PathTemplate#ABSENT}
  *     if it names none
  */
@@ -27,6 +28,7 @@ public record Route(
         WorkerPool pool,
         boolean isImmediate,
         boolean isWrite,
+        boolean keepsAlive,
         int mostBodyBytes,
         boolean needsSync,
         boolean worksWithoutEntries,

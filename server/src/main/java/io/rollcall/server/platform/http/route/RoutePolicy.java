@@ -26,6 +26,9 @@ public @interface RoutePolicy {
     /** Whether the request renews leases. Unlike other writes, it runs even if it is late and its caller has hung up. */
     boolean renewal() default false;
 
+    /** Whether the request registers an instance. A client repeats its registration if a renewal gets 404. */
+    boolean registration() default false;
+
     BodyLimit body() default BodyLimit.DOCUMENT;
 
     /** Whether the answer contains instances, so that the node must first have synchronized with the others. */

@@ -73,6 +73,7 @@ public record RouteReader(
                     policy.pool(),
                     policy.immediate(),
                     isWrite(verb, policy),
+                    policy.renewal() || policy.registration(),
                     policy.body().bytes(config),
                     policy.needsSync(),
                     policy.worksWithoutEntries(),

@@ -40,6 +40,7 @@ public final class RouteTable {
                 WorkerPool.READS,
                 true,
                 false,
+                false,
                 unmatchedBodyBytes,
                 false,
                 false,

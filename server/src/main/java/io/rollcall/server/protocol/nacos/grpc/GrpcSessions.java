@@ -231,7 +231,9 @@ public final class GrpcSessions {
         session.movingTicks.updateAndGet(ticks -> Math.max(0, ticks - 1));
         boolean isSlow = session.inbound.tickFindsSlow(bodyTicks);
         UsedLogins.State state = session.used.state(logins);
-        boolean isUnproven = state == UsedLogins.State.PROOF_ENDED || session.needsNewCertificate;
+        boolean isUnproven = state == UsedLogins.State.PROOF_ENDED
+                || session.needsNewCertificate
+                || session.instances.needsNewToken();
         int unproven = session.unprovenTicks.updateAndGet(ticks -> isUnproven ? ticks + 1 : 0);
         if ((unproven > 0 || hasExpiringCertificate(session)) && !session.isMoving()) {
             // Ask the client to reconnect, because an idle client sends a new token only then. Its instances stay

@@ -60,7 +60,7 @@ public record InstanceResource(NamingCalls calls, Naming naming, InstanceUpdates
     @Path(V1)
     @RoutePolicy(role = Role.ANYONE, pool = WorkerPool.CHANGES)
     public CompletionStage<Response> register(@Context Request request, byte[] body) {
-        return calls.answer(request, body, this::registered);
+        return calls.keepAlive(request, body, this::registered);
     }
 
     @POST
@@ -79,7 +79,7 @@ public record InstanceResource(NamingCalls calls, Naming naming, InstanceUpdates
     @Path(CLIENT)
     @RoutePolicy(role = Role.ANYONE, pool = WorkerPool.RENEWALS, renewal = true)
     public CompletionStage<Response> registerOrBeat(@Context Request request, byte[] body) {
-        return calls.answer(
+        return calls.keepAlive(
                 request,
                 body,
                 call -> call.fields().flag("heartBeat", false)
@@ -214,7 +214,7 @@ public record InstanceResource(NamingCalls calls, Naming naming, InstanceUpdates
     @Path("v1/ns/instance/beat")
     @RoutePolicy(role = Role.ANYONE, pool = WorkerPool.RENEWALS, renewal = true)
     public CompletionStage<Response> beat(@Context Request request, byte[] body) {
-        return calls.answer(request, body, call -> {
+        return calls.keepAlive(request, body, call -> {
             boolean isFull = call.fields().has("beat");
             NacosInstance instance = isFull ? NacosJson.readBeat(call.fields()) : call.instance();
             return renew(call, instance).thenCompose(lease -> {

@@ -3,10 +3,12 @@ package io.rollcall.server.protocol.nacos.http;
 import static io.rollcall.server.protocol.nacos.http.HttpRequests.NO_BODY;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.mapping.NacosJson;
 import io.rollcall.server.protocol.nacos.naming.Logins;
+import io.rollcall.server.protocol.nacos.naming.NacosException;
 import io.rollcall.server.protocol.nacos.naming.Naming;
 import io.rollcall.server.protocol.nacos.naming.Service;
 import io.rollcall.server.registry.Caller;
@@ -44,6 +46,17 @@ public record NamingCalls(Logins logins, Naming naming) {
     }
 
     CompletionStage<Response> answer(Request request, byte[] body, Function<Call, CompletableFuture<Response>> action) {
+        return keepAlive(request, body, call -> {
+            if (call.caller().hasExpiredToken()) {
+                throw new NacosException(NacosException.Code.FORBIDDEN, Identity.EXPIRED);
+            }
+            return action.apply(call);
+        });
+    }
+
+    /** Answers a beat or a registration, for which the registry decides on an expired token. */
+    CompletionStage<Response> keepAlive(
+            Request request, byte[] body, Function<Call, CompletableFuture<Response>> action) {
         ApiVersion version = ApiVersion.of(request);
         return HttpRequests.answer(version, () -> {
             Fields fields = HttpRequests.parameters(request, body);

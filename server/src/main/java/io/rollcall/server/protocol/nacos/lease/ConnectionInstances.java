@@ -170,6 +170,19 @@ public final class ConnectionInstances {
         return lost.isEmpty();
     }
 
+    /** Whether the registry has lost an instance that only a newer token can register again. */
+    public synchronized boolean needsNewToken() {
+        for (Map<InstanceKey, Owned> service : services.values()) {
+            for (Owned owned : service.values()) {
+                if (owned.caller().hasExpiredToken()
+                        && leases.naming.registry().registered(owned.versioned().key()) == null) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     /** Whether the current thread is changing the registry for this connection. */
     boolean isWriter() {
         return Thread.holdsLock(this);

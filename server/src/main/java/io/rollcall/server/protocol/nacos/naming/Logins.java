@@ -119,7 +119,7 @@ public final class Logins {
             boolean mayRetry = proof.kind() == Verdict.RefusedProof.Kind.UNAVAILABLE;
             throw refuse(origin, proof.name(), mayRetry ? Code.UNAVAILABLE : Code.FORBIDDEN, proof.cause());
         }
-        Login login = verdict instanceof Verdict.Known known ? known.login() : null;
+        Login login = access == null ? null : access.loginOf(verdict);
         boolean isPlain = hasTls && !origin.isTls();
         if (access != null && (login == null || isPlain)) {
             String name = login == null ? "" : login.identity().name();
@@ -170,6 +170,8 @@ public final class Logins {
         if (verdict instanceof Verdict.Known now && now.login().identity().covers(login.identity())) {
             return UsedLogins.State.CURRENT;
         }
-        return verdict.isInvalidProof() ? UsedLogins.State.PROOF_ENDED : UsedLogins.State.REVOKED;
+        boolean hasExpired =
+                verdict instanceof Verdict.Known now && now.login().identity().hasExpired();
+        return hasExpired || verdict.isInvalidProof() ? UsedLogins.State.PROOF_ENDED : UsedLogins.State.REVOKED;
     }
 }

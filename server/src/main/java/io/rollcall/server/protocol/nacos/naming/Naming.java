@@ -222,7 +222,7 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
         }
         Code code =
                 switch (refused.reason()) {
-                    case FORBIDDEN, ADDRESS_NOT_ALLOWED -> Code.FORBIDDEN;
+                    case FORBIDDEN, TOKEN_EXPIRED, ADDRESS_NOT_ALLOWED -> Code.FORBIDDEN;
                     case WRONG_MODE, PRECONDITION_FAILED -> Code.INVALID;
                     case NOT_READY -> Code.NOT_READY;
                     case FULL, NO_QUORUM, IN_DOUBT, DISK_FULL, NO_STORE -> Code.UNAVAILABLE;

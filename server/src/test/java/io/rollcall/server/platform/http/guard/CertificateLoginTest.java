@@ -8,6 +8,7 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import io.rollcall.client.model.Vips;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.access.proof.Proof;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.platform.http.TestProofs;
 import io.rollcall.server.platform.logging.CapturedLog;
@@ -23,6 +24,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -95,6 +98,10 @@ class CertificateLoginTest {
         try (CapturedLog audit = new CapturedLog("rollcall.audit")) {
             assertThat(ask(proofs.nodes.issue("alice"), WHO).expect(401).text())
                     .contains("'CN=alice' from 'CN=nodes'", "tls.client-trusted-file");
+            assertThat(ask(proofs.nodes.issue("", "dns:bare.example", 1), WHO)
+                            .expect(401)
+                            .text())
+                    .contains("'bare.example' from");
             assertThat(ask(proofs.workloads.issue("ops", "dns:" + name, 1), WHO)
                             .expect(403)
                             .text())
@@ -184,13 +191,39 @@ class CertificateLoginTest {
     }
 
     @Test
-    void a_line_with_an_unknown_source_leaves_the_last_good_file_and_stops_a_start() throws Exception {
-        proofs.access.when("typo", "read", "ssso:sub=x").remove("hosts");
+    void a_line_with_an_unknown_source_matches_no_caller_and_blocks_no_removal() throws Exception {
+        proofs.access.add("ops", "admin").when("typo", "read", "ssso:sub=x").remove("hosts");
         node.pass(Duration.ofSeconds(2));
+        String signIn = Objects.requireNonNull(node.node.http().access())
+                .credentials()
+                .signInToken(Proof.ofJson(
+                        "ssso", "sub", Map.of("sub", "x"), proofs.time.instant().plusSeconds(600)));
 
-        ask(orders(), WHO).expect(200);
-        assertThatThrownBy(() -> proofs.node().start()).hasMessageContaining("this node knows certificate, sso");
-        assertThatThrownBy(proofs.access::node).hasMessageContaining("needs the setting tls.client-trusted-file");
+        ask(orders(), WHO).expect(403);
+        node.get("/api/v1/identity", "Authorization", "Bearer " + signIn).expectProblem(401, "issuer ssso");
+        assertThat(warnings(node)).contains("matches no caller", "this node knows certificate, sso");
+        proofs.access.remove("typo");
+        node.pass(Duration.ofSeconds(2));
+        assertThat(warnings(node)).doesNotContain("access.file");
+    }
+
+    @Test
+    void a_node_starts_without_the_source_of_a_line() {
+        try (LocalNode plain = proofs.access.add("ops", "admin").node()) {
+            assertThat(warnings(plain)).contains("needs the setting tls.client-trusted-file");
+        }
+    }
+
+    private static String warnings(LocalNode of) {
+        return of.get("/api/v1/cluster", "Authorization", AccessList.basic("ops"))
+                .expect(200)
+                .json()
+                .path("warnings")
+                .toString();
+    }
+
+    @Test
+    void client_certificates_need_tls() {
         assertThatThrownBy(() -> proofs.access.node("tls.client-trusted-file=" + proofs.workloads.certificate()))
                 .hasMessageContaining("needs tls.key-file");
     }
