@@ -5,6 +5,7 @@ import io.rollcall.client.model.Application;
 import io.rollcall.client.wire.UnusableInstance;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -32,7 +33,11 @@ public interface ServerReader {
     }
 
     @SuppressWarnings("ArrayRecordComponent") // never changed, never compared
-    record Answer(int status, byte[] body) {}
+    record Answer(int status, Map<String, String> headers, byte[] body) {
+        public Answer(int status, byte[] body) {
+            this(status, Map.of(), body);
+        }
+    }
 
     /**
      * What to read.

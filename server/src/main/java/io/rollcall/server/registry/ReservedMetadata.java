@@ -128,11 +128,15 @@ public enum ReservedMetadata {
         });
     }
 
+    public static boolean isReserved(String name) {
+        return name.startsWith(PREFIX) || find(name).isPresent();
+    }
+
     static void requireNameOfValue(String name) {
         if (name.isBlank()) {
             throw new InvalidInstanceException("metadata has an entry without a name");
         }
-        if (name.startsWith(PREFIX) || find(name).isPresent()) {
+        if (isReserved(name)) {
             throw new InvalidInstanceException("the metadata entry " + Excerpt.of(name)
                     + " belongs to the registry, and cannot be overridden; "
                     + find(name).map(row -> row.advice).orElse("register the instance with it"));

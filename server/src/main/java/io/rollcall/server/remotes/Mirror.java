@@ -11,9 +11,7 @@ import io.rollcall.server.registry.compose.RemoteNamespace;
 import io.rollcall.server.registry.restart.CopyKeeper;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -90,8 +88,7 @@ final class Mirror {
     /** Returns at once. */
     void start() {
         if (isFallback && node.grace().keepsList()) {
-            int source = Objects.hash(Set.copyOf(remote.urls()), remote.nacosNamespace(), remote.nacosGroups());
-            file = new CopyKeeper(node.config(), node.environment(), namespace, source, copy::age);
+            file = new CopyKeeper(node.config(), node.environment(), namespace, remote.sourceHash(), copy::age);
         }
         loop.execute(() -> {
             startNanos = loop.nanos();

@@ -3,9 +3,12 @@ package io.rollcall.server.remotes;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.feature.ServerReader;
+import io.rollcall.server.remotes.kubernetes.KubernetesSource;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * One entry of the setting {@code remotes}.
@@ -14,6 +17,7 @@ import java.util.Optional;
  * @param servers at least one, all of one kind
  * @param nacosNamespace what to read at a Nacos server; the URLs of other servers contain their namespace
  * @param nacosGroups empty for all that the server lists
+ * @param kubernetes present if the servers are Kubernetes API servers
  */
 record Remote(
         Namespace name,
@@ -21,10 +25,30 @@ record Remote(
         Optional<Path> credentialsFile,
         Optional<Path> trustedFile,
         String nacosNamespace,
-        List<String> nacosGroups) {
+        List<String> nacosGroups,
+        Optional<KubernetesSource> kubernetes) {
 
-    boolean isNacos() {
-        return ServerReader.Source.isNacos(servers.get(0).base());
+    enum Kind {
+        /** A Rollcall or Eureka server. */
+        EUREKA,
+        NACOS,
+        KUBERNETES
+    }
+
+    Kind kind() {
+        if (kubernetes.isPresent()) {
+            return Kind.KUBERNETES;
+        }
+        return ServerReader.Source.isNacos(servers.get(0).base()) ? Kind.NACOS : Kind.EUREKA;
+    }
+
+    /** A hash of the options that select the instances. A saved copy with another hash is not used. */
+    int sourceHash() {
+        Set<String> urls = Set.copyOf(urls());
+        return kubernetes
+                .map(source -> Objects.hash(
+                        urls, source.namespace(), source.labels(), source.isExternal(), source.nodeHosts()))
+                .orElseGet(() -> Objects.hash(urls, nacosNamespace, nacosGroups));
     }
 
     /** The URLs without their credentials. */

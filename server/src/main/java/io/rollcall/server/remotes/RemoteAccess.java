@@ -11,6 +11,7 @@ import io.rollcall.client.internal.http.HttpTransport;
 import io.rollcall.client.internal.net.BlockingHttp;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.tls.TlsFailure;
+import io.rollcall.client.tls.TokenFile;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.client.tls.UnusableFileException;
 import io.rollcall.server.feature.ServerReader;
@@ -20,6 +21,7 @@ import io.rollcall.server.platform.config.CredentialsFile;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ReceivedProblem;
+import io.rollcall.server.remotes.kubernetes.KubernetesSource;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -40,6 +42,7 @@ import java.util.function.Supplier;
 record RemoteAccess(
         Remote remote,
         List<ServerAddress> servers,
+        Optional<TokenFile> token,
         Optional<TrustedFile> trusted,
         ServerReader.Factory nacos,
         Supplier<Map<String, String>> headers) {
@@ -70,6 +73,7 @@ record RemoteAccess(
                         .map(server ->
                                 credentials.map(line -> with(server, line)).orElse(server))
                         .toList(),
+                remote.kubernetes().flatMap(KubernetesSource::tokenFile).map(file -> token(setting, remote, file)),
                 remote.trustedFile().map(file -> trusted(setting, file)),
                 nacos,
                 Map::of);
@@ -77,12 +81,24 @@ record RemoteAccess(
 
     /** Tells the remote how long after a change this node's callers may still use the old list. */
     RemoteAccess relaying(Supplier<Duration> delay) {
-        return new RemoteAccess(remote, servers, trusted, nacos, () -> RelayHeader.of(delay.get()));
+        return new RemoteAccess(remote, servers, token, trusted, nacos, () -> RelayHeader.of(delay.get()));
     }
 
     private static ServerAddress with(ServerAddress server, String credentials) {
         String user = URLEncoder.encode(credentials, StandardCharsets.UTF_8).replace("+", "%20");
         return ServerAddress.parse(server.toString().replaceFirst("//", "//" + user + "@"), "");
+    }
+
+    private static TokenFile token(String setting, Remote remote, Path file) {
+        try {
+            return TokenFile.open(file);
+        } catch (UnusableFileException unusable) {
+            String advice = remote.urls().contains(KubernetesSource.POD_URL)
+                    ? ". In a pod, the chart's value kubernetesRemote.namespaces mounts the token."
+                            + " Elsewhere, give the URL of the API server, token-file= and trusted-file="
+                    : "";
+            throw new InvalidConfigException(setting + "token-file: " + unusable.getMessage() + advice);
+        }
     }
 
     private static TrustedFile trusted(String setting, Path file) {
@@ -97,7 +113,7 @@ record RemoteAccess(
      * Creates a transport with threads of its own, so that it delays no other remote.
      *
      * @param maxBytes the size limit for one whole list
-     * @param notes after each read of a Nacos server, gets a sentence about what the read left out, or an empty text.
+     * @param notes after each read of Nacos or Kubernetes, gets a sentence about what the read left out, or an empty text.
      *     Called on any thread
      * @param listener gets the cause of a failed request before the reply is delivered. Called on any thread
      */
@@ -109,9 +125,9 @@ record RemoteAccess(
                 loop, CALLS.connectTimeout(), CALLS.requestTimeout(), trusted.map(TrustedFile::context));
         http.keepResolved(servers.stream().map(ServerAddress::base).toList());
         trusted.ifPresent(file -> file.watch(loop, environment.threads("remote-" + remote.name() + "-io", 1)));
-        if (remote.isNacos()) {
-            Executor reading = environment.threads("remote-" + remote.name() + "-nacos", 1);
-            return new NacosTransport(this, http, requests, reading, environment, maxBytes, notes, failures);
+        if (remote.kind() != Remote.Kind.EUREKA) {
+            Executor reading = environment.threads("remote-" + remote.name() + "-reader", 1);
+            return new PolledTransport(this, http, requests, reading, environment, maxBytes, notes, failures);
         }
         return new HttpTransport(
                 http,
@@ -163,9 +179,10 @@ record RemoteAccess(
     private String meaning(ServerAddress server, int status) {
         String credentials = "the credentials in "
                 + remote.credentialsFile().map(Path::toString).orElse("the URL");
+        boolean isNacos = remote.kind() == Remote.Kind.NACOS;
         boolean logsIn = server.authorization() != null;
         String login = logsIn ? "it does not accept " + credentials : "it needs a login; add credentials-file=";
-        if (status == 500 && logsIn && remote.isNacos()) {
+        if (status == 500 && logsIn && isNacos) {
             return "Nacos 3 does so for a wrong password; check " + credentials + ", and its log";
         }
         if (status == 400 && "http".equals(server.base().getScheme())) {
@@ -174,7 +191,7 @@ record RemoteAccess(
         return switch (status) {
             case 401 -> login;
             case 403 ->
-                login + (remote.isNacos() ? "" : ", or it is a Eureka server that has just started")
+                login + (isNacos ? "" : ", or it is a Eureka server that has just started")
                         + ", or the user may not read the namespace";
             case 404 -> "no registry is there; use the URL of its clients, which ends with /eureka or /nacos";
             case 410 -> "it has turned its API off; for Nacos, set nacos.core.api.compatibility.client.enabled=true";

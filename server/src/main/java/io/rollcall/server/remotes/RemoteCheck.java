@@ -14,6 +14,7 @@ import io.rollcall.server.platform.files.PrivateFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Reads each URL of each remote once, for {@code doctor}. */
 record RemoteCheck(List<Remote> remotes, ServerReader.Factory nacos) {
@@ -53,24 +54,29 @@ record RemoteCheck(List<Remote> remotes, ServerReader.Factory nacos) {
     }
 
     private static List<CompletableFuture<Finding>> ask(RemoteAccess access, Environment environment) {
+        // One thread reads the servers in turn, and sets the note before each reply.
+        AtomicReference<String> note = new AtomicReference<>("");
         RegistryTransport transport = access.transport(
-                environment, environment.loop("remote"), environment.heapBytes() / 8, note -> {}, failure -> {});
+                environment, environment.loop("remote"), environment.heapBytes() / 8, note::set, failure -> {});
         List<CompletableFuture<Finding>> found = new ArrayList<>();
         for (ServerAddress server : access.servers()) {
             CompletableFuture<Finding> finding = new CompletableFuture<>();
             transport.send(
-                    server, new RegistryRequest.FetchAll(), reply -> finding.complete(judge(access, server, reply)));
+                    server,
+                    new RegistryRequest.FetchAll(),
+                    reply -> finding.complete(judge(access, server, reply, String.valueOf(note.get()))));
             found.add(finding);
         }
         return found;
     }
 
-    private static Finding judge(RemoteAccess access, ServerAddress server, RegistryReply reply) {
+    private static Finding judge(RemoteAccess access, ServerAddress server, RegistryReply reply, String note) {
         String remote = "Remote " + access.remote().name();
         if (reply instanceof RegistryReply.Listed listed) {
             long own =
                     listed.applications().instances().filter(Copy::isOriginal).count();
-            return Finding.ok(remote + ": " + server + " lists " + own + (own == 1 ? " instance." : " instances."));
+            String lists = remote + ": " + server + " lists " + own + (own == 1 ? " instance." : " instances.");
+            return note.isEmpty() ? Finding.ok(lists) : Finding.note(lists + " " + note);
         }
         return Finding.problem(
                 remote + " cannot be read: " + access.explain(server, reply),

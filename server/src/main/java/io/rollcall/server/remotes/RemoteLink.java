@@ -239,7 +239,8 @@ final class RemoteLink implements ObservedTransport.Observer {
 
     @Override
     public void listed(List<RegisteredInstance> all) {
-        if (hasFailedSinceRead()) {
+        // Kubernetes forgets nothing in a restart, and gives the addresses of removed pods to other pods.
+        if (hasFailedSinceRead() && access.remote().kind() != Remote.Kind.KUBERNETES) {
             copy.retainIfRestarted(all);
         }
     }

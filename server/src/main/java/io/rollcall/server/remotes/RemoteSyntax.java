@@ -3,6 +3,7 @@ package io.rollcall.server.remotes;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.feature.ServerReader;
+import io.rollcall.server.remotes.kubernetes.KubernetesSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,19 +11,22 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses the setting {@code remotes}. No message quotes an unknown word, because it may be a part of a password. */
 final class RemoteSyntax {
     static final String FORM = "NAME=URL, with further URLs and the options credentials-file=, trusted-file=,"
-            + " namespace= and group= after blanks, and semicolons between remotes";
+            + " namespace= and group= after blanks, or NAME=kubernetes namespace=NAMESPACE, and semicolons between remotes";
 
     /** Each remote has its own threads and part of the heap. */
     private static final int MAX_REMOTES = 32;
 
     private static final Pattern ENTRY = Pattern.compile("(?s)([\\w-]+)\\s*(?:=|:(?!//))\\s*(.*)");
-    private static final String OPTIONS = "credentials-file|trusted-file|namespace|group";
+    private static final List<String> KUBERNETES_OPTIONS = List.of("token-file", "label", "addresses", "node-host");
+    private static final String OPTIONS =
+            "credentials-file|trusted-file|namespace|group|" + String.join("|", KUBERNETES_OPTIONS);
     private static final Pattern OPTION = Pattern.compile("(?i)(" + OPTIONS + ")=(.+)");
 
     /** A mapping in a file needs a name for its URLs. */
@@ -61,45 +65,114 @@ final class RemoteSyntax {
         return List.copyOf(remotes);
     }
 
-    private static Remote remote(Namespace name, String words) {
-        List<ServerAddress> servers = new ArrayList<>();
-        List<String> groups = new ArrayList<>();
-        Map<String, String> options = new HashMap<>();
-        int number = 0;
-        for (String word : words.split("[\\s,]+", -1)) {
-            if (word.isEmpty()) {
-                continue;
+    private static Remote remote(Namespace name, String text) {
+        Words words = new Words(text);
+        return checked(words.isKubernetes ? kubernetes(name, words) : registry(name, words));
+    }
+
+    /** The words of one entry. */
+    private static final class Words {
+        final List<String> urls = new ArrayList<>();
+        boolean isKubernetes;
+        private final Map<String, List<String>> options = new HashMap<>();
+
+        Words(String text) {
+            int number = 0;
+            for (String word : text.split("[\\s,]+", -1)) {
+                if (!word.isEmpty()) {
+                    add(word, ++number);
+                }
             }
-            number++;
+        }
+
+        private void add(String word, int number) {
             Matcher option = OPTION.matcher(word);
             Matcher url = URL.matcher(word);
             if (option.matches()) {
-                String key = option.group(1).toLowerCase(Locale.ROOT);
-                if (key.equals("group")) {
-                    groups.add(option.group(2));
-                } else if (options.put(key, option.group(2)) != null) {
-                    throw new IllegalArgumentException(key + " is given twice");
-                }
+                options.computeIfAbsent(option.group(1).toLowerCase(Locale.ROOT), any -> new ArrayList<>())
+                        .add(option.group(2));
             } else if (url.matches()) {
-                servers.add(server(url.group(1)));
+                urls.add(url.group(1));
+            } else if (word.matches("(?i)(kind=)?kubernetes")) {
+                isKubernetes = true;
             } else if (word.matches("(?i)(" + OPTIONS + "|urls?)=")) {
                 throw new IllegalArgumentException(word + " has no value");
             } else {
                 throw new IllegalArgumentException(
-                        "word " + number + " is neither an option nor a URL with http:// or https://");
+                        "word " + number + " is neither an option nor a URL with http:// or https://"
+                                + (isKubernetes
+                                        ? "; repeat label= and node-host= for each value, and use one remote for each namespace"
+                                        : ""));
             }
         }
-        String namespace = options.getOrDefault("namespace", "");
+
+        List<String> all(String option) {
+            return List.copyOf(options.getOrDefault(option, List.of()));
+        }
+
+        Optional<String> one(String option) {
+            if (all(option).size() > 1) {
+                throw new IllegalArgumentException(option + " is given twice");
+            }
+            return all(option).stream().findFirst();
+        }
+
+        Optional<Path> file(String option) {
+            return one(option).map(Path::of);
+        }
+    }
+
+    private static Remote registry(Namespace name, Words words) {
+        for (String option : KUBERNETES_OPTIONS) {
+            if (!words.all(option).isEmpty()) {
+                throw new IllegalArgumentException(option + " goes with Kubernetes only; add the word kubernetes");
+            }
+        }
+        List<ServerAddress> servers =
+                words.urls.stream().map(RemoteSyntax::server).toList();
+        String namespace = words.one("namespace").orElse("");
         boolean isNacos = isNacos(servers);
-        return checked(new Remote(
+        return new Remote(
                 name,
                 servers.stream()
                         .map(server -> isNacos ? server : server.inNamespace(namespace))
                         .toList(),
-                Optional.ofNullable(options.get("credentials-file")).map(Path::of),
-                Optional.ofNullable(options.get("trusted-file")).map(Path::of),
+                words.file("credentials-file"),
+                words.file("trusted-file"),
                 namespace.isEmpty() ? Namespace.PUBLIC.name() : namespace,
-                List.copyOf(groups)));
+                words.all("group"),
+                Optional.empty());
+    }
+
+    /** With a URL, no file has a default, so that the pod's token reaches no other server. */
+    private static Remote kubernetes(Namespace name, Words words) {
+        boolean isInPod = words.urls.isEmpty();
+        List<String> urls = isInPod ? List.of(KubernetesSource.POD_URL) : words.urls;
+        List<ServerAddress> servers =
+                urls.stream().map(url -> ServerAddress.parse(url, "")).toList();
+        Optional<Path> podFiles = isInPod ? Optional.of(Path.of(KubernetesSource.POD_FILES)) : Optional.empty();
+        Optional<Path> token = words.file("token-file").or(() -> podFiles.map(folder -> folder.resolve("token")));
+        Optional<Path> trusted = words.file("trusted-file").or(() -> podFiles.map(folder -> folder.resolve("ca.crt")));
+        if (words.one("credentials-file").isPresent()
+                || servers.stream().anyMatch(each -> each.authorization() != null)) {
+            throw new IllegalArgumentException("Kubernetes takes no password; use token-file=");
+        }
+        if (token.isPresent()
+                && servers.stream().anyMatch(each -> "http".equals(each.base().getScheme()))) {
+            throw new IllegalArgumentException(
+                    "token-file needs URLs with https://, because others could read the token");
+        }
+        String addresses = words.one("addresses").orElse("pods").toLowerCase(Locale.ROOT);
+        if (!Set.of("pods", "external").contains(addresses)) {
+            throw new IllegalArgumentException("addresses= takes pods or external");
+        }
+        var source = new KubernetesSource(
+                words.one("namespace").orElse(""),
+                words.all("label"),
+                addresses.equals("external"),
+                words.all("node-host"),
+                token);
+        return new Remote(name, servers, Optional.empty(), trusted, "", words.all("group"), Optional.of(source));
     }
 
     /** Adds the path that people leave out. */
@@ -130,7 +203,7 @@ final class RemoteSyntax {
         if (servers.stream().map(ServerAddress::namespace).distinct().count() > 1) {
             throw new IllegalArgumentException("its URLs name different namespaces");
         }
-        if (!remote.nacosGroups().isEmpty() && !remote.isNacos()) {
+        if (!remote.nacosGroups().isEmpty() && remote.kind() != Remote.Kind.NACOS) {
             throw new IllegalArgumentException("group goes with a Nacos server only, whose URL ends with /nacos");
         }
         if (remote.trustedFile().isPresent() && remote.urls().stream().noneMatch(url -> url.startsWith("https:"))) {

@@ -20,7 +20,7 @@ public record RemotesFeature(ServerReader.Factory nacos) implements Feature {
             "remotes",
             "",
             RemoteSyntax.FORM,
-            "Other registries that the node shows as read-only namespaces. See docs/regions.md.",
+            "Other registries that the node shows as read-only namespaces. See docs/regions.md and docs/kubernetes-services.md.",
             Key.Kind.ENTRIES,
             RemoteSyntax::parse);
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.UUID;
 
 /** Starts etcd, a Kubernetes API server and its controller manager on loopback. They end with the shell. */
-final class ControlPlane {
+public final class ControlPlane {
     private static final String FILES =
             """
             openssl genrsa -out accounts.key 2048
@@ -30,7 +30,7 @@ final class ControlPlane {
             """
             kube-apiserver --etcd-servers=$CLIENTS --bind-address=127.0.0.1 --secure-port=$API --cert-dir=tls \
               --advertise-address=127.0.0.1 --endpoint-reconciler-type=none --token-auth-file=tokens \
-              --authorization-mode=RBAC --service-cluster-ip-range=10.96.0.0/24 \
+              --authorization-mode=RBAC --service-cluster-ip-range=10.96.0.0/24,fd00::/112 \
               --service-account-issuer=https://127.0.0.1:$API \
               --service-account-key-file=accounts.key --service-account-signing-key-file=accounts.key
             exit
@@ -39,14 +39,14 @@ final class ControlPlane {
     private static final String CONTROLLERS =
             """
             kube-controller-manager --kubeconfig=$KUBECONFIG --secure-port=0 --leader-elect=false \
-              --controllers=statefulset,serviceaccount,disruption
+              --controllers=statefulset,serviceaccount,disruption,endpointslice
             exit
             """;
 
     private ControlPlane() {}
 
     /** Returns when the API answers. In the shell, kubectl and Helm then know only this cluster. */
-    static void start(Shell shell, String home) {
+    public static void start(Shell shell, String home) {
         for (String program :
                 List.of("etcd", "kube-apiserver", "kube-controller-manager", "kubectl", "helm", "openssl")) {
             Needs.program(

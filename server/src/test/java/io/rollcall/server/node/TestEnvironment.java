@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** An environment in virtual time. */
 final class TestEnvironment extends PatientEnvironment {
     /** The pools that send requests. The clock waits for them, so that no request times out on a slow machine. */
-    private static final Pattern SENDING_POOLS = Pattern.compile(".*-(io|dials|nacos)");
+    private static final Pattern SENDING_POOLS = Pattern.compile(".*-(io|dials|reader)");
 
     private final Queue<Runnable> endings = new ConcurrentLinkedQueue<>();
     /** Releases the clock for each request that has no answer yet. */

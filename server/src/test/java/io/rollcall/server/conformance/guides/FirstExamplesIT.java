@@ -44,6 +44,7 @@ class FirstExamplesIT {
             entry("dead-hosts.md", "HeldInstancesTest"),
             entry("known-issues.md", "no example"),
             entry("kubernetes.md", "a Kubernetes cluster"),
+            entry("kubernetes-services.md", "a Kubernetes cluster"),
             entry("leave-nacos.md", "a Nacos server"),
             entry("migration.md", "MigrationGuideIT"),
             entry("monitoring.md", "ReleaseArchiveIT"),

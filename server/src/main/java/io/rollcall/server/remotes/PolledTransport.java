@@ -10,13 +10,17 @@ import io.rollcall.client.internal.net.BlockingHttp;
 import io.rollcall.client.internal.net.OpenAnswer;
 import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.client.model.Applications;
+import io.rollcall.client.wire.GzipInput;
 import io.rollcall.client.wire.MalformedDocumentException;
+import io.rollcall.client.wire.TooLargeException;
 import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ReceivedProblem;
 import io.rollcall.server.platform.logging.Secrets;
+import io.rollcall.server.remotes.kubernetes.KubernetesReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -37,9 +41,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Shows Nacos servers to the Java client as servers without deltas and watches. The state is confined to one thread. */
-final class NacosTransport implements RegistryTransport {
-    /** Limit of one reading, which takes a request for each service. */
+/**
+ * Shows Nacos and Kubernetes to the Java client as servers without deltas and watches. The state is confined to one
+ * thread.
+ */
+final class PolledTransport implements RegistryTransport {
+    /** Limit of one reading, which takes many requests. */
     private static final Duration READING = Duration.ofMinutes(2);
 
     private final RemoteAccess access;
@@ -51,7 +58,7 @@ final class NacosTransport implements RegistryTransport {
     private final Consumer<String> notes;
     private final FailureListener failures;
 
-    /** Each reader keeps the token of its login. */
+    /** Each reader keeps the token of its login, or the pause that its server has asked for. */
     private final Map<ServerAddress, ServerReader> readers = new HashMap<>();
 
     private final List<Future<?>> open = new ArrayList<>();
@@ -60,7 +67,7 @@ final class NacosTransport implements RegistryTransport {
     /** The number of bytes that the current reading has received. The threads of its requests add to it. */
     private AtomicLong bytesRead = new AtomicLong();
 
-    NacosTransport(
+    PolledTransport(
             RemoteAccess access,
             BlockingHttp http,
             Executor requests,
@@ -98,19 +105,26 @@ final class NacosTransport implements RegistryTransport {
     }
 
     private RegistryReply read(ServerAddress server) {
+        boolean isKubernetes = access.remote().kind() == Remote.Kind.KUBERNETES;
         startNanos = environment.nanos();
         bytesRead = new AtomicLong();
         try {
             ServerReader.Content content =
                     readers.computeIfAbsent(server, this::reader).read();
-            notes.accept(note(content));
+            notes.accept(isKubernetes ? KubernetesReader.note(content) : nacosNote(content));
             return new RegistryReply.Listed(new Applications("1", "", content.applications()));
         } catch (ServerReader.RefusedException refused) {
-            return new RegistryReply.Refused(refused.status());
+            // Refused has no room for the message of Kubernetes, which names the account and the missing right.
+            return isKubernetes
+                    ? new RegistryReply.Unreachable(String.valueOf(refused.getMessage()))
+                    : new RegistryReply.Refused(refused.status());
         } catch (MalformedDocumentException broken) {
             return new RegistryReply.Unreadable(Secrets.hide(String.valueOf(broken.getMessage())));
         } catch (UncheckedIOException failed) {
-            return new RegistryReply.Unreachable(Secrets.hide(String.valueOf(failed.getMessage())));
+            String why = failed.getCause() instanceof TooLargeException
+                    ? failures.failed(HttpFailure.of(failed))
+                    : String.valueOf(failed.getMessage());
+            return new RegistryReply.Unreachable(Secrets.hide(why));
         } catch (RuntimeException unexpected) {
             // Without an answer, the client would never poll again.
             return new RegistryReply.Unreadable(Secrets.hide(unexpected.toString()));
@@ -120,7 +134,7 @@ final class NacosTransport implements RegistryTransport {
         }
     }
 
-    private static String note(ServerReader.Content content) {
+    private static String nacosNote(ServerReader.Content content) {
         if (content.onlyDefaultGroup()) {
             return "It does not list its groups, so only DEFAULT_GROUP is read. Name each group with group=.";
         }
@@ -133,6 +147,14 @@ final class NacosTransport implements RegistryTransport {
     }
 
     private ServerReader reader(ServerAddress server) {
+        return access.remote()
+                .kubernetes()
+                .<ServerReader>map(source -> new KubernetesReader(
+                        server.base(), source, access.token(), this::start, environment::nanos, maxBytes))
+                .orElseGet(() -> nacosReader(server));
+    }
+
+    private ServerReader nacosReader(ServerAddress server) {
         Optional<String> credentials = Optional.ofNullable(server.authorization())
                 .map(basic -> Base64.getDecoder().decode(basic.substring("Basic ".length())))
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
@@ -147,14 +169,23 @@ final class NacosTransport implements RegistryTransport {
         }
         AtomicLong total = bytesRead;
         FutureTask<ServerReader.Answer> exchange = new FutureTask<>(() -> {
-            try (OpenAnswer answer = http.open(request)) {
+            try (OpenAnswer answer = http.open(request);
+                    InputStream unpacked = unpacked(answer)) {
+                byte[] body = new CountedBody(unpacked, total, maxBytes).read();
+                // Gzip ends before the last chunk. The connection is reused only if that chunk is read too.
+                int unused = answer.body().read();
                 return new ServerReader.Answer(
-                        answer.head().status(), new CountedBody(answer.body(), total, maxBytes).read());
+                        answer.head().status(), answer.head().headers(), body);
             }
         });
         requests.execute(exchange);
         open.add(exchange);
         return () -> await(exchange);
+    }
+
+    private static InputStream unpacked(OpenAnswer answer) throws IOException {
+        boolean isPacked = answer.head().header("Content-Encoding").equalsIgnoreCase("gzip");
+        return isPacked ? new GzipInput(answer.body(), 8_192) : answer.body();
     }
 
     private ServerReader.Answer await(Future<ServerReader.Answer> exchange) {
