@@ -65,7 +65,7 @@ class FailoverReportsTest {
 
         assertThat(east.json("/api/v1/cluster").path("failovers")).isEmpty();
         assertThat(CommandRun.at(east, "why", "orders").out())
-                .contains("rank 1 of 4")
+                .contains("rank 1 of 4: own instances")
                 .doesNotContain("west");
     }
 

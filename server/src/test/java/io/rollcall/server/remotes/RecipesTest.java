@@ -45,16 +45,19 @@ class RecipesTest {
     }
 
     @Test
-    void a_service_of_a_nacos_server_is_listed_until_it_has_moved() {
+    void a_service_of_a_nacos_server_keeps_all_instances_while_it_moves() {
         int port = Ports.freePair(1_000);
         try (LocalNode old = new LocalNode("nacos.port=" + port)) {
             old.register(Backends.in("dev", Backends.at("ORDERS", "10.0.0.1:80", "10.0.0.1", 80)));
             try (LocalNode node = new LocalNode(
-                    "remotes=old-dev=http://127.0.0.1:" + port + "/nacos namespace=dev", "fallback=dev=old-dev")) {
+                    "remotes=old-dev=http://127.0.0.1:" + port + "/nacos namespace=dev", "fallback=dev=+old-dev")) {
                 awaitIds(node, "/ns/dev/eureka/apps", "10.0.0.1:80");
 
                 node.register(Backends.in("dev", Backends.at("ORDERS", "moved", "10.0.0.2", 80)));
-                awaitIds(node, "/ns/dev/eureka/apps", "moved");
+                awaitIds(node, "/ns/dev/eureka/apps", "10.0.0.1:80", "moved");
+
+                node.register(Backends.in("dev", Backends.at("ORDERS", "same-process", "10.0.0.1", 80)));
+                awaitIds(node, "/ns/dev/eureka/apps", "same-process", "moved");
             }
         }
     }

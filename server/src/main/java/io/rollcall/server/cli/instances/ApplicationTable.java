@@ -9,6 +9,7 @@ import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.OverviewDocument;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;
 import io.rollcall.server.protocol.v1.document.VerdictDocument;
+import io.rollcall.server.protocol.v1.why.Borrowed;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -78,9 +79,15 @@ record ApplicationTable(NodeClient node, OverviewDocument overview, List<Verdict
         if (skipped > 0) {
             text += "; " + ListedInstance.countSkipped(skipped);
         }
+        if (!application.sources().isEmpty()) {
+            Map<String, Integer> joined = new LinkedHashMap<>(application.sources());
+            joined.remove(node.namespace().name());
+            text += "; " + Borrowed.counts(joined);
+        } else if (application.origin() != null) {
+            text += "; borrowed from " + application.origin();
+        }
         return new Counts(
-                application.statuses().values().stream().reduce(0, Integer::sum).toString(),
-                application.origin() == null ? text : text + "; borrowed from " + application.origin());
+                application.statuses().values().stream().reduce(0, Integer::sum).toString(), text);
     }
 
     /** Reads the instances, because the verdict after a failover counts only the own ones. */

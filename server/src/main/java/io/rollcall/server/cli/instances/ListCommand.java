@@ -20,7 +20,7 @@ import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.OverviewDocument;
 import io.rollcall.server.protocol.v1.document.VerdictDocument;
-import io.rollcall.server.registry.compose.Origin;
+import io.rollcall.server.protocol.v1.why.Borrowed;
 import io.rollcall.server.registry.verdict.VerdictKind;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
@@ -139,6 +139,13 @@ public final class ListCommand extends NodeCommand {
             columns.put("WEIGHT", instance -> PrintedText.of(weight(instance)));
         }
         columns.put("RENEWED", instance -> PrintedText.of(renewed(instance)));
+        Function<ListedInstance, String> origin =
+                instance -> Borrowed.origin(instance).orElse(node.namespace().name());
+        List<String> origins =
+                application.instances().stream().map(origin).distinct().toList();
+        if (origins.size() > 1) {
+            columns.put("FROM", origin.andThen(PrintedText::of));
+        }
         TextTable table = new TextTable(columns.keySet().toArray(String[]::new));
         application.instances().stream()
                 .sorted(Comparator.comparing(ListedInstance::id))
@@ -160,11 +167,9 @@ public final class ListCommand extends NodeCommand {
                             : "Netflix clients ignore these weights. By default, so does the starter until you"
                                     + " set one with rollcall set.");
         }
-        application.instances().stream()
-                .flatMap(instance -> Stream.ofNullable(instance.metadata().get(Origin.KEY)))
-                .filter(origin -> !origin.equals(node.namespace().name()))
-                .findFirst()
-                .ifPresent(origin -> out.println("These instances are borrowed from " + Words.printable(origin) + "."));
+        if (origins.size() == 1 && !origins.contains(node.namespace().name())) {
+            out.println("These instances are borrowed from " + origins.get(0) + ".");
+        }
     }
 
     private static boolean haveUnequalWeights(List<ListedInstance> instances) {

@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.compose;
 
+import io.rollcall.client.model.StatusCounts;
 import io.rollcall.client.settings.ApplicationPattern;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.compose.Borrowing.Choice;
@@ -143,12 +144,21 @@ record AllSources(RegistryView own, List<RegistryView> lent, int joined, Doubts 
     ApplicationView displaced(Borrowing borrowing, @Nullable ApplicationView chosen) {
         SortedMap<String, LiveInstance> gone = new TreeMap<>();
         Stream.concat(Stream.of(own), borrowing.isExcepted() ? Stream.empty() : lent.stream())
-                .flatMap(source -> Stream.of(source.recent().gone(), source.applications()))
-                .flatMap(index -> Stream.ofNullable(index.get(borrowing.name())))
-                .filter(application -> !application.equals(chosen))
+                .map(source -> source.part(borrowing.name()))
+                .flatMap(part -> Stream.concat(
+                        Stream.ofNullable(part.gone()),
+                        Stream.ofNullable(part.listed()).filter(listed -> !hasAll(chosen, listed))))
                 .flatMap(application -> application.instances().stream())
                 .filter(shown -> chosen == null || chosen.get(shown.key().id()) == null)
                 .forEach(shown -> gone.put(shown.key().id(), shown.deleted(shown.lastUpdatedMillis())));
         return ApplicationView.ofAny(gone);
+    }
+
+    private static boolean hasAll(@Nullable ApplicationView chosen, ApplicationView source) {
+        return chosen != null
+                && chosen.sources()
+                                .getOrDefault(source.name(), StatusCounts.ZERO)
+                                .total()
+                        == source.counts().total();
     }
 }

@@ -129,7 +129,7 @@ record Borrowing(
                 joinedCounts(choice));
     }
 
-    private @Nullable Map<String, Integer> joinedCounts(Choice choice) {
+    private Map<String, Integer> joinedCounts(Choice choice) {
         Map<String, Integer> counts = new LinkedHashMap<>();
         joinedPart(choice)
                 .map(Part::listed)
@@ -140,6 +140,6 @@ record Borrowing(
                         counts.put(Namespace.ofStored(source).name(), listed.total());
                     }
                 });
-        return counts.isEmpty() ? null : counts;
+        return counts;
     }
 }

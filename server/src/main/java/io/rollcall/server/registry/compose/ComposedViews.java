@@ -127,6 +127,11 @@ public final class ComposedViews {
         return fallbacks.joined(namespace).contains(source);
     }
 
+    /** Whether any namespace joins this one. */
+    public boolean isJoined(Namespace source) {
+        return fallbacks.isJoined(source);
+    }
+
     /** Counts the instances that callers get from joined sources, except from remotes that cannot be read. */
     public Census joinedCensus(StoredName application) {
         List<Namespace> joined = fallbacks.joined(application.namespace());

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param held own instances that are held, at any node
  * @param drainedHere instances of fallbacks that are left out, because their address and port is drained here
  * @param servedHere those that are left out, because a living own instance serves their name or virtual address
- * @param joined how many instances callers get from each joined source; null if they get none
+ * @param joined how many instances callers get from each joined source
  */
 public record Ranking(
         String rank,
@@ -22,4 +22,4 @@ public record Ranking(
         int held,
         int drainedHere,
         int servedHere,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, Integer> joined) {}
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Integer> joined) {}

@@ -9,6 +9,7 @@ import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.compose.Ranking;
 import io.rollcall.server.registry.format.InstanceJson;
+import io.rollcall.server.registry.holds.Census;
 import io.rollcall.server.registry.holds.HoldEvidence;
 import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.holds.Skipping;
@@ -95,6 +96,11 @@ public final class RegistryReader {
     /** See {@link ComposedViews#updateHolds}. */
     public void updateHolds(Map<StoredName, HoldEvidence> evidence, Skipping when) {
         views.updateHolds(evidence, when);
+    }
+
+    /** See {@link ComposedViews#joinedCensus}. */
+    public Census joinedCensus(StoredName application) {
+        return views.joinedCensus(application);
     }
 
     /** Empty if the namespace has no fallback. */

@@ -48,6 +48,9 @@ final class RegistrySummary {
                 if (!origin.equals(namespace)) {
                     json.writeStringField("origin", origin.name());
                 }
+                if (application.sources().size() > 1) {
+                    writeSources(application, json);
+                }
                 json.writeObjectFieldStart("statuses");
                 for (InstanceStatus status : InstanceStatus.values()) {
                     int count = application.counts().of(status);
@@ -61,6 +64,16 @@ final class RegistrySummary {
             json.writeEndArray();
             json.writeEndObject();
         });
+    }
+
+    private static void writeSources(ApplicationView application, JsonGenerator json) throws IOException {
+        json.writeObjectFieldStart("sources");
+        for (var source : application.sources().entrySet()) {
+            json.writeNumberField(
+                    Namespace.ofStored(source.getKey()).name(),
+                    source.getValue().total());
+        }
+        json.writeEndObject();
     }
 
     private static byte[] write(Grant grant, Json.Writing content) {

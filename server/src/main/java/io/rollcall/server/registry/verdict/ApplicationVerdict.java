@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verdict of one application at one moment. After a failover, the numbers count only the namespace's own instances.
+ * The verdict of one application at one moment. The numbers include joined instances. After a failover, they count only the namespace's own instances.
  *
  * @param since when the trouble began; null if the application is healthy, or the node does not know
  * @param up the number of instances that are UP and not held

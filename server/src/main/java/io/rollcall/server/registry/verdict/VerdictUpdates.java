@@ -82,6 +82,7 @@ public final class VerdictUpdates {
         boolean isReview = isReviewDue();
         Set<StoredName> due = new TreeSet<>(Comparator.comparing(StoredName::text));
         due.addAll(hasSeenAll ? changed : verdicts.listed().toList());
+        due.addAll(verdicts.joining(changed));
         due.addAll(incidents.takeChanged());
         due.addAll(log.waiting());
         due.addAll(youngOutages);

@@ -240,7 +240,10 @@ public final class Verdicts {
         boolean isOwn = isOwn(application);
         ApplicationView view = isOwn ? own(application) : shown(application);
         Census census = isOwn ? census(view).plus(views.joinedCensus(application)) : census(view);
-        List<LiveInstance> remaining = view == null || census.living() > 0 ? List.of() : view.instances();
+        List<LiveInstance> remaining = census.living() > 0
+                ? List.of()
+                : Stream.concat(instances(view), isOwn ? joined(application) : Stream.empty())
+                        .toList();
         Facts.Past past = incidents
                 .read(application, incident -> Optional.of(incident.past(publisher.nanos())))
                 .filter(any -> isOwn || view == null)
@@ -264,6 +267,31 @@ public final class Verdicts {
                 expectation,
                 shown == null ? null : fallback(application, shown),
                 isCutOff.getAsBoolean());
+    }
+
+    private Stream<LiveInstance> joined(StoredName application) {
+        return instances(shown(application))
+                .filter(each -> views.joins(application.namespace(), Namespace.of(each.key())));
+    }
+
+    private static Stream<LiveInstance> instances(@Nullable ApplicationView view) {
+        return view == null ? Stream.empty() : view.instances().stream();
+    }
+
+    /** Returns the applications with own instances that join one of the given applications. */
+    List<StoredName> joining(Set<StoredName> sources) {
+        List<StoredName> joined = sources.stream()
+                .filter(each -> views.isJoined(each.namespace()))
+                .toList();
+        if (joined.isEmpty()) {
+            return joined;
+        }
+        return publisher.all().entrySet().stream()
+                .flatMap(own -> joined.stream()
+                        .filter(source -> own.getValue().applications().get(source.text()) != null
+                                && views.joins(own.getKey(), source.namespace()))
+                        .map(source -> StoredName.of(own.getKey(), source.shown())))
+                .toList();
     }
 
     /** Returns the first source with an instance that is UP, or null if that is the application's own namespace. */

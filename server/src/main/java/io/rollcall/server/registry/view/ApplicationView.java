@@ -243,7 +243,7 @@ public final class ApplicationView implements ListVersion {
                 .sum();
     }
 
-    private static long hash(LiveInstance shown) {
+    static long hash(LiveInstance shown) {
         long mixed = shown.encoded().contentHash();
         mixed = (mixed ^ (mixed >>> 29)) * MIX + shown.status().name().hashCode();
         mixed = (mixed ^ (mixed >>> 29)) * MIX + shown.overriddenStatus().name().hashCode();
@@ -254,8 +254,8 @@ public final class ApplicationView implements ListVersion {
     public long digest() {
         long sum = digest;
         if (sum == 0) {
-            for (LiveInstance shown : instances()) {
-                sum += hash(shown);
+            for (Block block : blocks) {
+                sum += block.digest();
             }
             digest = sum;
         }

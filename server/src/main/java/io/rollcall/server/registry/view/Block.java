@@ -48,6 +48,9 @@ public final class Block {
 
     private volatile long @Nullable [] addressFingerprints;
 
+    /** Computed on first use; 0 before that. */
+    private volatile long digest;
+
     private record Parsed(List<Endpoint> endpoints, long bytes) {}
 
     /** The compressed form after a block that ends with {@code last}, whose text is the dictionary. */
@@ -237,6 +240,18 @@ public final class Block {
             parsed = kept.admit(made.bytes) ? made : null;
         }
         return made.endpoints;
+    }
+
+    /** This block's part of {@link ApplicationView#digest}. */
+    long digest() {
+        long sum = digest;
+        if (sum == 0) {
+            for (LiveInstance shown : sorted) {
+                sum += ApplicationView.hash(shown);
+            }
+            digest = sum;
+        }
+        return sum;
     }
 
     /** The {@link ProcessAddress#fingerprint} of each instance. The caller must not change the array. */

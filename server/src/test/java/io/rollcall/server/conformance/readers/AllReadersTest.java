@@ -15,6 +15,7 @@ import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.registry.routing.Backends;
 import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -42,6 +43,7 @@ class AllReadersTest {
     private static final int SEEDS_FOR_ALL_FAULTS = 3;
 
     private static final int SYSTEM_SEEDS = 20;
+    private static final int JOINED_SEEDS = 3;
     private static final int PRINTED_EVENTS = 60;
 
     static LongStream seeds() {
@@ -87,7 +89,9 @@ class AllReadersTest {
     }
 
     static Stream<Arguments> moreTopologies() {
-        return withTopologies(LongStream.range(0, SYSTEM_SEEDS).map(index -> SEEDS_FOR_ALL_FAULTS + index));
+        return Stream.concat(
+                withTopologies(LongStream.range(0, SYSTEM_SEEDS).map(index -> SEEDS_FOR_ALL_FAULTS + index)),
+                LongStream.range(0, JOINED_SEEDS).mapToObj(seed -> Arguments.of(Topology.JOINED, seed)));
     }
 
     private static Stream<Arguments> withTopologies(LongStream seeds) {
@@ -150,11 +154,42 @@ class AllReadersTest {
         }
     }
 
-    private static void assertAllUse(String address, VirtualCluster cluster, List<ListReader> readers) {
+    @Test
+    void each_reader_follows_a_move_from_a_joined_namespace_and_back(@TempDir Path folder) {
+        try (VirtualCluster cluster = FaultRun.newCluster(folder, 0, event -> {})
+                .set("fallback=public=+old")
+                .start()) {
+            pass(cluster, List.of(), 2 * FaultRun.RESTART_GRACE_SECONDS);
+            LocalNode node = cluster.node("a");
+            node.register(Backends.in("old", Backends.at("ORDERS", "copy", "10.0.0.1", 80)));
+            InstanceKey unmoved = node.register(Backends.in("old", Backends.at("ORDERS", "unmoved", "10.0.0.2", 80)));
+            List<ListReader> readers = new ArrayList<>(ListReader.ofEachKind(cluster));
+            readers.addAll(ListReader.changingNodes(cluster, "public"));
+            try {
+                assertAllUse("10.0.0.1 10.0.0.2", cluster, readers);
+                InstanceKey moved = node.register(Backends.at("ORDERS", "moved", "10.0.0.3", 80));
+                InstanceKey inBoth = node.register(Backends.at("ORDERS", "in-both", "10.0.0.1", 80));
+                assertAllUse("10.0.0.1 10.0.0.2 10.0.0.3", cluster, readers);
+                node.override(inBoth, InstanceStatus.OUT_OF_SERVICE);
+                assertAllUse("10.0.0.2 10.0.0.3", cluster, readers);
+                node.cancel(unmoved);
+                assertAllUse("10.0.0.3", cluster, readers);
+                node.cancel(inBoth);
+                assertAllUse("10.0.0.1 10.0.0.3", cluster, readers);
+                node.cancel(moved);
+                assertAllUse("10.0.0.1", cluster, readers);
+            } finally {
+                readers.forEach(ListReader::disconnect);
+            }
+        }
+    }
+
+    /** @param expected addresses, separated by blanks */
+    private static void assertAllUse(String expected, VirtualCluster cluster, List<ListReader> readers) {
         assertThat(pass(cluster, readers, Truth.LAG + 2))
                 .containsOnlyKeys(readers)
                 .allSatisfy((reader, addresses) ->
-                        assertThat(addresses).as("%s", reader).containsExactly(address));
+                        assertThat(addresses).as("%s", reader).containsExactlyInAnyOrder(expected.split(" ")));
     }
 
     /** Returns the last list that each reader got in this time. */

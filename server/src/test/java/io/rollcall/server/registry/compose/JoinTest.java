@@ -292,6 +292,7 @@ class JoinTest {
         reader.changes().subscribe(events::add);
         Map<InstanceKey, RegisteredInstance> polled = Map.of();
         boolean isStale = false;
+        InstanceKey held = new InstanceKey("ORDERS", "none");
         for (int round = 0; round < 3_000; round++) {
             events.clear();
             for (int changes = random.nextInt(4); changes > 0; changes--) {
@@ -302,13 +303,16 @@ class JoinTest {
                         isStale = !isStale;
                         old.setStale(isStale);
                     }
-                    case 1 -> hold(random.nextBoolean() ? "ORDERS" : "DEV/ORDERS", instance.id());
+                    case 1 -> held = new InstanceKey(random.nextBoolean() ? "ORDERS" : "DEV/ORDERS", instance.id());
                     case 2, 3, 4 -> remove(place, instance);
                     case 5 -> put(place, instance.withStatus(OUT_OF_SERVICE));
                     default -> put(place, instance);
                 }
             }
-            pass(random.nextInt(170));
+            hold(held.app(), held.id());
+            // The second step is later than any backoff.
+            pass(0);
+            pass(random.nextInt(30, 170));
             Map<InstanceKey, RegisteredInstance> full = ViewFixtures.byKey(read(Query.ALL));
             assertThat(full.equals(polled) || !events.isEmpty())
                     .as("an event in round %d", round)

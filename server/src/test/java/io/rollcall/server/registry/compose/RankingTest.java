@@ -118,7 +118,7 @@ class RankingTest {
                 Skipping.NEVER);
 
         assertThat(reader.ranking(new Namespace("dev-b"), "orders"))
-                .contains(new Ranking("OWN_HELD", "dev-b", false, 1, 0, 0, null));
+                .contains(new Ranking("OWN_HELD", "dev-b", false, 1, 0, 0, Map.of()));
     }
 
     @Test
@@ -129,7 +129,7 @@ class RankingTest {
         put("public", at("CART-V2", "10.0.0.1").withVips(new Vips(null, "cart")));
         assertThat(ids("cart")).isEmpty();
         assertThat(ids("canary")).containsExactly("10.1.0.3");
-        assertThat(ranking("cart")).isEqualTo(new Ranking("NONE", null, false, 0, 0, 1, null));
+        assertThat(ranking("cart")).isEqualTo(new Ranking("NONE", null, false, 0, 0, 1, Map.of()));
 
         views.updateHolds(ViewFixtures.held(Map.of(new StoredName("CART-V2"), Set.of("10.0.0.1"))), Skipping.NEVER);
 

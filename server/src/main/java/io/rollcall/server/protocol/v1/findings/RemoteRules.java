@@ -59,7 +59,7 @@ final class RemoteRules {
         if (!cluster.persistentWithFallback().isEmpty()) {
             found.add(
                     Finding.note(
-                            "These applications have persistent entries, and can fail over: "
+                            "These applications have persistent entries, and can be joined or can fail over: "
                                     + Words.printable(String.join(", ", cluster.persistentWithFallback())) + ".",
                             "If callers must never get another one, as with a database, add it to the setting 'fallback-except'."));
         }

@@ -113,11 +113,12 @@ final class LocalAnswers {
     private List<PageDocuments.Name> held(Namespace namespace) {
         CallerList list = node.reader().list(namespace);
         return node.reader().holds().byApplication().entrySet().stream()
-                .filter(each -> each.getKey()
-                        .namespace()
-                        .equals(list.origin(each.getKey().shown())))
                 .flatMap(each -> each.getValue().all().stream()
-                        .map(id -> new PageDocuments.Name(each.getKey().shown(), id)))
+                        .map(id -> new InstanceKey(each.getKey().text(), id)))
+                .filter(key -> Optional.ofNullable(list.find(key))
+                        .filter(shown -> shown.key().equals(key))
+                        .isPresent())
+                .map(key -> new PageDocuments.Name(Namespace.shown(key.app()), key.id()))
                 .limit(MOST_MARKED)
                 .toList();
     }

@@ -10,6 +10,7 @@ import io.rollcall.server.protocol.v1.page.PageDocuments.Unlisted;
 import io.rollcall.server.registry.history.EventDetail.Gone;
 import io.rollcall.server.registry.history.InstanceAddress;
 import io.rollcall.server.registry.history.InstanceHistory.EventOf;
+import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.verdict.ApplicationVerdict;
 import java.time.Instant;
 import java.util.Comparator;
@@ -28,7 +29,7 @@ record UnlistedSearch(NodeContext node, Namespace namespace, String host) {
 
     PageDocuments.UnlistedInstances run() {
         List<Unlisted> found =
-                Stream.concat(failedOver(), lost()).limit(MOST_INSTANCES + 1).toList();
+                Stream.concat(hidden(), lost()).limit(MOST_INSTANCES + 1).toList();
         boolean isCut = found.size() > MOST_INSTANCES;
         return new PageDocuments.UnlistedInstances(isCut ? found.subList(0, MOST_INSTANCES) : found, isCut);
     }
@@ -50,13 +51,15 @@ record UnlistedSearch(NodeContext node, Namespace namespace, String host) {
                         each.event().says()));
     }
 
-    private Stream<Unlisted> failedOver() {
-        return node.verdicts().in(namespace).stream()
-                .filter(verdict -> verdict.fallback() != null)
-                .flatMap(this::ownInstances);
+    private Stream<Unlisted> hidden() {
+        CallerList list = node.reader().list(namespace);
+        return node.verdicts().in(namespace).stream().flatMap(verdict -> Stream.ofNullable(
+                        list.origin(verdict.application().shown()))
+                .filter(origin -> !origin.equals(namespace))
+                .flatMap(origin -> ownInstances(verdict, origin)));
     }
 
-    private Stream<Unlisted> ownInstances(ApplicationVerdict verdict) {
+    private Stream<Unlisted> ownInstances(ApplicationVerdict verdict, Namespace origin) {
         return node.reader().own().instances(verdict.application()).stream()
                 .flatMap(each -> onHost(
                         each.key(),
@@ -64,7 +67,7 @@ record UnlistedSearch(NodeContext node, Namespace namespace, String host) {
                         each,
                         verdict.since(),
                         "is " + (each.status() == InstanceStatus.UP ? "held" : each.status())
-                                + ", so callers get the instances of " + verdict.fallback()));
+                                + ", so callers get the instances of " + origin));
     }
 
     /** Returns the row for an instance, or nothing if its address is unknown or on another host. */

@@ -11,7 +11,9 @@ import io.rollcall.server.registry.compose.Ranking;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Explains in sentences that an application is served from a fallback or a remote. */
 public final class Borrowed {
@@ -42,21 +44,33 @@ public final class Borrowed {
         Optional<FailedOver> failover = failover(app, cluster);
         Optional<String> source = failover.map(FailedOver::origin).or(() -> origin);
         List<String> story = new ArrayList<>();
-        source.filter(name -> !name.equals(Namespace.ofStored(app).name()))
+        Map<String, Integer> joined = ranking.map(Ranking::joined).orElse(Map.of());
+        if (!joined.isEmpty()) {
+            story.add("Callers get joined instances: " + counts(joined) + ".");
+        }
+        source.filter(name -> (joined.isEmpty() || failover.isPresent())
+                        && !name.equals(Namespace.ofStored(app).name()))
                 .ifPresent(name -> story.add("The application is served from " + name + ", because "
                         + failover.map(Borrowed::reason).orElse("it has no instance of its own") + "."));
         ranking.ifPresent(known -> story.addAll(story(known)));
         cluster.remotes().stream()
-                .filter(remote -> source.equals(Optional.of(remote.name())))
+                .filter(remote -> joined.containsKey(remote.name()) || source.equals(Optional.of(remote.name())))
                 .forEach(remote -> story.add(age(remote)));
         return story;
+    }
+
+    /** Returns a text such as "2 from west, 1 from north". */
+    public static String counts(Map<String, Integer> bySource) {
+        return bySource.entrySet().stream()
+                .map(each -> each.getValue() + " from " + Words.printable(each.getKey()))
+                .collect(Collectors.joining(", "));
     }
 
     private static List<String> story(Ranking ranking) {
         if (ranking.excepted()) {
             return List.of("The setting 'fallback-except' matches the application, so it is never borrowed.");
         }
-        List<String> story = new ArrayList<>(List.of(rank(ranking.rank())));
+        List<String> story = new ArrayList<>(List.of(rank(ranking)));
         if (ranking.held() > 0) {
             story.add("Own instances that do not count as up, because they are held: " + ranking.held() + ".");
         }
@@ -71,16 +85,18 @@ public final class Borrowed {
         return story;
     }
 
-    private static String rank(String name) {
-        return switch (name) {
-            case "OWN" -> "Callers get rank 1 of 4: own instances, of which one is up and not held.";
+    private static String rank(Ranking ranking) {
+        return switch (ranking.rank()) {
+            case "OWN" ->
+                "Callers get rank 1 of 4: " + (ranking.joined().isEmpty() ? "own" : "own or joined")
+                        + " instances, of which one is up and not held.";
             case "CURRENT_FALLBACK" -> "Callers get rank 2 of 4: a fallback that is current.";
             case "OWN_HELD" ->
                 "Callers get rank 3 of 4: own instances that are held. No current fallback offers one that is up.";
             case "STALE_FALLBACK" ->
                 "Callers get rank 4 of 4: a fallback that cannot be read, or whose instances are held.";
             case "NONE" -> "Neither this namespace nor a fallback offers an instance that is up.";
-            default -> "Callers get the rank " + Words.printable(name) + ".";
+            default -> "Callers get the rank " + Words.printable(ranking.rank()) + ".";
         };
     }
 

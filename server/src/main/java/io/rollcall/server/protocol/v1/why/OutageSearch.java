@@ -41,12 +41,14 @@ final class OutageSearch {
     private final Holds holds;
     private final List<EventOf> goneInNamespace;
     private final List<LiveInstance> living = new ArrayList<>();
+    private final int joinedLiving;
 
     OutageSearch(NodeContext node, StoredName app, Instant now) {
         this.registry = node.registry();
         this.own = node.reader().own();
         this.holds = node.reader().holds();
         this.app = app;
+        this.joinedLiving = node.reader().joinedCensus(app).living();
         this.now = now;
         this.goneInNamespace = registry.history().gone(app.namespace());
     }
@@ -58,7 +60,7 @@ final class OutageSearch {
                 .map(InstanceAddress::placement)
                 .toList();
         if (lost.isEmpty() || places.size() < lost.size()) {
-            return new Outage(living.size(), lost, null, null, List.of());
+            return new Outage(livingCount(), lost, null, null, List.of());
         }
         Optional<String> host = Placement.sharedHost(places)
                 .filter(name -> places.get(0).identifiers().anyMatch(name::equals))
@@ -67,7 +69,7 @@ final class OutageSearch {
         List<String> neighbors = host.map(name -> neighbors(name, lost)).orElse(List.of());
         boolean isSeveral = lost.size() > 1;
         return new Outage(
-                living.size(),
+                livingCount(),
                 lost,
                 isSeveral || !neighbors.isEmpty() ? host.orElse(null) : null,
                 isSeveral
@@ -76,6 +78,10 @@ final class OutageSearch {
                                 .orElse(null)
                         : null,
                 neighbors);
+    }
+
+    private int livingCount() {
+        return living.size() + joinedLiving;
     }
 
     /** Returns the lost instances, and adds the living ones to {@link #living}. */
@@ -102,7 +108,7 @@ final class OutageSearch {
                 .thenComparing(each -> each.key().id()));
 
         // Without a living instance, the outage is still going on, so the window ends at the last loss.
-        Instant start = (living.isEmpty() ? lastLoss(lost) : now).minus(WINDOW);
+        Instant start = (livingCount() == 0 ? lastLoss(lost) : now).minus(WINDOW);
         lost.removeIf(each -> each.wentBefore(start));
         return withoutDeployments(lost);
     }
@@ -112,7 +118,7 @@ final class OutageSearch {
      * the first failure, and none if all losses were planned.
      */
     private List<LostInstance> withoutDeployments(List<LostInstance> lost) {
-        if (!living.isEmpty()) {
+        if (livingCount() > 0) {
             return lost.stream().filter(LostInstance::isFailure).toList();
         }
         List<LostInstance> fromFirstFailure =

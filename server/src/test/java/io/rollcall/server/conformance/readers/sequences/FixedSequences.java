@@ -156,6 +156,13 @@ public final class FixedSequences {
                 cut short; cut at=b; cut; heal; restart at=a new-disk
                 """);
         all.put(
+                "regions that join each other list a process once, and a cancel leaves both",
+                """
+                1 regions joined
+                register 3; register 1; register 4; drain 1; remove-override 1; register 2; many-die; crash 1; cancel 4
+                cut; crash 2; heal; evict-held; restart-all; cancel 3
+                """);
+        all.put(
                 "a drain leaves a remote only a skipped instance",
                 "1 regions; register 3; register 4; many-die west; crash 3; drain 4; remove-override 4");
         all.put(

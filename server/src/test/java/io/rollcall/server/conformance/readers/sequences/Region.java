@@ -28,7 +28,7 @@ final class Region implements AutoCloseable {
     private static final int CROWD = 7;
 
     final VirtualCluster cluster;
-    final RegionModel model = new RegionModel();
+    final RegionModel model;
     final Map<String, InstanceWriter> processes = new TreeMap<>();
 
     /** The nodes that hold whatever expires. */
@@ -46,7 +46,8 @@ final class Region implements AutoCloseable {
 
     private String fallback = "";
 
-    Region(String name, int nodes, Path folder, VirtualTime time) {
+    Region(String name, int nodes, RegionModel model, Path folder, VirtualTime time) {
+        this.model = model;
         this.name = name;
         try {
             cluster = new VirtualCluster(Files.createDirectories(folder.resolve(name)), nodes, time, 0, event -> {});
@@ -62,7 +63,7 @@ final class Region implements AutoCloseable {
         String urls = other.cluster.members().stream().map(VirtualNode::url).collect(Collectors.joining(" "));
         cluster.set(
                 "remotes=" + other.name + "=" + urls,
-                "fallback=public=" + other.name,
+                "fallback=public=" + (model.joins ? "+" : "") + other.name,
                 "remotes-poll=2s",
                 "remotes-keep=1h",
                 "proxies.restart-grace=20s",
@@ -109,10 +110,10 @@ final class Region implements AutoCloseable {
 
     /** A copy changes one instance at a time, so a list may have old and new borrowed addresses together. */
     void follow(Region other) {
-        Set<String> borrowed = new HashSet<>(model.borrows() ? model.callable() : Set.of());
+        Set<String> borrowed = new HashSet<>(model.listsCopies() ? model.callable() : Set.of());
         model.read(other.model);
         noteCallable();
-        if (model.borrows()) {
+        if (model.listsCopies()) {
             borrowed.addAll(model.callable());
             recent.add(borrowed);
         }
@@ -141,10 +142,23 @@ final class Region implements AutoCloseable {
             }
         }
         if (!model.isDown) {
-            requireOperatorsAgree();
+            if (model.joins) {
+                cluster.members().forEach(this::requireEachProcessOnce);
+            } else {
+                requireOperatorsAgree();
+            }
             recent.clear();
         }
         noteCallable();
+    }
+
+    /** The readers index their lists by address, so they would miss a duplicate. */
+    private void requireEachProcessOnce(VirtualNode node) {
+        List<String> addresses =
+                node.send("GET /api/v1/applications/ORDERS").json().findValuesAsText("ipAddr");
+        if (Set.copyOf(addresses).size() < addresses.size()) {
+            throw new Mismatch(0, "in second %d, the %s lists %s".formatted(cluster.second(), name, addresses));
+        }
     }
 
     /** Without own instances, the cause of the last removal decides whether borrowing is a failover. */

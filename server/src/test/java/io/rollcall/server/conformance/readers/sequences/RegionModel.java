@@ -22,6 +22,8 @@ final class RegionModel {
     /** The nodes that can read the other region. */
     final Set<String> linked = new TreeSet<>();
 
+    final boolean joins;
+
     boolean isDown;
 
     /** Whether the nodes have ended their wait, so that held instances get no calls. */
@@ -32,11 +34,15 @@ final class RegionModel {
 
     private boolean isCurrent = true;
 
+    RegionModel(boolean joins) {
+        this.joins = joins;
+    }
+
     /** A region that borrows the service hides its own instances, and does not pass the borrowed ones on. */
     void read(RegionModel other) {
         isCurrent = !linked.isEmpty() && !other.isDown;
         if (isCurrent && !isDown) {
-            copy = other.borrows() ? Set.of() : other.callable();
+            copy = other.borrows() ? Set.of() : other.ownCallable();
         }
     }
 
@@ -48,10 +54,17 @@ final class RegionModel {
     }
 
     Set<String> callable() {
-        if (isSkipping) {
-            return with(State.LIVING, State.REMEMBERED);
-        }
-        return borrows() ? offered() : with(State.LIVING, State.REMEMBERED, State.HELD);
+        Set<String> callable = borrows() ? new TreeSet<>() : ownCallable();
+        callable.addAll(listsCopies() ? offered() : Set.of());
+        return callable;
+    }
+
+    private Set<String> ownCallable() {
+        return isSkipping ? with(State.LIVING, State.REMEMBERED) : with(State.LIVING, State.REMEMBERED, State.HELD);
+    }
+
+    boolean listsCopies() {
+        return joins || borrows();
     }
 
     boolean borrows() {

@@ -16,7 +16,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two regions that fall back on each other. The west has one node. Instances 1 and 2 are in the east, and 3 and 4 in the west;
+ * Two regions that fall back on each other, or join each other. The west has one node. Instances 1 and 2 are in the east, and 3 and 4 in the west;
  * 4 has the address of 1. Each step lasts until the docs say that its result shows. All times are seconds.
  */
 final class RegionRun implements Run {
@@ -42,8 +42,9 @@ final class RegionRun implements Run {
     private long lastArrival;
 
     RegionRun(Sequence sequence, Path folder) {
-        east = new Region("east", sequence.nodes(), folder, time);
-        west = new Region("west", 1, folder, time);
+        boolean joins = sequence.namespaces().contains("joined");
+        east = new Region("east", sequence.nodes(), new RegionModel(joins), folder, time);
+        west = new Region("west", 1, new RegionModel(joins), folder, time);
         both = List.of(east, west);
     }
 

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
  * Steps for a new cluster. The text form is {@code 3 public; register 1; drain 1}.
  *
  * @param namespaces where the readers look. All instances are in {@code public}, and {@code dev} borrows them. The name
- *     {@code regions} in their place chooses a {@link RegionRun}
+ *     {@code regions} in their place chooses a {@link RegionRun}. With {@code joined}, its regions join each other
  */
 record Sequence(int nodes, List<String> namespaces, List<Step> steps) {
     static Sequence parse(String text) {

@@ -7,6 +7,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.registry.routing.Backends;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -128,6 +129,31 @@ class TrafficBrowserTest extends HeadlessBrowserTest {
             press("Cluster");
             see("#remotes td.link", "Watched");
             read("#remotes td.heard", " ago");
+            leavePage();
+        }
+    }
+
+    @Test
+    void joined_instances_are_counted_and_a_hidden_own_one_can_be_put_back() {
+        node.register(Backends.at("ORDERS", "a-west", "10.1.0.1", 80));
+        try (LocalNode east = new LocalNode("remotes=west=" + node.url(), "fallback=public=+west")) {
+            east.register(Backends.at("ORDERS", "b-east", "10.0.0.1", 80));
+            open(east.url() + "/");
+            see("td.notes .mark", "1 from west");
+
+            press("ORDERS");
+            see("#instances .mark", "from west");
+            see("#instances td.weight", "1 · 50%", "1 · 50%");
+
+            press("Drain");
+            confirm();
+            see("#instances tbody th", "a-west");
+            read("#own", "each is held or not up, so callers get those of west", "b-east");
+
+            press("Undrain");
+            confirm();
+            see("#instances tbody th", "a-west", "b-east");
+            see("#own");
             leavePage();
         }
     }

@@ -1,4 +1,4 @@
-// The own instances of an application that a fallback serves. Callers do not see them, but operators must.
+// The own instances of an application that only other sources serve. Callers do not see them, but operators must.
 
 import { putBack, putBackLabel } from "../data/actions.js";
 import { inNamespace, usePolled } from "../data/requests.js";
@@ -6,12 +6,12 @@ import { mayChange } from "../data/rights.js";
 import { duration, printable } from "../data/words.js";
 import { button, card, empty, foreign, pending, status, table, usePages } from "./basics.js";
 
-/** @param {{failover: FailedOver, world: import("../views/shell.js").World}} props */
-export function OwnInstances({ failover, world }) {
-  const { app, origin, sinceMillisAgo } = failover;
+/** @param {{app: string, origin: string, failover?: FailedOver, world: import("../views/shell.js").World}} props */
+export function OwnInstances({ app, origin, failover, world }) {
   /** @type {import("../data/requests.js").Polled<{instances: OwnInstance[]}>} */
   const { value, failure } = usePolled(inNamespace(`api/v1/applications/${encodeURIComponent(app)}?own=true`));
   const [shown, pages] = usePages(value?.instances ?? [], app);
+  if (!failover && shown.length === 0) return null;
   /** @type {import("./basics.js").Column<OwnInstance>[]} */
   const columns = [
     { title: "Instance", name: "name", cell: ({ id }) => foreign(id) },
@@ -23,9 +23,10 @@ export function OwnInstances({ failover, world }) {
       override !== null && button(putBackLabel(override), () => world.ask(putBack({ app, id, mode, override })),
         { "aria-label": `${putBackLabel(override)} ${printable(id)}` }) });
   }
-  const since = duration(sinceMillisAgo / 1000);
+  const state = failover
+    ? `has been held or not up for ${duration(failover.sinceMillisAgo / 1000)}` : "is held or not up";
   return card("own", "Own instances",
-    `each has been held or not up for ${since}, so callers get those of ${printable(origin)}`,
+    `each ${state}, so callers get those of ${printable(origin)}`,
     value === null ? pending(failure)
       : shown.length === 0 ? empty("All have gone.") : table(columns, shown, ({ id }) => id),
     pages);

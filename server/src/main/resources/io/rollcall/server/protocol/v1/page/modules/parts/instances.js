@@ -8,7 +8,7 @@ import { isUnconfirmed, shownStatus } from "../data/health.js";
 import { keyOf, orderBy } from "../data/registry.js";
 import { inNamespace, read, usePolled, withQuery } from "../data/requests.js";
 import { mayChangeInstance } from "../data/rights.js";
-import { duration, plain, printable } from "../data/words.js";
+import { duration, number, plain, printable } from "../data/words.js";
 import { button, card, foreign, mark, NONE, quiet, sorted, state, status, table, usePages } from "./basics.js";
 
 /** @typedef {import("../data/registry.js").Instance} Instance */
@@ -64,8 +64,20 @@ export function whoFollowsWeights(traffic) {
 }
 
 /** @param {string} origin */
-export const originMark = (origin) =>
+const originMark = (origin) =>
   mark("info", `from ${printable(origin)}`, "It comes from this namespace or remote. Change it there.");
+
+/**
+ * Returns a mark for each other namespace or remote that lends instances. If it lends only some, the mark has their number.
+ * @param {{origin: string}[]} instances
+ */
+export function originMarks(instances) {
+  /** @type {Map<string, number>} */
+  const counts = new Map();
+  for (const { origin } of instances) if (origin) counts.set(origin, (counts.get(origin) ?? 0) + 1);
+  return [...counts].map(([origin, count]) => (count === instances.length ? originMark(origin)
+    : mark("info", `${number(count)} from ${printable(origin)}`, "They come from a joined source. Change them there.")));
+}
 
 /** @param {Instance} instance @param {LeaseFacts | undefined} lease @param {World} world */
 export function renewed(instance, lease, world) {

@@ -18,7 +18,7 @@ import { drainNotices } from "../parts/drains.js";
 import { Elsewhere } from "../parts/elsewhere.js";
 import { OwnInstances } from "../parts/failover.js";
 import { applyFilters, filters, nothingMatches } from "../parts/filters.js";
-import { Instances, originMark } from "../parts/instances.js";
+import { Instances, originMarks } from "../parts/instances.js";
 import { LostInstances, OutageStory, useOutage } from "../parts/outage.js";
 
 const MOST_CHANGES = 8;
@@ -47,6 +47,8 @@ export function Application({ world }) {
   const up = health.total === 0 ? "no instances" : `${number(health.up)} of ${number(health.total)} up`;
   const summary = [up, ...health.notes, ...(group ? [`Nacos group ${printable(group)}`] : [])].join(" · ");
   const failover = world.cluster.value?.failovers.find((each) => each.namespace === namespace() && each.app === app);
+  const listsOwn = instances.some(({ origin }) => origin === "");
+  const lender = listsOwn ? undefined : instances.find(({ origin }) => origin !== namespace())?.origin;
   const nothing = instances.length > 0 ? nothingMatches() : empty("This application has no instance.");
   const losses = outage && h(LostInstances, { outage, now: world.now });
   // While instances flap, the table of losses appears and disappears. Put it last, so that the buttons do not move.
@@ -56,17 +58,17 @@ export function Application({ world }) {
     h("div", { class: "title" },
       heading(foreign(app)),
       state(health.tone, health.word),
-      instances[0]?.origin && originMark(instances[0].origin),
+      ...originMarks(instances),
       h("span", { id: "summary", class: "quiet" }, summary),
       mayChange(world.identity, app) && h("span", { class: "buttons" },
         trouble?.up === 0 && mayOperate(world.identity) && button("Retire", () => world.ask(retire(app))),
         held.length > 0 && button("Remove held instances", () => world.ask(release(app, held))),
-        instances[0]?.origin === "" && setValuesButton(world, app, null),
+        listsOwn && setValuesButton(world, app, null),
         newEntryButton(world))),
     trouble && h(OutageStory, { trouble, outage, callers: callers.value, isListed, now: world.now }),
     drainNotices(drains, world.now),
     !isFlapping && losses,
-    failover && h(OwnInstances, { failover, world }),
+    lender && h(OwnInstances, { app, origin: lender, failover, world }),
     instances.length > 0 && filters(address, filtered),
     filtered.found.length === 0
       ? (instances.length > 0 || !trouble) && h("section", { class: "card" }, nothing)

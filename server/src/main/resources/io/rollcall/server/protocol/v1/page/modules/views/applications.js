@@ -13,7 +13,7 @@ import { Gone } from "../parts/changes.js";
 import { newEntryButton } from "../parts/dialogs.js";
 import { Elsewhere } from "../parts/elsewhere.js";
 import { applyFilters, filters, isFiltered, nothingMatches } from "../parts/filters.js";
-import { Instances, originMark } from "../parts/instances.js";
+import { Instances, originMarks } from "../parts/instances.js";
 
 /** @typedef {import("../data/health.js").Health} Health */
 /** @typedef {import("./shell.js").World} World */
@@ -24,7 +24,8 @@ import { Instances, originMark } from "../parts/instances.js";
  */
 function notesCell({ trouble, notes, instances }) {
   if (trouble?.up === 0) return printable(trouble.reason);
-  return instances[0]?.origin ? [originMark(instances[0].origin), " ", notes.join(" · ")] : notes.join(" · ") || null;
+  const marks = originMarks(instances).flatMap((each) => [each, " "]);
+  return marks.length > 0 ? [...marks, notes.join(" · ")] : notes.join(" · ") || null;
 }
 
 /** @param {World} world @returns {import("../parts/basics.js").Column<Health>[]} */

@@ -29,7 +29,7 @@ function NotListed({ rows, world }) {
     { title: "Since", name: "time", cell: ({ at }) => timeAndAge(at, world.now) },
     { title: "What happened", name: "says", cell: ({ says }) => foreign(capital(says)) },
   ];
-  return card("unlisted", "No longer listed", "lost in the last hour, or failed over",
+  return card("unlisted", "No longer listed", "lost in the last hour, or hidden by another source",
     table(columns, shown, keyOf), pages);
 }
 
