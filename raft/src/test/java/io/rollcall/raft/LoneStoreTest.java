@@ -22,11 +22,15 @@ import io.rollcall.raft.entry.Heard;
 import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.raft.entry.ProposeResult.Committed;
 import io.rollcall.raft.entry.ProposeResult.DiskFull;
+import io.rollcall.raft.model.Member;
+import io.rollcall.raft.model.MembershipResult;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.model.StoreStatus;
 import io.rollcall.raft.model.StoreStatus.Role;
 import io.rollcall.raft.model.StoreStatus.State;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -272,5 +276,42 @@ class LoneStoreTest {
         Files.writeString(part, "a part");
         assertThat(Stores.barrier(stores.start("a"))).isEqualTo(new ProposeResult.Committed(0, 2));
         assertThat(part).doesNotExist();
+    }
+
+    @Test
+    void a_member_without_an_address_opens_no_port() {
+        committed(stores.start("a"), register("x"));
+
+        assertThat(stores.get("a").engine().orElseThrow().rpc().hasPort()).isFalse();
+    }
+
+    @Test
+    void the_lone_member_of_a_secured_node_opens_no_port_without_tls() {
+        List<Member> two = Stores.freeMembers(2);
+        Member self = two.get(0);
+        committed(stores.start("n0", List.of(self)), register("x"));
+        stores.stop("n0");
+
+        RaftStore secured = stores.secured().start("n0", List.of(self));
+
+        assertThat(committed(secured, register("y")).seq()).isEqualTo(2);
+        assertThatThrownBy(() -> new Socket(self.host(), self.port()).close()).isInstanceOf(ConnectException.class);
+        assertThat(secured.add(two.get(1)).join())
+                .isEqualTo(new MembershipResult.Refused("n0 runs alone and has opened no Raft port. Restart it with"
+                        + " raft.tls-* and with all members in raft.members"));
+    }
+
+    @Test
+    void a_secured_node_keeps_its_port_for_a_member_that_only_its_log_names() {
+        List<Member> two = Stores.freeMembers(2);
+        committed(stores.start("n0", two.subList(0, 1)), register("x"));
+        stores.start("n1", two);
+        stores.eventuallyChange(leader -> leader.add(two.get(1)));
+        stores.stop("n0");
+
+        RaftStore secured = stores.secured().start("n0", two.subList(0, 1));
+
+        Stores.eventually(stores.get("n1"), register("y"));
+        Stores.awaitSeq(secured, 2);
     }
 }

@@ -62,6 +62,7 @@ public final class Stores implements AutoCloseable {
     private Duration election = ELECTION;
     private Limits limits = LIMITS;
     private @Nullable String bind;
+    private boolean isSecured;
     private String cluster = "test";
     private RaftEnvironment environment = RaftEnvironment.of(InstantSource.system(), new SecureRandom(), hosts());
 
@@ -92,6 +93,12 @@ public final class Stores implements AutoCloseable {
 
     public Stores with(PeerSecurity newSecurity) {
         security = newSecurity;
+        return this;
+    }
+
+    /** Makes each member that of a secured node from its next start on. */
+    Stores secured() {
+        isSecured = true;
         return this;
     }
 
@@ -160,7 +167,7 @@ public final class Stores implements AutoCloseable {
     }
 
     public RaftSettings settings(String id, List<Member> known) {
-        return new RaftSettings(id, cluster, directory(id), known, security, election, limits, bind);
+        return new RaftSettings(id, cluster, directory(id), known, security, election, limits, bind, isSecured);
     }
 
     public RaftStore start(String id) {

@@ -154,6 +154,6 @@ public class TlsTest {
     }
 
     private RaftSettings settings(List<Member> members, PeerSecurity security) {
-        return new RaftSettings("a", "test", directory, members, security, Stores.ELECTION, Stores.LIMITS, null);
+        return new RaftSettings("a", "test", directory, members, security, Stores.ELECTION, Stores.LIMITS, null, false);
     }
 }

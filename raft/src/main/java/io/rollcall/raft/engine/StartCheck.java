@@ -41,7 +41,7 @@ public final class StartCheck {
     public static void requirePort(RaftSettings settings, KnownHosts hosts) throws ObstacleException {
         Member self = settings.selfMember().orElse(null);
         if (self == null) {
-            return; // The system picks a port.
+            return; // This member opens no port.
         }
         String host = settings.listeningHost();
         InetAddress address;

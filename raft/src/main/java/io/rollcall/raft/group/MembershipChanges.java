@@ -72,6 +72,11 @@ public final class MembershipChanges {
             // The same check as for the configured members. Without TLS, it keeps this member from connecting to an
             // address that is not on loopback and sending the log there.
             RaftSettings.requireMembers(wanted.stream().map(RaftPeers::member).toList(), settings.security());
+            if (!running.rpc().hasPort()) {
+                throw new IllegalArgumentException(
+                        settings.self() + " runs alone and has opened no Raft port. Restart it"
+                                + " with raft.tls-* and with all members in raft.members");
+            }
             // Connections go to the address in the settings, if these name the member.
             Member called = RaftPeers.find(RaftPeers.of(settings), member.id())
                     .map(RaftPeers::member)

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param members all members, including this one; empty for a node without other members
  * @param election lower bound of the election timeout; the upper bound is twice as long
  * @param bind local address on which this member's port listens; null for the one in {@code members}
+ * @param isSecured whether the node protects its entries with logins or TLS, which the Raft port must not bypass
  */
 public record RaftSettings(
         String self,
@@ -28,7 +29,8 @@ public record RaftSettings(
         PeerSecurity security,
         Duration election,
         Limits limits,
-        @Nullable String bind) {
+        @Nullable String bind,
+        boolean isSecured) {
 
     /** For the answer to a command, a barrier, or a question to another member. */
     public static final Duration TIME_LIMIT = Duration.ofMillis(1_900);
@@ -96,11 +98,22 @@ public record RaftSettings(
     }
 
     public RaftSettings listeningOn(String address) {
-        return new RaftSettings(self, cluster, dataDir, members, security, election, limits, address);
+        return new RaftSettings(self, cluster, dataDir, members, security, election, limits, address, isSecured);
     }
 
     public boolean isAlone() {
         return members.size() <= 1;
+    }
+
+    /**
+     * Whether this member opens its port. No member could call one without an address. The lone member of a secured node
+     * opens only a port with TLS, because each user of its machine could write through any other.
+     *
+     * @param hasOthersInLog whether the log names other members, which the settings may lack
+     */
+    public boolean opensPort(boolean hasOthersInLog) {
+        boolean bypassesGuard = isSecured && !(security instanceof PeerSecurity.MutualTls);
+        return !members.isEmpty() && (!bypassesGuard || !isAlone() || hasOthersInLog);
     }
 
     public List<Member> others() {

@@ -97,8 +97,22 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
 
     @Override
     public void start() throws IOException {
-        int number = settings.selfMember().map(Member::port).orElse(0);
-        port = LinkPort.open(new InetSocketAddress(listeningAddress(settings, hosts), number), wire, requests);
+        if (settings.opensPort(hasOthersInLog())) {
+            int number = settings.selfMember().orElseThrow().port();
+            port = LinkPort.open(new InetSocketAddress(listeningAddress(settings, hosts), number), wire, requests);
+        }
+    }
+
+    /** The engine reads its log before it starts the transport. */
+    private boolean hasOthersInLog() throws IOException {
+        Iterator<RaftGroupId> groups = server.getGroupIds().iterator();
+        return groups.hasNext()
+                && server.getDivision(groups.next()).getRaftConf().getAllPeers().stream()
+                        .anyMatch(peer -> !peer.getId().equals(server.getId()));
+    }
+
+    public boolean hasPort() {
+        return port != null;
     }
 
     /**

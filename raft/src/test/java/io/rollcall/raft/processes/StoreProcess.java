@@ -76,7 +76,8 @@ final class StoreProcess {
                 PeerSecurity.LOOPBACK_ONLY,
                 Duration.ofMillis(300),
                 new RaftSettings.Limits(16L << 20, 1_000_000, 300, 50),
-                null);
+                null,
+                false);
         RaftStore store = RaftStore.open(
                 settings, RaftEnvironment.of(InstantSource.system(), new SecureRandom(), Stores.hosts()));
         new StoreProcess(store, Reads.valueOf(args[3]), answers).serve();

@@ -47,7 +47,10 @@ public final class RaftConfig {
                             config.get(Keys.LIMIT_INSTANCES),
                             config.get(Keys.RAFT_SNAPSHOT_ENTRIES),
                             KEPT_LOG_ENTRIES),
-                    null);
+                    null,
+                    // Tokens and client certificates need the access file too.
+                    config.get(Keys.ACCESS_FILE).isPresent()
+                            || config.get(Keys.TLS_KEY_FILE).isPresent());
         } catch (IllegalArgumentException wrong) {
             throw new InvalidConfigException(config.named(Keys.RAFT_MEMBERS) + ": " + wrong.getMessage());
         }

@@ -1,5 +1,6 @@
 package io.rollcall.server.node;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.server.platform.config.Config;
@@ -25,5 +26,29 @@ class RaftConfigTest {
         assertThatThrownBy(() -> RaftConfig.settings(config))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageStartingWith(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "false|name=a",
+                "false|access.file=f",
+                "false|raft.members=a@127.0.0.1:1 access.file=f",
+                "false|raft.members=a@127.0.0.1:1 tls.key-file=f tls.certificates-file=f",
+                "false|raft.members=a@10.0.0.5:1 access.file=f insecure=true raft.bind=0.0.0.0",
+                "true|raft.members=a@127.0.0.1:1",
+                "true|raft.members=a@127.0.0.1:1,b@127.0.0.1:2 access.file=f",
+                "true|raft.members=a@10.0.0.5:1 access.file=f raft.tls-key-file=f raft.tls-certificates-file=f"
+                        + " raft.tls-trusted-file=f"
+            })
+    void a_single_secured_node_opens_its_raft_port_only_with_tls(boolean opens, String pairs) {
+        Map<String, String> settings = new TreeMap<>(Map.of("name", "a"));
+        for (String pair : pairs.split(" ", -1)) {
+            settings.put(pair.split("=", 2)[0], pair.split("=", 2)[1]);
+        }
+
+        assertThat(RaftConfig.settings(Config.of(settings)).orElseThrow().opensPort(false))
+                .isEqualTo(opens);
     }
 }

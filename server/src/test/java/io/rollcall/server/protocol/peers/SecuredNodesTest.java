@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.http.AccessList;
@@ -68,6 +69,20 @@ class SecuredNodesTest {
                 time.passUntil(() -> node.find("SHOP", "s-1") != null);
                 assertThat(node.get("/eureka/apps").status()).isEqualTo(401);
             }
+        }
+    }
+
+    @Test
+    void a_single_node_on_loopback_takes_no_local_caller_for_a_peer() {
+        try (LocalNode node = LocalNode.with(secured).on(time).start()) {
+            node.send("POST", PeerHeaders.HELLO, "").expect(403);
+            for (PeerRequest.Kind kind : PeerRequest.Kind.values()) {
+                node.send("POST", HttpPeerTransport.path(kind), "").expect(403);
+            }
+            String batch = "/eureka/peerreplication/batch/";
+            node.send("POST", batch, "{}").expect(401);
+            node.send("POST", batch, "{}", "Authorization", AccessList.basic("shop"))
+                    .expect(403);
         }
     }
 }

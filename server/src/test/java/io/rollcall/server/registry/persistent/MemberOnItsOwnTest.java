@@ -49,7 +49,8 @@ class MemberOnItsOwnTest {
                         PeerSecurity.LOOPBACK_ONLY,
                         Duration.ofMillis(300),
                         new RaftSettings.Limits(0, 1_000, 20_000, 1_000),
-                        null),
+                        null,
+                        false),
                 RaftEnvironment.of(
                         InstantSource.system(),
                         new SecureRandom(),
