@@ -1,6 +1,7 @@
 package io.rollcall.server.cli.setup;
 
 import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.platform.files.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,15 +10,13 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Further nodes for a cluster that {@link Setup#create} has set up. No file of another node changes.
+ * Further nodes for a node or cluster that {@link Setup#create} has set up. No file of another node changes.
  *
  * @param folder the one that {@link Setup#create} has written
  * @param all the nodes from then on
+ * @param formsCluster whether the folder is for a single node, and so lacks the cluster secret and the CA for Raft
  */
-public record Addition(Path folder, SetupPlan before, SetupPlan all) {
-    /** The files that are the same at all nodes, and that only nodes have. */
-    static final List<String> SHARED = List.of(NodeConfig.ACCESS, NodeConfig.CLUSTER_SECRET);
-
+public record Addition(Path folder, SetupPlan before, SetupPlan all, boolean formsCluster) {
     /**
      * Reads the nodes of a folder, and adds these.
      *
@@ -25,6 +24,13 @@ public record Addition(Path folder, SetupPlan before, SetupPlan all) {
      */
     public static Addition plan(Path folder, List<String> nodes) {
         SetupPlan before = SetupPlan.read(folder);
+        boolean formsCluster = !Authorities.areForCluster(folder);
+        if (formsCluster && before.isCluster()) {
+            // Running members would refuse the certificates of a new CA.
+            throw new CommandFailedException(
+                    folder.resolve(Authorities.RAFT_FILE) + " is missing: put it back. If only one"
+                            + " node runs, delete the other nodes from " + folder.resolve(SetupPlan.FILE));
+        }
         List<PlannedNode> added = SetupPlan.parse(nodes).nodes();
         for (PlannedNode node : added) {
             if (before.has(node.name())) {
@@ -32,11 +38,24 @@ public record Addition(Path folder, SetupPlan before, SetupPlan all) {
                         "the node " + node.name() + " exists already; --renew gives it new certificates");
             }
         }
-        if (!Authorities.areForCluster(folder)) {
-            throw new CommandFailedException(folder + " is for a single node and has no CA for the Raft port."
-                    + " Run init with another --folder and all nodes");
-        }
-        return new Addition(folder, before, before.with(added));
+        return new Addition(folder, before, before.with(added), formsCluster);
+    }
+
+    PlannedNode first() {
+        return before.nodes().get(0);
+    }
+
+    /**
+     * The name of the folder with the further files of a single node, whose own folder may be on another machine. No node
+     * can have this name.
+     */
+    String supplement() {
+        return first().name() + "+cluster";
+    }
+
+    /** The files that new nodes need from an existing node. */
+    List<String> shared() {
+        return formsCluster ? List.of(NodeConfig.ACCESS) : List.of(NodeConfig.ACCESS, NodeConfig.CLUSTER_SECRET);
     }
 
     List<PlannedNode> added() {
@@ -47,26 +66,56 @@ public record Addition(Path folder, SetupPlan before, SetupPlan all) {
     Optional<Path> source() {
         return before.nodes().stream()
                 .map(node -> folder.resolve(node.name()))
-                .filter(node -> SHARED.stream().map(node::resolve).allMatch(Files::isReadable))
+                .filter(node -> shared().stream().map(node::resolve).allMatch(Files::isReadable))
                 .findFirst();
     }
 
-    /** Writes the folder of each new node, and then records the nodes. */
-    public void write(Function<Path, NewFolder> folders) throws IOException {
+    /** Writes the folder of each new node, and records the nodes. Nothing is published before all files are complete. */
+    public void write(Setup setup, Function<Path, NewFolder> folders) throws IOException {
         added().forEach(node -> NewFolder.requireFree(folder.resolve(node.name())));
-        for (PlannedNode node : added()) {
-            try (NewFolder made = folders.apply(folder.resolve(node.name()))) {
-                Authorities.read(Keytool.ofThisJava(made.work()), folder).certify(node, made);
-                made.write(node.file(NodeConfig.FILE), NodeConfig.yaml(node, all));
-                Optional<Path> source = source();
-                if (source.isPresent()) {
-                    for (String file : SHARED) {
-                        made.write(
-                                node.file(file), Files.readAllBytes(source.get().resolve(file)));
-                    }
-                }
-                made.publishOnly(node.name());
+        try (NewFolder made = folders.apply(
+                folder.resolve(formsCluster ? supplement() : added().get(0).name()))) {
+            Authorities authorities = Authorities.read(Keytool.ofThisJava(made.work()), folder);
+            if (formsCluster) {
+                formCluster(authorities.withNewRaft(setup.authorityNumber()), setup.clusterSecret(), made);
+            } else {
+                writeNodes(authorities, made);
+                publishNodes(made);
             }
+        }
+    }
+
+    private void formCluster(Authorities authorities, String clusterSecret, NewFolder made) throws IOException {
+        writeNodes(authorities, made);
+        authorities.certifyMember(first(), made);
+        for (PlannedNode node : all.nodes()) {
+            made.write(node.file(NodeConfig.CLUSTER_SECRET), clusterSecret);
+        }
+        // Of two commands at once, the second one fails here.
+        made.publish(first().name(), supplement());
+        publishNodes(made);
+        // The CA comes last, so that no later command takes an unfinished folder for that of a cluster.
+        PrivateFile.create(
+                folder.resolve(Authorities.RAFT_FILE),
+                authorities.raft().orElseThrow().store());
+    }
+
+    private void writeNodes(Authorities authorities, NewFolder made) throws IOException {
+        Optional<Path> source = source();
+        for (PlannedNode node : added()) {
+            authorities.certify(node, made);
+            made.write(node.file(NodeConfig.FILE), NodeConfig.yaml(node, all));
+            if (source.isPresent()) {
+                for (String file : shared()) {
+                    made.write(node.file(file), Files.readAllBytes(source.get().resolve(file)));
+                }
+            }
+        }
+    }
+
+    private void publishNodes(NewFolder made) throws IOException {
+        for (PlannedNode node : added()) {
+            made.publish(node.name(), node.name());
         }
         all.record(folder);
     }

@@ -19,7 +19,7 @@ record Authorities(Authority https, Optional<Authority> raft) {
     static final String FOLDER = "authority";
 
     private static final String HTTPS_FILE = FOLDER + "/https.p12";
-    private static final String RAFT_FILE = FOLDER + "/raft.p12";
+    static final String RAFT_FILE = FOLDER + "/raft.p12";
 
     /** Commands that run beside a node use these hosts. */
     private static final List<Host> LOCAL =
@@ -27,12 +27,14 @@ record Authorities(Authority https, Optional<Authority> raft) {
 
     /** @param number distinguishes these authorities from others in a list of trusted ones */
     static Authorities create(Keytool keytool, String number, boolean cluster) throws IOException {
-        Authority https = Authority.create(keytool, "Rollcall authority " + number);
+        Authorities single =
+                new Authorities(Authority.create(keytool, "Rollcall authority " + number), Optional.empty());
+        return cluster ? single.withNewRaft(number) : single;
+    }
+
+    Authorities withNewRaft(String number) throws IOException {
         return new Authorities(
-                https,
-                cluster
-                        ? Optional.of(Authority.create(keytool, "Rollcall Raft authority " + number))
-                        : Optional.empty());
+                https, Optional.of(Authority.create(https.keytool(), "Rollcall Raft authority " + number)));
     }
 
     /** @param folder the one that {@link #save} wrote to */
@@ -63,6 +65,11 @@ record Authorities(Authority https, Optional<Authority> raft) {
         folder.write(node.file(NodeConfig.KEY), identity.key());
         folder.write(node.file(NodeConfig.CERTIFICATE), identity.certificate());
         folder.write(node.file(NodeConfig.TRUSTED), https.certificate());
+        certifyMember(node, folder);
+    }
+
+    /** Writes the files for the Raft port of a node, if the nodes are a cluster. */
+    void certifyMember(PlannedNode node, NewFolder folder) throws IOException {
         if (raft.isPresent()) {
             Authority.Identity member = raft.get().sign(node.name(), node.hosts());
             folder.write(node.file(NodeConfig.RAFT_KEY), member.key());

@@ -36,7 +36,8 @@ public final class InitCommand implements Subcommand {
 
     @Option(
             names = "--add",
-            description = "Writes the directories of further nodes for the cluster in DIR, and prints how they join.")
+            description =
+                    "Writes the directories of further nodes for the node or cluster in DIR, and prints how they join.")
     private boolean adds;
 
     @Option(
@@ -79,7 +80,7 @@ public final class InitCommand implements Subcommand {
 
     private static void add(Addition addition, Instructions instructions, Console console) throws IOException {
         console.err().println("Creating keys and certificates ...");
-        addition.write(InitCommand::newFolder);
+        addition.write(new Setup(new SecureRandom()), InitCommand::newFolder);
         instructions.afterAddition(addition).forEach(console.out()::println);
     }
 

@@ -51,8 +51,50 @@ public record Instructions(Path folder, Launcher launcher) {
     }
 
     public List<String> afterAddition(Addition addition) {
+        List<String> lines =
+                new ArrayList<>(addition.formsCluster() ? prepareSingleNode(addition) : prepareCluster(addition));
+        lines.add("");
+        List<String> start = start(addition.all(), addition.added());
+        lines.add("3. " + start.get(0));
+        lines.addAll(start.subList(1, start.size()));
+        lines.add("");
+        lines.add(
+                "4. Add each new node to the Raft group. " + CREDENTIALS + " has the line NAME:PASSWORD of an admin:");
+        lines.addAll(variables(addition.before()));
+        for (PlannedNode node : addition.added()) {
+            lines.add("  " + launcher.words() + " raft add " + Launcher.quoted(node.raftMember()));
+        }
+        if (addition.formsCluster()) {
+            lines.add("   If " + addition.first().name()
+                    + " has never stored a persistent entry, the nodes are members already.");
+            lines.add("");
+            lines.add(
+                    "5. Give the clients the URLs of all nodes. Their passwords and trusted certificates stay valid.");
+        }
+        return lines;
+    }
+
+    private List<String> prepareSingleNode(Addition addition) {
+        String name = addition.first().name();
         List<String> lines = new ArrayList<>();
-        String shared = String.join(" and ", Addition.SHARED);
+        lines.add(addition.source()
+                .map(source -> "1. The new nodes have a copy of " + source.resolve(NodeConfig.ACCESS)
+                        + ". If the running node has a newer file, replace the copies.")
+                .orElse("1. Copy the file " + NodeConfig.ACCESS + " from the running node into each new directory in "
+                        + folder + "."));
+        lines.add("   If you have added settings at " + name + ", such as issuers, add them at the new nodes too.");
+        lines.add("");
+        lines.add("2. Copy the files in " + folder.resolve(addition.supplement()) + " to the directory with the "
+                + NodeConfig.FILE + " of " + name + ".");
+        lines.add("   Set these keys in that file, and restart the node with its present data directory:");
+        lines.add("");
+        lines.addAll(NodeConfig.clusterLines(addition.first(), addition.all()));
+        return lines;
+    }
+
+    private List<String> prepareCluster(Addition addition) {
+        List<String> lines = new ArrayList<>();
+        String shared = String.join(" and ", addition.shared());
         lines.add(addition.source()
                 .map(source -> "1. The files " + shared + " are copies of those in " + source
                         + ". If the running nodes have newer ones, replace them.")
@@ -65,16 +107,6 @@ public record Instructions(Path folder, Launcher launcher) {
         lines.add("");
         lines.add(Keys.PEERS.name() + ": " + addition.all().each(PlannedNode::url));
         lines.add(Keys.RAFT_MEMBERS.name() + ": " + addition.all().each(PlannedNode::raftMember));
-        lines.add("");
-        List<String> start = start(addition.all(), addition.added());
-        lines.add("3. " + start.get(0));
-        lines.addAll(start.subList(1, start.size()));
-        lines.add("");
-        lines.add("4. Add it to the Raft group. " + CREDENTIALS + " has the line NAME:PASSWORD of an admin:");
-        lines.addAll(variables(addition.before()));
-        for (PlannedNode node : addition.added()) {
-            lines.add("  " + launcher.words() + " raft add " + Launcher.quoted(node.raftMember()));
-        }
         return lines;
     }
 

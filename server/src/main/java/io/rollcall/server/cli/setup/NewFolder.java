@@ -82,9 +82,9 @@ public final class NewFolder implements AutoCloseable {
         Files.move(work, target, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Makes one of the folders that were written the new folder. */
-    void publishOnly(String folder) throws IOException {
-        Files.move(work.resolve(folder), target, StandardCopyOption.ATOMIC_MOVE);
+    /** Publishes only one of the folders that were written. It gets this name, beside the target. */
+    void publish(String folder, String name) throws IOException {
+        Files.move(work.resolve(folder), target.resolveSibling(name), StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Deletes the files if they were not published. */

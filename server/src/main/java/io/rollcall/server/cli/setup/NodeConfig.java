@@ -1,7 +1,9 @@
 package io.rollcall.server.cli.setup;
 
 import io.rollcall.server.platform.config.Keys;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Names of the files in the folder of a node, and the configuration that refers to them. */
@@ -28,19 +30,31 @@ final class NodeConfig {
         settings.put(Keys.ACCESS_STRICT_VIPS.name(), "true");
         settings.put(Keys.TLS_KEY_FILE.name(), KEY);
         settings.put(Keys.TLS_CERTIFICATES_FILE.name(), CERTIFICATE);
+        List<String> lines = new ArrayList<>(lines(settings));
         if (plan.isCluster()) {
-            settings.put(Keys.TLS_TRUSTED_FILE.name(), TRUSTED);
-            settings.put(Keys.PEERS.name(), plan.each(PlannedNode::url));
-            settings.put(Keys.CLUSTER_SECRET_FILE.name(), CLUSTER_SECRET);
-            settings.put(Keys.RAFT_MEMBERS.name(), plan.each(PlannedNode::raftMember));
-            // On many machines the node's own name leads to a loopback address.
-            settings.put(Keys.RAFT_BIND.name(), node.bind());
-            settings.put(Keys.RAFT_KEY_FILE.name(), RAFT_KEY);
-            settings.put(Keys.RAFT_CERTIFICATES_FILE.name(), RAFT_CERTIFICATE);
-            settings.put(Keys.RAFT_TRUSTED_FILE.name(), RAFT_TRUSTED);
+            lines.addAll(clusterLines(node, plan));
         }
-        StringBuilder yaml = new StringBuilder("# Start the node in this directory: the paths are relative to it.\n");
-        settings.forEach((key, value) -> yaml.append(key + ": " + value + "\n"));
-        return yaml.toString();
+        return "# Start the node in this directory: the paths are relative to it.\n" + String.join("\n", lines) + "\n";
+    }
+
+    /** The lines that a single node lacks. */
+    static List<String> clusterLines(PlannedNode node, SetupPlan plan) {
+        Map<String, String> settings = new LinkedHashMap<>();
+        settings.put(Keys.TLS_TRUSTED_FILE.name(), TRUSTED);
+        settings.put(Keys.PEERS.name(), plan.each(PlannedNode::url));
+        settings.put(Keys.CLUSTER_SECRET_FILE.name(), CLUSTER_SECRET);
+        settings.put(Keys.RAFT_MEMBERS.name(), plan.each(PlannedNode::raftMember));
+        // On many machines the node's own name leads to a loopback address.
+        settings.put(Keys.RAFT_BIND.name(), node.bind());
+        settings.put(Keys.RAFT_KEY_FILE.name(), RAFT_KEY);
+        settings.put(Keys.RAFT_CERTIFICATES_FILE.name(), RAFT_CERTIFICATE);
+        settings.put(Keys.RAFT_TRUSTED_FILE.name(), RAFT_TRUSTED);
+        return lines(settings);
+    }
+
+    private static List<String> lines(Map<String, String> settings) {
+        return settings.entrySet().stream()
+                .map(setting -> setting.getKey() + ": " + setting.getValue())
+                .toList();
     }
 }

@@ -27,7 +27,7 @@ public record Setup(SecureRandom random) {
     public Secrets create(SetupPlan plan, NewFolder folder) throws IOException {
         folder.write(".gitignore", "# This directory contains private keys and secrets.\n*\n");
         Authorities authorities =
-                Authorities.create(Keytool.ofThisJava(folder.work()), hex(NUMBER_BYTES), plan.isCluster());
+                Authorities.create(Keytool.ofThisJava(folder.work()), authorityNumber(), plan.isCluster());
         authorities.save(folder);
         authorities.writeTrusted(folder);
         folder.write(SetupPlan.FILE, plan.text());
@@ -35,7 +35,7 @@ public record Setup(SecureRandom random) {
         AccessFile access = AccessFile.EMPTY
                 .with(entry(Secrets.CLIENTS_NAME, "register=*", secrets.clients))
                 .with(entry(Secrets.ADMIN_NAME, "admin", secrets.admin));
-        String clusterSecret = hex(CLUSTER_SECRET_BYTES) + "\n";
+        String clusterSecret = clusterSecret();
         for (PlannedNode node : plan.nodes()) {
             authorities.certify(node, folder);
             folder.write(node.file(NodeConfig.FILE), NodeConfig.yaml(node, plan));
@@ -50,6 +50,15 @@ public record Setup(SecureRandom random) {
 
     private static AccessFile.Entry entry(String name, String role, String secret) {
         return new AccessFile.Entry(Identity.parse(name, role), GeneratedSecret.of(secret));
+    }
+
+    String authorityNumber() {
+        return hex(NUMBER_BYTES);
+    }
+
+    /** Returns the text of a file with a new cluster secret. */
+    String clusterSecret() {
+        return hex(CLUSTER_SECRET_BYTES) + "\n";
     }
 
     private String hex(int count) {

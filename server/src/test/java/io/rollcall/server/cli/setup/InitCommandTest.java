@@ -233,7 +233,33 @@ class InitCommandTest {
         assertThat(init(own, "--add").err()).contains("name the nodes");
         assertThat(in(own)).isEqualTo(before);
         Files.delete(own.resolve("authority/raft.p12"));
-        assertThat(init(own, "--add", "d=10.0.0.8").err()).contains("is for a single node");
+        assertThat(init(own, "--add", "d=10.0.0.8").err()).contains("raft.p12 is missing: put it back");
+    }
+
+    @Test
+    void a_single_node_whose_folder_has_moved_gets_raft_files_that_later_nodes_trust() throws Exception {
+        Path own = folder.resolve("secured");
+        init(own, "a=10.0.0.5").expect(0);
+        Path moved = Files.move(own.resolve("a"), folder.resolve("moved"));
+        List<Path> before = in(own);
+        init(own, "--add", "b=10.0.0.5:9761").expectFailure(2, "a and b both use 10.0.0.5:9761");
+        assertThat(in(own)).isEqualTo(before);
+
+        assertThat(init(own, "--add", "b=10.0.0.6").expect(0).out())
+                .startsWith("1. Copy the file access from the running node");
+        Files.copy(moved.resolve("access"), own.resolve("b/access"));
+        init(own, "--add", "c=10.0.0.7").expect(0);
+
+        assertThat(own.resolve("a+cluster").toFile().list())
+                .containsExactlyInAnyOrder(
+                        "cluster-secret", "raft-key.pem", "raft-certificate.pem", "raft-trusted.pem");
+        assertThat(own.resolve("c/cluster-secret")).hasSameTextualContentAs(own.resolve("a+cluster/cluster-secret"));
+        certificate(own.resolve("a+cluster/raft-certificate.pem"))
+                .verify(certificate(own.resolve("c/raft-trusted.pem")).getPublicKey());
+        certificate(own.resolve("b/certificate.pem"))
+                .verify(certificate(moved.resolve("trusted.pem")).getPublicKey());
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(own.resolve("authority/raft.p12"))))
+                .isEqualTo("rw-------");
     }
 
     @Test

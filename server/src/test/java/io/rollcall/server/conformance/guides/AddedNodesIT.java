@@ -2,6 +2,11 @@ package io.rollcall.server.conformance.guides;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.ClientSettings;
+import io.rollcall.client.RegistryClient;
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.Port;
+import io.rollcall.server.process.RollcallJar;
 import io.rollcall.server.process.Shell;
 import io.rollcall.server.process.traffic.SecuredNode;
 import io.rollcall.testkit.Eventually;
@@ -12,6 +17,7 @@ import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,10 +27,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Adds a node to a secured cluster with the commands of docs/cluster.md and those that {@code init} prints. */
+/** Adds nodes to a secured node or cluster with the commands of docs/cluster.md and those that {@code init} prints. */
 @Tag("system")
-@LongRun
-class FourthNodeIT {
+class AddedNodesIT {
     private static final Guide GUIDE = new Guide("docs/cluster.md");
 
     private static final List<String> FIRST = List.of("a", "b", "c");
@@ -42,7 +47,7 @@ class FourthNodeIT {
     /** The lines with which the operator's shell begins. */
     private String variables = "";
 
-    FourthNodeIT(@TempDir Path folder) {
+    AddedNodesIT(@TempDir Path folder) {
         this.folder = folder;
         shell = new Shell(folder, "-Drollcall.launcher=rollcall");
         // Several nodes on a busy machine miss heartbeats.
@@ -52,7 +57,8 @@ class FourthNodeIT {
     /** Replaces the hosts and ports of the page. */
     private String placed(String text) {
         int raftPort = port + 1_000;
-        return text.replaceAll("(=10\\.0\\.0\\.\\d)", "$1:8761")
+        return text.replace("registry.example.org", "10.0.0.5")
+                .replaceAll("(=10\\.0\\.0\\.\\d)", "$1:8761")
                 .replaceAll(":([89])761", ":<$1>")
                 .replace("<8>", "" + port)
                 .replace("<9>", "" + raftPort)
@@ -94,6 +100,7 @@ class FourthNodeIT {
     }
 
     @Test
+    @LongRun
     void the_fourth_node_gets_all_instances_and_entries_and_takes_writes() throws IOException {
         String first = run(placed("rollcall init a=10.0.0.5 b=10.0.0.6 c=10.0.0.7"));
         run(lines(first, " +\\(umask .*"));
@@ -108,8 +115,7 @@ class FourthNodeIT {
         assertThat(printed).contains(block("settings"), block("join"));
         for (String name : FIRST) {
             replaceSettings(name, block("settings"));
-            assertThat(running.remove(name))
-                    .satisfies(node -> assertThat(node.stop()).isZero());
+            stop(name);
             start(name);
             awaitReady(name);
         }
@@ -133,5 +139,84 @@ class FourthNodeIT {
         run("unset ROLLCALL_RAFT_ELECTION_TIMEOUT; " + block("check"));
         assertThat(running.values().stream().map(TestProcess::output).collect(Collectors.joining()))
                 .doesNotContain("ROLLCALL_AT");
+    }
+
+    /** Runs the README's command with the last release, starts its node, and returns the login for clients. */
+    private String startReleasedNode() throws IOException {
+        String released = "'" + String.join("' '", TestProcess.JAVA) + "' -jar '"
+                + RollcallJar.LAST.file().toAbsolutePath() + "'";
+        String printed = run(placed(new Guide("README.md").text("init")).replace("rollcall", released));
+        run(lines(printed, " +\\(umask .*"));
+        variables = lines(printed, " +export .*");
+        // The README's node is not on loopback, so it saves its last list.
+        shell.environment.put("ROLLCALL_REMEMBER", "true");
+        running.put("a", shell.start("cd secured/a && exec " + released + " --config rollcall.yaml"));
+        awaitReady("a");
+        return lines(printed, "spring.cloud.rollcall.servers=.*").replaceAll(".*//|@.*", "");
+    }
+
+    /** Takes steps 1 to 3. */
+    private void startCluster() throws IOException {
+        String printed = run(block("grow"));
+        assertThat(printed).contains(block("grow-join").lines().toList());
+        run(block("grow-files"));
+        Files.writeString(
+                folder.resolve("secured/a/rollcall.yaml"), lines(printed, "[a-z.-]+: .*"), StandardOpenOption.APPEND);
+        stop("a");
+        FIRST.forEach(this::start);
+    }
+
+    private void stop(String name) {
+        assertThat(running.remove(name))
+                .satisfies(node -> assertThat(node.stop()).isZero());
+    }
+
+    @Test
+    void the_single_node_of_the_last_release_grows_to_three_with_its_entries_and_clients() throws IOException {
+        String login = startReleasedNode();
+        run("rollcall register db --id before --host 10.0.0.1 --port 5432 --persistent");
+        // These clients read the CA before the cluster exists.
+        SecuredNode first = new SecuredNode(node("a").origin(), node("a").client(), login);
+        SecuredNode third = new SecuredNode(node("c").origin(), first.client(), login);
+        try (RegistryClient shop = RegistryClient.start(ClientSettings.builder()
+                .server(first.url() + "/eureka/")
+                .trust(folder.resolve("secured/clients/trusted.pem"))
+                .instance(Instance.of("shop", "s-1", "localhost", "127.0.0.1", new Port(8080, true)))
+                .build())) {
+            shop.awaitReady(Eventually.PATIENCE);
+
+            startCluster();
+            for (String name : List.of("b", "c")) {
+                Eventually.until(name + " waits to be added", () -> shell.outputs()
+                        .contains("run 'rollcall raft add " + name + "@"));
+            }
+            run(block("grow-join"));
+
+            for (String name : FIRST) {
+                awaitReady(name);
+                node(name).awaitStatus(200, "/api/v1/instances/DB/before?consistent=true");
+                node(name).awaitStatus(200, "/eureka/apps/SHOP/s-1");
+            }
+            third.post("/eureka/apps/CART", InstanceBody.up("CART", "c-1")).expect(204);
+            Eventually.until(
+                    "the client sees a write at c",
+                    () -> shop.application("cart").size() == 1);
+        }
+        stop("a");
+        third.awaitStatus(200, "/api/v1/instances/DB/before?consistent=true");
+    }
+
+    @Test
+    @LongRun
+    void a_single_node_without_entries_forms_the_group_with_the_new_nodes() throws IOException {
+        startReleasedNode();
+
+        startCluster();
+
+        for (String name : FIRST) {
+            awaitReady(name);
+            Eventually.asserted(() ->
+                    assertThat(node(name).read("/api/v1/raft").path("members")).hasSize(3));
+        }
     }
 }
