@@ -56,6 +56,17 @@
       <artifactId>spring-boot-starter-test</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Used only if the application has Netflix's or Alibaba's client. -->
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-commons</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Only its place in the build order: the jar is a resource, and its libraries stay off the class path. -->
     <dependency>
       <groupId>io.rollcall</groupId>
@@ -205,6 +216,7 @@
       <id>system</id>
       <properties>
         <netflix.contract.skip>false</netflix.contract.skip>
+        <alibaba.skip>false</alibaba.skip>
       </properties>
       <build>
         <plugins>
@@ -219,7 +231,7 @@
                   <goal>integration-test</goal>
                 </goals>
                 <configuration>
-                  <excludedGroups>contract</excludedGroups>
+                  <excludedGroups>contract | third-party</excludedGroups>
                   <classpathDependencyExcludes>
                     <exclude>org.springframework.retry:spring-retry</exclude>
                   </classpathDependencyExcludes>
@@ -246,12 +258,40 @@
                   <goal>integration-test</goal>
                 </goals>
                 <configuration>
-                  <groups>contract</groups>
+                  <groups>contract | third-party</groups>
                   <reportNameSuffix>netflix</reportNameSuffix>
                   <skipITs>${netflix.contract.skip}</skipITs>
                   <classpathDependencyExcludes>
                     <exclude>io.rollcall:rollcall-spring-boot-starter</exclude>
                   </classpathDependencyExcludes>
+                </configuration>
+              </execution>
+              <!-- Alibaba's client is no dependency, because it would start in all other tests. It fits only one Spring Boot. -->
+              <execution>
+                <id>alibaba</id>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <groups>third-party</groups>
+                  <reportNameSuffix>alibaba</reportNameSuffix>
+                  <skipITs>${alibaba.skip}</skipITs>
+                  <additionalClasspathDependencies>
+                    <dependency>
+                      <groupId>com.alibaba.cloud</groupId>
+                      <artifactId>spring-cloud-starter-alibaba-nacos-discovery</artifactId>
+                      <version>2025.0.0.0</version>
+                    </dependency>
+                  </additionalClasspathDependencies>
+                  <classpathDependencyExcludes>
+                    <exclude>io.rollcall:rollcall-spring-boot-starter</exclude>
+                    <exclude>org.springframework.cloud:spring-cloud-netflix-eureka-client</exclude>
+                    <exclude>com.netflix.eureka:eureka-client</exclude>
+                  </classpathDependencyExcludes>
+                  <systemPropertyVariables>
+                    <JM.LOG.PATH>${project.build.directory}</JM.LOG.PATH>
+                    <JM.SNAPSHOT.PATH>${project.build.directory}</JM.SNAPSHOT.PATH>
+                  </systemPropertyVariables>
                 </configuration>
               </execution>
               <execution>
@@ -269,6 +309,7 @@
     <profile>
       <id>boot3.3</id>
       <properties>
+        <alibaba.skip>true</alibaba.skip>
         <spring.boot.version>3.3.13</spring.boot.version>
         <spring.cloud.version>2023.0.5</spring.cloud.version>
         <spring.admin.version>3.3.6</spring.admin.version>
@@ -280,6 +321,7 @@
     <profile>
       <id>boot3.4</id>
       <properties>
+        <alibaba.skip>true</alibaba.skip>
         <spring.boot.version>3.4.13</spring.boot.version>
         <spring.cloud.version>2024.0.2</spring.cloud.version>
         <spring.admin.version>3.4.7</spring.admin.version>
@@ -291,6 +333,7 @@
     <profile>
       <id>boot4.0</id>
       <properties>
+        <alibaba.skip>true</alibaba.skip>
         <spring.boot.version>4.0.8</spring.boot.version>
         <spring.cloud.version>2025.1.2</spring.cloud.version>
         <spring.admin.version>4.0.4</spring.admin.version>
@@ -304,6 +347,7 @@
     <profile>
       <id>boot4</id>
       <properties>
+        <alibaba.skip>true</alibaba.skip>
         <spring.boot.version>4.2.1</spring.boot.version>
         <spring.cloud.version>2026.0.1</spring.cloud.version>
         <spring.admin.version>4.2.0</spring.admin.version>

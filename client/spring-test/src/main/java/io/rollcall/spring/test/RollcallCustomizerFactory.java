@@ -49,6 +49,12 @@ final class RollcallCustomizerFactory implements ContextCustomizerFactory {
                     "eureka.client.register-with-eureka=" + register,
                     "eureka.instance.hostname=localhost");
             context.addApplicationListener(new ClientsOfContext(node));
+            for (ThirdPartyClient client : ThirdPartyClient.values()) {
+                if (ThirdPartySettings.isUsed(client, context.getEnvironment())) {
+                    ThirdPartySettings.apply(client, context, node, register);
+                    context.addApplicationListener(new DiscoveryBeans(client, context, node));
+                }
+            }
         }
     }
 

@@ -8,7 +8,8 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.function.IntSupplier;
+import java.util.List;
+import java.util.function.Function;
 
 /**
  * The jar of the server, which this module contains as a resource. A class loader of its own keeps the server's
@@ -19,8 +20,11 @@ final class ServerJar {
 
     private ServerJar() {}
 
-    /** Starts a node, and returns its port. */
-    static int start() {
+    /** @param nacos 0 if the node serves no Nacos clients */
+    record Ports(int main, int nacos) {}
+
+    /** Starts a node, which runs until the JVM ends. */
+    static Ports start(boolean servesNacos) {
         Thread caller = Thread.currentThread();
         ClassLoader before = caller.getContextClassLoader();
         try {
@@ -28,7 +32,11 @@ final class ServerJar {
             ClassLoader server = new URLClassLoader(new URL[] {unpacked()}, ClassLoader.getPlatformClassLoader());
             // The server's libraries look for their services here, also on threads that the node starts.
             caller.setContextClassLoader(server);
-            return ((IntSupplier) server.loadClass(NODE).getConstructor().newInstance()).getAsInt();
+            @SuppressWarnings("unchecked") // Only types of the JDK are the same in both class loaders.
+            var node = (Function<Boolean, List<Integer>>)
+                    server.loadClass(NODE).getConstructor().newInstance();
+            List<Integer> ports = node.apply(servesNacos);
+            return new Ports(ports.get(0), ports.get(1));
         } catch (ReflectiveOperationException wrongJar) {
             throw new IllegalStateException("rollcall.jar in this module is broken", wrongJar);
         } finally {

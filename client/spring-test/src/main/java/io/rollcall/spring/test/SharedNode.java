@@ -19,12 +19,16 @@ final class SharedNode {
     private static @Nullable SharedNode running;
 
     private final String url;
+    private final String nacosAddress;
     private final RegistryClient client;
     /** The clients of the applications under test, with the only names that each follows. */
     private final Map<RegistryClient, List<String>> applications = new ConcurrentHashMap<>();
 
-    private SharedNode(int port) {
-        url = "http://127.0.0.1:" + port + "/eureka/";
+    private final Set<DiscoveryView> views = ConcurrentHashMap.newKeySet();
+
+    private SharedNode(ServerJar.Ports ports) {
+        url = "http://127.0.0.1:" + ports.main() + "/eureka/";
+        nacosAddress = "127.0.0.1:" + ports.nacos();
         client = RegistryClient.start(ClientSettings.builder()
                 .server(url)
                 .everyStatus()
@@ -36,13 +40,17 @@ final class SharedNode {
     /** Starts the node if this is the first call. It runs until the JVM ends. */
     static synchronized SharedNode running() {
         if (running == null) {
-            running = new SharedNode(ServerJar.start());
+            running = new SharedNode(ServerJar.start(ThirdPartyClient.ALIBABA.isPresent()));
         }
         return running;
     }
 
     String url() {
         return url;
+    }
+
+    String nacosAddress() {
+        return nacosAddress;
     }
 
     /**
@@ -52,6 +60,14 @@ final class SharedNode {
      */
     void add(RegistryClient application, List<String> only) {
         applications.put(application, only);
+    }
+
+    void add(DiscoveryView view) {
+        views.add(view);
+    }
+
+    void remove(DiscoveryView view) {
+        views.remove(view);
     }
 
     void remove(RegistryClient application) {
@@ -64,6 +80,11 @@ final class SharedNode {
 
     /** @param instances those of every status, while other clients may return only those that are up */
     boolean isKnownToApplications(String name, List<Instance> instances) {
+        return isKnownToStarters(name, instances)
+                && views.stream().allMatch(view -> view.knows(name, client.directory()));
+    }
+
+    private boolean isKnownToStarters(String name, List<Instance> instances) {
         Set<Instance> up = up(instances);
         return applications.entrySet().stream().allMatch(each -> {
             List<String> only = each.getValue();

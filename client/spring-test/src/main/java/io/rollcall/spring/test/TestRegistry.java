@@ -65,12 +65,14 @@ public final class TestRegistry {
         long start = System.nanoTime();
         while (true) {
             List<Instance> instances = node.instances(application);
-            if (state.test(instances) && node.isKnownToApplications(application, instances)) {
+            boolean isExpected = state.test(instances);
+            if (isExpected && node.isKnownToApplications(application, instances)) {
                 return instances;
             }
             if (System.nanoTime() - start > patience.toNanos()) {
-                throw new AssertionError("The instances of " + application + " are not as expected after "
-                        + patience.toSeconds() + " s. " + this);
+                String fault = isExpected ? " have not reached the application under test" : " are not as expected";
+                throw new AssertionError(
+                        "The instances of " + application + fault + " after " + patience.toSeconds() + " s. " + this);
             }
             pause();
         }

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Starts a registry for the tests of a class. All classes of a JVM share it. Methods may have a {@link TestRegistry} as a
  * parameter.
  *
- * <p>The application of a Spring Boot test uses this registry. Without Spring, {@link TestRegistry#url} has its address.
+ * <p>The application of a Spring Boot test uses this registry, through the Rollcall starter, Spring Cloud's Eureka
+ * client or Spring Cloud Alibaba's Nacos client. Without Spring, {@link TestRegistry#url} has its address.
  *
  * <pre>{@code
  * @SpringBootTest
