@@ -17,6 +17,7 @@ import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.StatusCounts;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -121,10 +123,11 @@ public final class Directory {
 
     /** Adds all instances that are in {@code before} and not in this directory, unless a failover has replaced them. */
     Directory keeping(Directory before) {
+        Map<String, Set<String>> origins = new HashMap<>();
         return partOf(outline == null ? null : outline.keeping(before.registryNames()))
                 .with(before.changesSince(this).stream()
                         .filter(change -> change.action() == ActionType.ADDED
-                                && !hasOtherOrigin(change.instance().instance()))
+                                && !hasOnlyOtherOrigins(change.instance().instance(), origins))
                         .map(change -> new InstanceUpdate.Shown(change.instance()))
                         .toList());
     }
@@ -137,13 +140,16 @@ public final class Directory {
                 .toList());
     }
 
-    /** All instances of an application have the same origin. */
-    private boolean hasOtherOrigin(Instance missing) {
-        String origin = missing.metadata().get(Destination.ORIGIN);
-        return instances.of(missing.app()).values().stream()
-                .limit(1)
-                .anyMatch(listed ->
-                        !Objects.equals(origin, listed.instance().metadata().get(Destination.ORIGIN)));
+    /** @param known caches the origins of each application, which has several if the registry joins sources */
+    private boolean hasOnlyOtherOrigins(Instance missing, Map<String, Set<String>> known) {
+        Set<String> origins = known.computeIfAbsent(missing.app(), app -> instances.of(app).values().stream()
+                .map(listed -> origin(listed.instance()))
+                .collect(Collectors.toSet()));
+        return !origins.isEmpty() && !origins.contains(origin(missing));
+    }
+
+    private static String origin(Instance instance) {
+        return instance.metadata().getOrDefault(Destination.ORIGIN, "");
     }
 
     /** The changes that lead from an earlier directory of the same client to this one, removals last. */

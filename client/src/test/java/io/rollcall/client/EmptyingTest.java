@@ -233,6 +233,20 @@ class EmptyingTest {
     }
 
     @Test
+    void a_distrusted_list_with_joined_instances_removes_none_of_either_origin() {
+        Instance[] all = IntStream.range(0, 12)
+                .mapToObj(id -> Instances.up("ORDERS", "i" + id)
+                        .withMetadata(id % 2 == 0 ? Map.of() : Map.of(Destination.ORIGIN, "old")))
+                .toArray(Instance[]::new);
+        ClientRig joined = ClientRig.listing(all);
+
+        joined.servers.list("a", all[0], all[1]);
+        joined.advance(Duration.ofSeconds(31));
+
+        assertThat(joined.client.application("ORDERS")).containsExactlyInAnyOrder(all);
+    }
+
+    @Test
     void a_failover_replaces_the_instances_also_in_a_list_that_is_distrusted() {
         ClientRig east = ClientRig.listing(IntStream.range(0, 12)
                 .mapToObj(id -> Instances.up(id < 10 ? "ORDERS" : "DB", "east-" + id))

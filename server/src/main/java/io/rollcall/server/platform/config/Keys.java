@@ -157,7 +157,7 @@ public final class Keys {
             "fallback",
             "",
             "rules such as `public=west north` or `dev-*=dev`, separated by semicolons",
-            "The fallbacks from which a namespace borrows the applications that it lacks. See docs/regions.md.",
+            "The fallbacks from which a namespace borrows the applications that it lacks. With `+NAME`, it lists the instances of that source beside its own. See docs/regions.md.",
             Key.Kind.ENTRIES,
             Fallbacks::parse));
     public static final Key<List<String>> FALLBACK_EXCEPT = add(new Key<>(
