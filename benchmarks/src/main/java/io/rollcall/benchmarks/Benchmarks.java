@@ -5,6 +5,7 @@ import io.rollcall.benchmarks.compare.CompareCommand;
 import io.rollcall.benchmarks.consensus.ConsensusCommand;
 import io.rollcall.benchmarks.dns.DnsCommand;
 import io.rollcall.benchmarks.footprint.FootprintCommand;
+import io.rollcall.benchmarks.kubernetes.KubernetesCommand;
 import io.rollcall.benchmarks.load.LoadCommand;
 import io.rollcall.benchmarks.nacos.NacosCommand;
 import io.rollcall.benchmarks.scale.ScaleCommand;
@@ -21,6 +22,7 @@ public final class Benchmarks {
               consensus writes|failover|restart  persistent entries, beside etcd
               dns                                DNS queries, beside dnsmasq
               footprint                          commands, starts and idle nodes, beside Consul
+              kubernetes                         one reading of a Kubernetes remote
               nacos --address A --pid P          Nacos clients, beside a running Nacos server
               scale                              cost by instances, watchers and nodes
               tls connections|arrival|move       new TLS connections, beside Consul and Eureka
@@ -53,6 +55,7 @@ public final class Benchmarks {
             case "dns" -> DnsCommand.run(rest);
             case "footprint" -> FootprintCommand.run(rest);
             case "jmh" -> org.openjdk.jmh.Main.main(rest);
+            case "kubernetes" -> KubernetesCommand.run(rest);
             case "load" -> LoadCommand.run(rest);
             case "nacos" -> NacosCommand.run(rest);
             case "scale" -> ScaleCommand.run(rest);

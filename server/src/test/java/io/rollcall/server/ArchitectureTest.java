@@ -123,6 +123,7 @@ class ArchitectureTest {
                             // These send credentials.
                             "HttpEurekaTransport.java",
                             "HttpPeerTransport.java",
+                            "KubernetesReader.java",
                             "OutgoingSession.java",
                             "ProviderCalls.java",
                             "PeerHeaders.java");

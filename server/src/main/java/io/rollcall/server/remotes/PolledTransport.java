@@ -18,6 +18,7 @@ import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ReceivedProblem;
 import io.rollcall.server.platform.logging.Secrets;
+import io.rollcall.server.remotes.kubernetes.KubernetesPolls;
 import io.rollcall.server.remotes.kubernetes.KubernetesReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,11 +41,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Shows Nacos and Kubernetes to the Java client as servers without deltas and watches. The state is confined to one
- * thread.
- */
+/** Shows Nacos and Kubernetes to the Java client as servers without watches. The state is confined to one thread. */
 final class PolledTransport implements RegistryTransport {
     /** Limit of one reading, which takes many requests. */
     private static final Duration READING = Duration.ofMinutes(2);
@@ -58,7 +57,10 @@ final class PolledTransport implements RegistryTransport {
     private final Consumer<String> notes;
     private final FailureListener failures;
 
-    /** Each reader keeps the token of its login, or the pause that its server has asked for. */
+    /** Null for Nacos. */
+    private final @Nullable KubernetesPolls kubernetes;
+
+    /** Each reader of Nacos keeps the token of its login. */
     private final Map<ServerAddress, ServerReader> readers = new HashMap<>();
 
     private final List<Future<?>> open = new ArrayList<>();
@@ -84,40 +86,48 @@ final class PolledTransport implements RegistryTransport {
         this.maxBytes = maxBytes;
         this.notes = notes;
         this.failures = failures;
+        this.kubernetes = access.remote()
+                .kubernetes()
+                .map(source -> new KubernetesPolls(
+                        server -> new KubernetesReader(
+                                server.base(), source, access.token(), this::start, environment::nanos, maxBytes),
+                        environment::nanos,
+                        notes))
+                .orElse(null);
     }
 
     @Override
     public boolean needsFullList() {
-        return true;
+        return kubernetes == null;
     }
 
     @Override
     public void send(ServerAddress server, RegistryRequest request, Consumer<RegistryReply> whenAnswered) {
-        if (!(request instanceof RegistryRequest.FetchAll)) {
+        boolean isDelta = kubernetes != null && request instanceof RegistryRequest.FetchDelta;
+        if (!isDelta && !(request instanceof RegistryRequest.FetchAll)) {
             whenAnswered.accept(new RegistryReply.Unknown());
             return;
         }
         try {
-            thread.execute(() -> whenAnswered.accept(read(server)));
+            thread.execute(() -> whenAnswered.accept(read(server, request)));
         } catch (RejectedExecutionException stopped) {
             whenAnswered.accept(new RegistryReply.Unreachable("this node stops"));
         }
     }
 
-    private RegistryReply read(ServerAddress server) {
-        boolean isKubernetes = access.remote().kind() == Remote.Kind.KUBERNETES;
+    private RegistryReply read(ServerAddress server, RegistryRequest request) {
         startNanos = environment.nanos();
         bytesRead = new AtomicLong();
         try {
+            if (kubernetes != null) {
+                return kubernetes.answer(server, request);
+            }
             ServerReader.Content content =
-                    readers.computeIfAbsent(server, this::reader).read();
-            notes.accept(isKubernetes ? KubernetesReader.note(content) : nacosNote(content));
+                    readers.computeIfAbsent(server, this::nacosReader).read();
+            notes.accept(nacosNote(content));
             return new RegistryReply.Listed(new Applications("1", "", content.applications()));
         } catch (ServerReader.RefusedException refused) {
-            // Refused has no room for the message of Kubernetes, which names the account and the missing right.
-            return isKubernetes
-                    ? new RegistryReply.Unreachable(String.valueOf(refused.getMessage()))
-                    : new RegistryReply.Refused(refused.status());
+            return new RegistryReply.Refused(refused.status());
         } catch (MalformedDocumentException broken) {
             return new RegistryReply.Unreadable(Secrets.hide(String.valueOf(broken.getMessage())));
         } catch (UncheckedIOException failed) {
@@ -144,14 +154,6 @@ final class PolledTransport implements RegistryTransport {
                         + content.unusable().size() + ", such as " + first.id() + " of " + first.app() + " ("
                         + first.reason() + ").")
                 .orElse("");
-    }
-
-    private ServerReader reader(ServerAddress server) {
-        return access.remote()
-                .kubernetes()
-                .<ServerReader>map(source -> new KubernetesReader(
-                        server.base(), source, access.token(), this::start, environment::nanos, maxBytes))
-                .orElseGet(() -> nacosReader(server));
     }
 
     private ServerReader nacosReader(ServerAddress server) {

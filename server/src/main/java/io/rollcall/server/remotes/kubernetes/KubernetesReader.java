@@ -1,14 +1,15 @@
 package io.rollcall.server.remotes.kubernetes;
 
-import com.fasterxml.jackson.core.JsonParser;
 import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.client.tls.TokenFile;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Json;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.client.wire.UnusableInstance;
-import io.rollcall.server.feature.ServerReader;
-import java.io.IOException;
+import io.rollcall.server.feature.ServerReader.Answer;
+import io.rollcall.server.feature.ServerReader.Content;
+import io.rollcall.server.feature.ServerReader.Http;
+import io.rollcall.server.feature.ServerReader.RefusedException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +20,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The reader polls, because a quiet watch looks like a dead one. It sends no {@code resourceVersion},
  * because the server could then answer from an outdated cache.
  */
-public final class KubernetesReader implements ServerReader {
+public final class KubernetesReader {
     private static final int PAGE_SIZE = 500;
 
     /** A wrong {@code Retry-After} must not outlast the copy. */
@@ -69,18 +72,27 @@ public final class KubernetesReader implements ServerReader {
         this.maxBytes = maxBytes;
     }
 
-    @Override
-    public Content read() {
+    /** Both lists, with a checksum of their items. {@code content} parses and maps them. */
+    record Reading(long checksum, Supplier<Content> content) {}
+
+    /** Blocks. Throws {@link RefusedException} or {@link MalformedDocumentException}. */
+    Reading read() {
         if (pause != null && nanos.getAsLong() - pause.endNanos < 0) {
             throw pause.refusal;
         }
         Optional<String> token = tokenFile.map(TokenFile::newest);
         // In this order, no slice is newer than its Service. The choice of a renamed port relies on that.
-        List<EndpointSlice> slices =
-                list(url("apis/discovery.k8s.io/v1", "endpointslices"), "EndpointSliceList", EndpointSlice::new, token);
-        List<KubernetesService> services =
-                list(url("api/v1", "services"), "ServiceList", KubernetesService::new, token);
-        return new ServiceMapping(source, maxBytes).map(services, slices);
+        List<ListPage> slices = list(url("apis/discovery.k8s.io/v1", "endpointslices"), "EndpointSliceList", token);
+        List<ListPage> services = list(url("api/v1", "services"), "ServiceList", token);
+        CRC32C checksum = new CRC32C();
+        slices.forEach(page -> page.addItemsTo(checksum));
+        services.forEach(page -> page.addItemsTo(checksum));
+        return new Reading(checksum.getValue(), () -> new ServiceMapping(source, maxBytes)
+                .map(items(services, KubernetesService::new), items(slices, EndpointSlice::new)));
+    }
+
+    private static <T> List<T> items(List<ListPage> pages, Json.Reading<T> item) {
+        return pages.stream().flatMap(page -> page.items(item).stream()).toList();
     }
 
     /** The selector fits both lists, because slices inherit the labels of their Service. */
@@ -93,40 +105,18 @@ public final class KubernetesReader implements ServerReader {
         return value.isEmpty() ? "" : "&" + name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
     }
 
-    private <T> List<T> list(String url, String kind, Json.Reading<T> item, Optional<String> token) {
-        List<T> items = new ArrayList<>();
+    private List<ListPage> list(String url, String kind, Optional<String> token) {
+        List<ListPage> pages = new ArrayList<>();
         String next = "";
         do {
-            Page<T> page =
-                    Json.readObject(get(url + parameter("continue", next), token), json -> new Page<>(json, item));
-            // Otherwise any JSON object from a proxy would count as an empty list.
-            if (!page.kind.equals(kind)) {
-                throw new MalformedDocumentException("the answer is no " + kind + " of Kubernetes");
-            }
-            if (!next.isEmpty() && next.equals(page.next)) {
+            ListPage page = new ListPage(get(url + parameter("continue", next), token), kind);
+            if (!next.isEmpty() && next.equals(page.next())) {
                 throw new MalformedDocumentException("it repeats a page of its " + kind);
             }
-            items.addAll(page.items);
-            next = page.next;
+            pages.add(page);
+            next = page.next();
         } while (!next.isEmpty());
-        return items;
-    }
-
-    private static final class Page<T> {
-        String kind = "";
-        String next = "";
-        List<T> items = List.of();
-
-        Page(JsonParser json, Json.Reading<T> item) throws IOException {
-            JsonValues.eachField(json, key -> {
-                switch (key) {
-                    case "kind" -> kind = Json.text(json);
-                    case "metadata" -> JsonValues.field(json, "continue", () -> next = Json.text(json));
-                    case "items" -> items = JsonValues.list(json, item);
-                    default -> {}
-                }
-            });
-        }
+        return pages;
     }
 
     private byte[] get(String url, Optional<String> token) {
@@ -186,7 +176,7 @@ public final class KubernetesReader implements ServerReader {
     }
 
     /** Returns a sentence about what a reading lacks, or an empty text. */
-    public static String note(Content content) {
+    static String note(Content content) {
         if (content.unusable().isEmpty()) {
             // With cluster-wide rights, a misspelled namespace gives an empty list and no error.
             return content.applications().isEmpty() ? "No Service has an endpoint. Check namespace= and label=." : "";

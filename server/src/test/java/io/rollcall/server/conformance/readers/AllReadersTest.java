@@ -1,5 +1,6 @@
 package io.rollcall.server.conformance.readers;
 
+import static io.rollcall.server.remotes.kubernetes.MockApiServer.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
@@ -13,7 +14,9 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.registry.routing.Backends;
+import io.rollcall.server.remotes.kubernetes.MockApiServer;
 import io.rollcall.testkit.Eventually;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The readers of all protocols meet the same faults, and each {@link ListRule} holds for all of them. They also agree
  * with a model of the status in all {@link Sequences}. */
@@ -178,6 +182,41 @@ class AllReadersTest {
                 assertAllUse("10.0.0.1 10.0.0.3", cluster, readers);
                 node.cancel(moved);
                 assertAllUse("10.0.0.1", cluster, readers);
+            } finally {
+                readers.forEach(ListReader::disconnect);
+            }
+        }
+    }
+
+    @ParameterizedTest(name = "joined: {0}")
+    @ValueSource(booleans = {true, false})
+    void each_reader_follows_a_move_to_kubernetes(boolean isJoined, @TempDir Path folder) throws IOException {
+        try (MockApiServer api = new MockApiServer(folder);
+                VirtualCluster cluster = FaultRun.newCluster(folder, 0, event -> {})) {
+            api.setPods(pod(1), pod(2, "'ready':false"));
+            cluster.set(api.setting(), "remotes-poll=2s", "fallback=public=" + (isJoined ? "+pods" : "pods"))
+                    .start();
+            pass(cluster, List.of(), 2 * FaultRun.RESTART_GRACE_SECONDS);
+            LocalNode node = cluster.node("a");
+            InstanceKey machine = node.register(Backends.at("ORDERS", "machine", "10.0.0.1", 80));
+            List<ListReader> readers = ListReader.ofEachKind(cluster);
+            try {
+                assertAllUse(isJoined ? "10.0.0.1 10.1.0.1" : "10.0.0.1", cluster, readers);
+                InstanceKey registeredPod = node.register(Backends.at("ORDERS", "registered", "10.1.0.1", 80));
+                assertAllUse("10.0.0.1 10.1.0.1", cluster, readers);
+                assertThat(node.json("/eureka/apps/ORDERS").findValuesAsText("instanceId"))
+                        .contains("registered")
+                        .doesNotContain("pod-1");
+                node.override(registeredPod, InstanceStatus.OUT_OF_SERVICE);
+                assertAllUse("10.0.0.1", cluster, readers);
+                node.cancel(registeredPod);
+                node.cancel(machine);
+                assertAllUse("10.1.0.1", cluster, readers);
+                api.refuse(403, "forbidden");
+                // Readers that wait for a change get no list.
+                assertThat(pass(cluster, readers, 20).values()).containsOnly(Set.of("10.1.0.1"));
+                api.setPods(pod(1, "'terminating':true"), pod(2));
+                assertAllUse("10.1.0.2", cluster, readers);
             } finally {
                 readers.forEach(ListReader::disconnect);
             }

@@ -35,7 +35,9 @@ class ServiceMappingTest {
                 200,
                 (request.uri().getPath().endsWith("/services") ? services : slices).getBytes(StandardCharsets.UTF_8));
         return new KubernetesReader(URI.create("https://api.example/"), source, Optional.empty(), http, () -> 0, 10_000)
-                .read();
+                .read()
+                .content()
+                .get();
     }
 
     private static ServerReader.Content recorded(KubernetesSource source) throws IOException {

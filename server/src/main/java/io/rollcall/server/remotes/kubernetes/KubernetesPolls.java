@@ -1,0 +1,83 @@
+package io.rollcall.server.remotes.kubernetes;
+
+import io.rollcall.client.RegistryReply;
+import io.rollcall.client.RegistryRequest;
+import io.rollcall.client.ServerAddress;
+import io.rollcall.client.model.Applications;
+import io.rollcall.client.model.StatusCounts;
+import io.rollcall.server.feature.ServerReader;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers the polls of a remote's client. An unchanged reading becomes an empty delta, so the node neither parses nor
+ * indexes it. After a change, the client gets no delta, and asks for the full list at once. It also does so every few
+ * minutes, which repairs a collision of checksums. Not thread-safe.
+ */
+public final class KubernetesPolls {
+    /** A later request for the full list comes from a new client, and needs a new reading. */
+    private static final Duration REUSE = Duration.ofSeconds(1);
+
+    private final Function<ServerAddress, KubernetesReader> newReader;
+    private final LongSupplier nanos;
+    private final Consumer<String> notes;
+    private final Map<ServerAddress, KubernetesReader> readers = new HashMap<>();
+
+    /** Describes the last full list that the client got, from any server. */
+    private long listedChecksum = -1;
+
+    private String listedHashCode = "";
+
+    /** The reading that has found a change, until the next request. */
+    private KubernetesReader.@Nullable Reading changed;
+
+    private long changedNanos;
+
+    public KubernetesPolls(
+            Function<ServerAddress, KubernetesReader> newReader, LongSupplier nanos, Consumer<String> notes) {
+        this.newReader = newReader;
+        this.nanos = nanos;
+        this.notes = notes;
+    }
+
+    /** Answers a request for a delta or for the full list. Blocks. */
+    public RegistryReply answer(ServerAddress server, RegistryRequest request) {
+        KubernetesReader.Reading reading = nanos.getAsLong() - changedNanos < REUSE.toNanos() ? changed : null;
+        changed = null;
+        if (reading == null) {
+            try {
+                reading = readers.computeIfAbsent(server, newReader).read();
+            } catch (ServerReader.RefusedException refused) {
+                // Refused has no room for the server's message, which names the account and the missing right.
+                return new RegistryReply.Unreachable(String.valueOf(refused.getMessage()));
+            }
+        }
+        return request instanceof RegistryRequest.FetchAll ? fullList(reading) : delta(reading);
+    }
+
+    private RegistryReply delta(KubernetesReader.Reading reading) {
+        if (reading.checksum() == listedChecksum) {
+            return new RegistryReply.Listed(new Applications("1", listedHashCode, List.of()));
+        }
+        changed = reading;
+        changedNanos = nanos.getAsLong();
+        return new RegistryReply.Unknown();
+    }
+
+    private RegistryReply fullList(KubernetesReader.Reading reading) {
+        ServerReader.Content content = reading.content().get();
+        notes.accept(KubernetesReader.note(content));
+        Applications all = new Applications("1", "", content.applications());
+        listedChecksum = reading.checksum();
+        listedHashCode = StatusCounts.of(
+                        all.instances().map(each -> each.instance().status()))
+                .appsHashCode();
+        return new RegistryReply.Listed(all);
+    }
+}

@@ -1,0 +1,90 @@
+package io.rollcall.server.remotes.kubernetes;
+
+import static io.rollcall.server.remotes.kubernetes.MockApiServer.list;
+import static io.rollcall.server.remotes.kubernetes.MockApiServer.page;
+import static io.rollcall.server.remotes.kubernetes.MockApiServer.pod;
+import static io.rollcall.server.remotes.kubernetes.MockApiServer.service;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.RegistryReply;
+import io.rollcall.client.RegistryRequest;
+import io.rollcall.client.ServerAddress;
+import io.rollcall.client.internal.net.OutgoingRequest;
+import io.rollcall.client.model.Applications;
+import io.rollcall.server.feature.ServerReader;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class KubernetesPollsTest {
+    private static final ServerAddress SERVER = ServerAddress.parse("https://api.example", "");
+    private static final KubernetesSource SOURCE =
+            new KubernetesSource("shop", List.of(), false, List.of(), Optional.empty());
+
+    private String services = list("ServiceList", "", service("orders", "", "{'port':80}"));
+    private String slices = page("", pod(1));
+    private int requests;
+    private long nanos;
+
+    private final KubernetesPolls polls = new KubernetesPolls(
+            server -> new KubernetesReader(
+                    server.base(), SOURCE, Optional.empty(), request -> () -> answer(request), () -> nanos, 10_000),
+            () -> nanos,
+            note -> {});
+
+    private ServerReader.Answer answer(OutgoingRequest request) {
+        requests++;
+        String json = (request.uri().getPath().endsWith("/services") ? services : slices)
+                .replace("\"continue\"", "\"resourceVersion\":\"" + requests + "\",\"continue\"");
+        return new ServerReader.Answer(200, json.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private RegistryReply delta() {
+        return polls.answer(SERVER, new RegistryRequest.FetchDelta());
+    }
+
+    private List<String> fullList() {
+        var listed = (RegistryReply.Listed) polls.answer(SERVER, new RegistryRequest.FetchAll());
+        return listed.applications().instances().map(each -> each.key().id()).toList();
+    }
+
+    @BeforeEach
+    void readOnce() {
+        assertThat(fullList()).containsExactly("pod-1");
+    }
+
+    @Test
+    void the_same_items_with_a_new_resource_version_are_an_empty_delta() {
+        assertThat(delta()).isEqualTo(new RegistryReply.Listed(new Applications("1", "UP_1_", List.of())));
+    }
+
+    @Test
+    void a_change_costs_only_one_reading() {
+        slices = page("", pod(2));
+
+        assertThat(delta()).isEqualTo(new RegistryReply.Unknown());
+        assertThat(fullList()).containsExactly("pod-2");
+        assertThat(requests).isEqualTo(4);
+    }
+
+    @Test
+    void a_late_request_for_the_full_list_gets_a_new_reading() {
+        services = services.replace("80", "81");
+        assertThat(delta()).isEqualTo(new RegistryReply.Unknown());
+        slices = page("", pod(3));
+        nanos += Duration.ofSeconds(1).toNanos();
+
+        assertThat(fullList()).containsExactly("pod-3");
+    }
+
+    @Test
+    void a_page_may_name_the_next_one_after_its_items() {
+        String json = "{\"kind\":\"ServiceList\",\"items\":[{}],\"metadata\":{\"continue\":\"more\"}}";
+
+        assertThat(new ListPage(json.getBytes(StandardCharsets.UTF_8), "ServiceList").next())
+                .isEqualTo("more");
+    }
+}
