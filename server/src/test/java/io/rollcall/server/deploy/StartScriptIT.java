@@ -58,6 +58,14 @@ class StartScriptIT {
     }
 
     @Test
+    void a_node_warns_if_its_heap_leaves_too_little_memory() {
+        shell.environment.put("ROLLCALL_JAVA_OPTS", "-Xshare:auto -XX:MaxRAMPercentage=90");
+
+        shell.start("exec bash script --port 0")
+                .awaitLine(Pattern.compile("WARN .*The heap may grow to .*MaxRAMPercentage=60"), Eventually.PATIENCE);
+    }
+
+    @Test
     void a_node_starts_with_agents_and_with_a_damaged_archive_which_is_then_replaced() throws IOException {
         shell.run(BUILD_AGENT);
         assertThat(usesArchive(AGENTS)).isFalse();

@@ -1,6 +1,5 @@
 package io.rollcall.server.cli.doctor;
 
-import com.sun.management.OperatingSystemMXBean;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.server.cli.console.CommandFailedException;
@@ -21,11 +20,11 @@ import io.rollcall.server.platform.discovery.Lookup;
 import io.rollcall.server.platform.discovery.PeerHosts;
 import io.rollcall.server.platform.discovery.PeerSource;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
+import io.rollcall.server.platform.memory.ProcessMemory;
 import io.rollcall.server.platform.tls.TlsFiles;
 import io.rollcall.server.protocol.peers.ClusterSecret;
 import io.rollcall.server.protocol.peers.PeerGreeting;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -58,7 +57,8 @@ public record Doctor(Config config, InstantSource wall, RandomGenerator random) 
         found.addAll(new PortCheck(config).run());
         Features.on(Features.ALL, config).forEach(feature -> found.addAll(feature.examine(config)));
         found.addAll(new NameCheck(config, dns).run());
-        found.addAll(new MemoryCheck(config, Runtime.getRuntime().maxMemory(), totalMemory()).run());
+        ProcessMemory memory = ProcessMemory.current();
+        found.addAll(new MemoryCheck(config, memory.heapBytes(), memory.totalBytes()).run());
         Set<PeerAddress> peers = peers(dns, found);
         List<PeerAddress> selves = selves(peers);
         List<String> ownHosts = selves.stream()
@@ -82,10 +82,6 @@ public record Doctor(Config config, InstantSource wall, RandomGenerator random) 
 
         found.addAll(new ClockCheck(config, clocks).run());
         return found;
-    }
-
-    private static long totalMemory() {
-        return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
     }
 
     private Set<PeerAddress> peers(Dns dns, List<Finding> found) {

@@ -6,6 +6,8 @@ import io.rollcall.server.node.RaftConfig;
 import io.rollcall.server.node.WarmUp;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.memory.ProcessMemory;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 
 @Command(name = "serve", description = "Runs a node until it is stopped. rollcall without a command does the same.")
@@ -24,6 +26,8 @@ public final class ServeCommand extends SettingsCommand {
         NodeProcess.greet(config, node.port(), console.out());
         console.out().println("Data directory:  " + data);
         node.tls().loadNativeLibraries();
+        ProcessMemory.current().shortage().ifPresent(problem -> LoggerFactory.getLogger(ProcessMemory.class)
+                .warn("{} Add memory, or set {}", problem, ProcessMemory.ADVISED_OPTIONS));
         return NodeProcess.awaitExit();
     }
 
