@@ -48,9 +48,18 @@ spec:
           command: [bash, -c, 'cd "$HOSTNAME" && exec rollcall serve --config rollcall.yaml']
           # Settings of all nodes, in addition to the files of rollcall init.
           env:
+            - name: HOSTNAME
+              valueFrom: { fieldRef: { apiVersion: v1, fieldPath: metadata.name } }
+            - name: POD_NAMESPACE
+              valueFrom: { fieldRef: { apiVersion: v1, fieldPath: metadata.namespace } }
+            # Commands in the pod use this variable and ROLLCALL_TRUSTED_FILE.
+            - name: ROLLCALL_AT
+              value: https://$(HOSTNAME).rollcall-nodes.$(POD_NAMESPACE).svc:8761
             # A restarted node waits until the others find its new address. DNS answers may be cached for 30 s.
             - name: ROLLCALL_SYNC_TIMEOUT
               value: 40s
+            - name: ROLLCALL_TRUSTED_FILE
+              value: /etc/rollcall/$(HOSTNAME)/trusted.pem
           ports:
             - name: https
               containerPort: 8761

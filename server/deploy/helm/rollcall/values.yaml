@@ -6,7 +6,7 @@ image:
   pullPolicy: ""
 # One node without TLS, logins or a lasting volume, which only the Kubernetes cluster reaches.
 trial: false
-# Also called replicaCount. A later change needs `rollcall raft add` or `raft remove`.
+# Also called replicaCount. Change it by one at a time, with `rollcall raft add` or `raft remove`.
 replicas: 3
 
 # The certificate comes from cert-manager, from tls.existingSecret, or else from the Secrets of secretPrefix.
@@ -41,8 +41,13 @@ kubernetesIssuer:
   audience: rollcall
   # Such as 1h: how long expired tokens keep their instances alive. Empty for no grace.
   grace: ""
+kubernetesRemote:
+  # The nodes may list the Services and EndpointSlices of these namespaces, for settings.remotes.
+  # The namespaces must exist. Needs serviceAccount.create or serviceAccount.name.
+  namespaces: []
 
-# Such as 2g, and well below the memory limit. Empty for 60 % of that limit, unless env has ROLLCALL_JAVA_OPTS.
+# Empty for 60 % of the memory limit, unless env has ROLLCALL_JAVA_OPTS. The chart lowers a size, such as 2g, that leaves
+# too little of that limit.
 heap: ""
 resources:
   requests:
@@ -123,7 +128,7 @@ serviceAccount:
   create: false
   name: ""
   annotations: {}
-  # Only kubernetesIssuer calls the Kubernetes API, and it turns this on.
+  # kubernetesIssuer and kubernetesRemote turn this on. Nothing else calls the Kubernetes API.
   automount: false
 
 # Leaves out the ids of the user and the groups, which OpenShift assigns.

@@ -64,7 +64,14 @@ readinessProbe:
   projected:
     defaultMode: 0440
     sources:
-      - configMap: { name: {{ include "rollcall.name" . }} }
+{{- with include "rollcall.settingsConfigMap" . }}
+      - configMap: { name: {{ . }} }
+{{- else }}
+      - downwardAPI:
+          items:
+            - path: rollcall.yaml
+              fieldRef: { apiVersion: v1, fieldPath: "metadata.annotations['rollcall/settings']" }
+{{- end }}
 {{- with (.Values.tls).clientCaSecret }}
       - secret:
           name: {{ quote . }}
@@ -72,6 +79,7 @@ readinessProbe:
             - { key: ca.crt, path: client-trusted.pem }
 {{- end }}
 {{- if eq $mode "shared" }}
+      - configMap: { name: {{ include "rollcall.name" . }}-peers }
 {{- range $file, $source := dict "access" .Values.access "cluster-secret" .Values.clusterSecret }}
       - secret:
           name: {{ ($source).existingSecret | quote }}

@@ -70,16 +70,38 @@ access.strict-vips: true
 {{- end }}
 {{- end }}
 
-{{/* The variables of the container, as a map. */}}
-{{- define "rollcall.env" -}}
+{{/*
+The name of a ConfigMap with the settings of this revision; empty if an annotation of the pods holds them. Log collectors
+copy annotations, so these must have no login, query or header. Kubernetes also limits their size.
+*/}}
+{{- define "rollcall.settingsConfigMap" -}}
+{{- $given := regexReplaceAll "[a-z]+-file" (toYaml .Values.settings | lower) "" }}
+{{- if or (regexMatch "[@?]|header|passw|secret|token|credential" $given) (gt (len $given) 65536) }}
+{{- include "rollcall.name" . }}-settings-{{ include "rollcall.settings" . | sha256sum | trunc 10 }}
+{{- end }}
+{{- end }}
+
+{{/* The variables of the container, as a map, before the chart lowers the heap. */}}
+{{- define "rollcall.givenEnv" -}}
 {{- $env := deepCopy (.Values.env | default dict) }}
 {{- $keys := include "rollcall.keys" .Values.settings | splitList " " }}
 {{- if and (has "sync.timeout" $keys) (eq (toString $env.ROLLCALL_SYNC_TIMEOUT) "40s") }}
 {{- /* The default of values.yaml would override the setting. */}}
 {{- $_ := unset $env "ROLLCALL_SYNC_TIMEOUT" }}
 {{- end }}
-{{- if ne (include "rollcall.mode" .) "init" }}
-{{- $_ := set $env "ROLLCALL_NAME" (dict "valueFrom" (dict "fieldRef" (dict "apiVersion" "v1" "fieldPath" "metadata.name"))) }}
+{{- $isInit := eq (include "rollcall.mode" .) "init" }}
+{{- $podName := dict "valueFrom" (dict "fieldRef" (dict "apiVersion" "v1" "fieldPath" "metadata.name")) }}
+{{- if not $isInit }}
+{{- $_ := set $env "ROLLCALL_NAME" $podName }}
+{{- end }}
+{{- if not .Values.trial }}
+{{- /* Commands in the pod use these. Kubernetes expands only variables that come earlier, and Helm sorts them. */}}
+{{- $at := printf "https://$(HOSTNAME).%s-nodes.$(POD_NAMESPACE).svc:8761" (include "rollcall.name" .) }}
+{{- $namespace := dict "valueFrom" (dict "fieldRef" (dict "apiVersion" "v1" "fieldPath" "metadata.namespace")) }}
+{{- $trusted := printf "/etc/rollcall/%strusted.pem" (ternary "$(HOSTNAME)/" "" $isInit) }}
+{{- range $variable, $value := dict "HOSTNAME" $podName "POD_NAMESPACE" $namespace "ROLLCALL_AT" $at "ROLLCALL_TRUSTED_FILE" $trusted }}
+{{- if not (hasKey $env $variable) }}{{ $_ := set $env $variable $value }}{{ end }}
+{{- end }}
 {{- end }}
 {{- with .Values.heap }}
 {{- $_ := set $env "ROLLCALL_JAVA_OPTS" (printf "-Xmx%s %s" . (get $env "ROLLCALL_JAVA_OPTS") | trim) }}

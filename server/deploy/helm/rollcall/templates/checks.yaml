@@ -70,16 +70,3 @@
     {{- fail (printf "the variable %s would override settings.%s: remove one of them" $variable .) }}
   {{- end }}
 {{- end }}
-
-{{- /* The last -Xmx counts. The JVM's units are binary; those of Kubernetes only with an i. */}}
-{{- $options := cat $env.JAVA_TOOL_OPTIONS $env.JDK_JAVA_OPTIONS $env.ROLLCALL_JAVA_OPTS $env._JAVA_OPTIONS }}
-{{- $heap := regexFindAll "-X(mx|X:MaxHeapSize=)[0-9]+[kKmMgGtT]?" $options -1 | last }}
-{{- $limit := ((.Values.resources).limits).memory }}
-{{- if and $heap $limit }}
-  {{- $units := dict "" 1 "i" 1 "m" 0.001 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 }}
-  {{- $heapBytes := mulf (regexFind "[0-9]+" $heap) (get $units (print (regexFind "[KMGT]?$" (upper $heap)) "i")) }}
-  {{- $unit := regexFind "[A-Za-z]*$" (toString $limit) }}
-  {{- if and (hasKey $units $unit) (gt $heapBytes (mulf (trimSuffix $unit (toString $limit)) (get $units $unit))) }}
-    {{- fail (printf "the heap (%s) is above resources.limits.memory (%v), so the kernel would kill the node: use about 60 %% of the limit" $heap $limit) }}
-  {{- end }}
-{{- end }}

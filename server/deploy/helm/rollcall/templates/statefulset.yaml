@@ -29,11 +29,13 @@ spec:
 {{- with merge (dict) (.Values.podLabels | default dict) (include "rollcall.labels" . | fromYaml) }}
         {{- toYaml . | nindent 8 }}
 {{- end }}
-{{- if or $settings .Values.podAnnotations }}
+{{- $isAnnotated := and $settings (not (include "rollcall.settingsConfigMap" .)) }}
+{{- if or $isAnnotated .Values.podAnnotations }}
       annotations:
-{{- with $settings }}
-        # A node reads its settings only at the start.
-        checksum/settings: {{ sha256sum . | quote }}
+{{- if $isAnnotated }}
+        # The settings belong to the revision, so a wrong setting cannot stop the pods of the previous one.
+        rollcall/settings: |
+          {{- trim $settings | nindent 10 }}
 {{- end }}
 {{- range $key, $value := .Values.podAnnotations }}
         {{ quote $key }}: {{ include "rollcall.text" $value }}
@@ -42,7 +44,7 @@ spec:
     spec:
       # The pause of preStop, twice shutdown.grace, and 40 s for the log of persistent entries.
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds | default 70 }}
-      automountServiceAccountToken: {{ or (.Values.serviceAccount).automount (.Values.kubernetesIssuer).enabled | default false }}
+      automountServiceAccountToken: {{ or (.Values.serviceAccount).automount (.Values.kubernetesIssuer).enabled (.Values.kubernetesRemote).namespaces | empty | not }}
 {{- with include "rollcall.serviceAccount" . }}
       serviceAccountName: {{ . }}
 {{- end }}

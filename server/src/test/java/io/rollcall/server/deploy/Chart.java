@@ -59,6 +59,13 @@ record Chart(List<JsonNode> objects) {
         return all(kind).get(0);
     }
 
+    /** Returns the file {@code rollcall.yaml} from the annotation of the pods. */
+    String settings() {
+        return first("StatefulSet")
+                .at("/spec/template/metadata/annotations/rollcall~1settings")
+                .asText();
+    }
+
     JsonNode pod() {
         return first("StatefulSet").at("/spec/template/spec");
     }

@@ -114,6 +114,7 @@ class ChartPodsIT {
     private void mount(Chart chart) throws IOException {
         Map<String, String> files = new HashMap<>();
         chart.first("ConfigMap").path("data").forEachEntry((name, text) -> files.put(name, text.asText()));
+        files.put("rollcall.yaml", chart.settings());
         for (JsonNode secret : chart.pod().findValue("projected").findValues("secret")) {
             for (JsonNode item : secret.path("items")) {
                 String key =
@@ -238,8 +239,9 @@ class ChartPodsIT {
         mount(larger);
         Pod added = startPod(larger, trusting("trusted.pem"), OPERATOR);
         added.node().awaitStatus(200, "/health/live");
-        String command =
-                Chart.GUIDE.text("add").replaceFirst("kubectl .* -- ", "").replace("rollcall.registry.svc", host(0));
+        String command = Chart.GUIDE.text("add").replaceFirst("kubectl .* -- ", "");
+        shell.environment.put("ROLLCALL_AT", host(0) + ":" + PORT);
+        shell.environment.put("ROLLCALL_TRUSTED_FILE", "trusted.pem");
         Files.writeString(workingDirectory.resolve("ops"), OPERATOR);
         shell.run(command.replace("<ops", "< <(cat ops)"));
 

@@ -50,6 +50,14 @@ class ChartRolloutTest {
     private static final String EARLIER_VALUES = "image.tag=old,minReadySeconds=1,secretPrefix=keys-,heap=512m,"
             + "storage.className=fast,env.ROLLCALL_LOG_FORMAT=json,nodeSelector.pool=a,nacos.enabled=true,dns.enabled=true,dns.allow=10.244.0.0/16";
 
+    /** Prints the StatefulSet without the variables for commands, which the first chart lacks. The added variable
+     * is there because kubectl prints only changed objects. */
+    private static final String STATEFUL_SET =
+            """
+            kubectl get statefulset rollcall -o yaml |
+              kubectl set env --local -f - -o 'jsonpath={.spec}' HOSTNAME- POD_NAMESPACE- ROLLCALL_AT- ROLLCALL_TRUSTED_FILE- ADDED=1
+            """;
+
     @AutoClose
     private final Shell shell;
 
@@ -98,14 +106,14 @@ class ChartRolloutTest {
     }
 
     @Test
-    void an_installation_of_the_first_chart_keeps_its_pods_secrets_and_volumes() {
+    void an_installation_of_the_first_chart_keeps_its_services_secrets_and_volumes() {
         Path first = Needs.file(
                 Path.of(System.getProperty("releases", "../target/releases"), "chart-a1d8fab2"), ".ci/build-releases");
         shell.run("helm install rollcall " + first.toAbsolutePath() + " --create-namespace --set " + EARLIER_VALUES);
         awaitTags("old", "old", "old");
         markReady(0, 1, 2);
         awaitRollout();
-        String spec = "kubectl get statefulset,service,networkpolicy,pdb -o 'jsonpath={.items[*].spec}'";
+        String spec = "kubectl get service,networkpolicy,pdb -o 'jsonpath={.items[*].spec}'; " + STATEFUL_SET;
         String kept =
                 "kubectl get pvc -o 'jsonpath={..uid}'; kubectl get pods -o 'jsonpath={..claimName} {..secretName}'";
         String specBefore = shell.run(spec);
@@ -138,6 +146,17 @@ class ChartRolloutTest {
                   --set tls.existingSecret=tls,access.existingSecret=keys,clusterSecret.existingSecret=keys <<<"$VALUES"
                 """);
         awaitTags("usual", "usual", "trial");
+    }
+
+    @Test
+    void settings_with_a_password_stay_for_old_pods_and_survive_a_rollback() {
+        String files = "kubectl get configmaps -l rollcall/settings-of -o 'jsonpath={..data}'";
+        helm("--set settings.eureka-peers=http://a:first@b/eureka/");
+        helm("--set settings.eureka-peers=http://a:second@b/eureka/");
+        assertThat(shell.run(files)).contains("a:first", "a:second");
+
+        shell.run("helm rollback rollcall 1");
+        assertThat(shell.run(files)).contains("a:first", "a:second");
     }
 
     @Test

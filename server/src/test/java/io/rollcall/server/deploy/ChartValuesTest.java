@@ -125,9 +125,7 @@ class ChartValuesTest {
     void a_node_reads_settings_with_numbers_and_booleans(@TempDir Path folder) throws IOException {
         Chart chart = Chart.render(
                 "settings: {limits: {instances: 2000000}, delta.enabled: false, sync.timeout: 1m}", "trial=true");
-        Path file = Files.writeString(
-                folder.resolve("rollcall.yaml"),
-                chart.first("ConfigMap").at("/data/rollcall.yaml").asText());
+        Path file = Files.writeString(folder.resolve("rollcall.yaml"), chart.settings());
 
         Config config = Features.resolve(Optional.of(file), Map.of(), Map.of());
 
@@ -185,9 +183,7 @@ class ChartValuesTest {
             throws IOException {
         Chart chart =
                 Chart.render("settings: {" + others + "}", "kubernetesIssuer.enabled=true,kubernetesIssuer.grace=1h");
-        Path file = Files.writeString(
-                folder.resolve("rollcall.yaml"),
-                chart.first("ConfigMap").at("/data/rollcall.yaml").asText());
+        Path file = Files.writeString(folder.resolve("rollcall.yaml"), chart.settings());
 
         List<Issuer> issuers = Features.resolve(Optional.of(file), Map.of(), Map.of("access.file", "access"))
                 .get(Keys.ISSUERS);
@@ -204,10 +200,7 @@ class ChartValuesTest {
         Map.of("", Chart.production(value), "../settings/", Chart.render("", value))
                 .forEach((folder, chart) -> {
                     assertThat(chart.pod().findValues("secret")).contains(source);
-                    assertThat(chart.first("ConfigMap")
-                                    .at("/data/rollcall.yaml")
-                                    .asText()
-                                    .lines())
+                    assertThat(chart.settings().lines())
                             .contains("tls.client-trusted-file: " + folder + "client-trusted.pem");
                 });
     }
@@ -233,12 +226,86 @@ class ChartValuesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1536m,1.5Gi", "1g,1073741824", "8g,null"})
-    void a_heap_within_the_limit_is_accepted(String heap, String limit) throws IOException {
+    @CsvSource({
+        "768m,1Gi,768m",
+        "300m,512Mi,300m",
+        "8g,10Gi,8g",
+        "8g,null,8g",
+        "1g,1073741824,768m",
+        "1536m,1.5Gi,1216m",
+        "256m,256Mi,144m"
+    })
+    void a_heap_is_lowered_only_if_it_leaves_too_little_memory(String heap, String limit, String expected)
+            throws IOException {
         assertThat(Chart.render("resources: {limits: {memory: " + limit + "}}", "heap=" + heap)
                         .container()
                         .findValuesAsText("value"))
-                .contains("-Xmx" + heap);
+                .contains("-Xmx" + expected);
+    }
+
+    @Test
+    void the_notes_name_a_lowered_heap_and_each_secret_once() {
+        assertThat(Chart.helm(
+                        "install",
+                        "any",
+                        Chart.FOLDER,
+                        "--dry-run=client",
+                        "--set=env._JAVA_OPTIONS=-XX:MaxHeapSize=1g -Da=b",
+                        "--set=tls.existingSecret=tls,access.existingSecret=keys,clusterSecret.existingSecret=keys"))
+                .contains("these Secrets: tls, keys.", "lowered the heap to -Xmx768m", "-Xmx768m -Da=b");
+    }
+
+    @Test
+    void pods_mount_no_config_map_that_a_setting_changes() throws IOException {
+        Chart chart = Chart.production("settings.eureka-peers-credentials-file=login");
+
+        assertThat(chart.settings().lines()).contains("eureka-peers-credentials-file: login");
+        assertThat(chart.pod().findValues("configMap")).containsExactly(yaml("name: rollcall-peers"));
+        assertThat(chart.first("ConfigMap")).isEqualTo(Chart.production("").first("ConfigMap"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "eureka-peers: 'http://a:sesame@b/eureka/'",
+                "health.checks: ['*: http header=X-Key:sesame']",
+                "health.checks: ['*: http path=/up?key=sesame']",
+                "remotes: {west: {Password: sesame}}"
+            })
+    void settings_with_a_secret_get_a_config_map_for_each_revision(String setting) throws IOException {
+        Chart chart = Chart.render("settings: {" + setting + "}", "");
+        JsonNode mounted = chart.pod().findValue("configMap");
+
+        assertThat(chart.first("StatefulSet").toString()).doesNotContain("sesame");
+        assertThat(chart.all("ConfigMap"))
+                .filteredOn(map -> map.at("/metadata/name").equals(mounted.get("name")))
+                .singleElement()
+                .asString()
+                .contains("sesame", "helm.sh/hook");
+        assertThat(Chart.render("settings: {" + setting + "}", "settings.workers=8")
+                        .pod()
+                        .findValue("configMap"))
+                .isNotEqualTo(mounted);
+    }
+
+    @Test
+    void the_nodes_may_list_services_only_in_the_named_namespaces() throws IOException {
+        Chart chart = Chart.production("serviceAccount.name=finder,kubernetesRemote.namespaces={shop,bank}");
+
+        for (String kind : List.of("Role", "RoleBinding")) {
+            assertThat(chart.all(kind))
+                    .map(one -> one.at("/metadata/namespace").asText())
+                    .containsExactly("shop", "bank");
+            assertThat(Chart.production("serviceAccount.create=true").all(kind)).isEmpty();
+        }
+        assertThat(chart.first("Role").path("rules"))
+                .containsExactly(
+                        yaml("{apiGroups: [''], resources: [services], verbs: [list]}"),
+                        yaml("{apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list]}"));
+        assertThat(chart.first("RoleBinding").path("subjects"))
+                .containsExactly(yaml("{kind: ServiceAccount, name: finder, namespace: registry}"));
+        assertThat(chart.pod().path("automountServiceAccountToken").booleanValue())
+                .isTrue();
     }
 
     @ParameterizedTest
@@ -260,6 +327,9 @@ class ChartValuesTest {
             kubernetesIssuer.enabled=true,settings.issuers=a | as a map
             kubernetesIssuer.enabled=true,settings.issuers.kube.grace=1h | the chart sets issuers.kube
             kubernetesIssuer.enabled=true,env.ROLLCALL_ISSUERS=a | would override kubernetesIssuer
+            kubernetesRemote.namespaces={shop} | set serviceAccount.create
+            kubernetesRemote.namespaces={shop},serviceAccount.name=default | set serviceAccount.create
+            kubernetesRemote.namespaces={*},serviceAccount.create=true | /kubernetesRemote/namespaces
             certManager.enabled=true | access.existingSecret must
             certManager.issuerRef.name=a | need certManager.enabled
             access.existingSecret=a | need tls.existingSecret

@@ -70,9 +70,7 @@ class ServiceAccountTest {
     /** Returns the chart's setting, with the address and the files of this test in place of a pod's. */
     private static String issuersOfChart(String api, Path folder) throws IOException {
         String yaml = Chart.render(Chart.GUIDE.text("service-accounts"), "kubernetesIssuer.url=" + api)
-                .first("ConfigMap")
-                .at("/data/rollcall.yaml")
-                .asText()
+                .settings()
                 .replace("https://kubernetes.default.svc", api)
                 .replace("/var/run/secrets/kubernetes.io/serviceaccount", folder.toString());
         Path file = Files.writeString(folder.resolve("rollcall.yaml"), yaml);

@@ -18,6 +18,11 @@ class SystemdUnitTest {
     private static final Path UNIT = Path.of("deploy", "systemd", "rollcall.service");
 
     @Test
+    void a_stop_during_the_start_of_the_jvm_is_no_failure() throws Exception {
+        assertThat(Files.readAllLines(UNIT)).contains("SuccessExitStatus=143");
+    }
+
+    @Test
     void systemd_accepts_every_line_of_the_unit(@TempDir Path folder) throws Exception {
         Path analyze = Needs.program("systemd-analyze", "apt-get install systemd");
         Path script = Path.of("bin", "rollcall").toAbsolutePath();
