@@ -6,6 +6,7 @@ import io.rollcall.server.registry.view.ProcessAddress;
 import io.rollcall.server.registry.view.RegistryView.Part;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,12 +23,10 @@ final class Duplicates {
 
     private final List<Part> sources;
     private final boolean hidesOwn;
+    private final IdentityHashMap<LiveInstance, ProcessAddress> decoded = new IdentityHashMap<>();
 
     /** An instance with the position of its source. */
     record Member(int source, LiveInstance instance, ProcessAddress address) {
-        Member(int source, LiveInstance instance) {
-            this(source, instance, ProcessAddress.of(instance));
-        }
 
         String id() {
             return instance.key().id();
@@ -37,6 +36,10 @@ final class Duplicates {
     Duplicates(List<Part> sources, boolean hidesOwn) {
         this.sources = sources;
         this.hidesOwn = hidesOwn;
+    }
+
+    Member member(int source, LiveInstance instance) {
+        return new Member(source, instance, decoded.computeIfAbsent(instance, ProcessAddress::of));
     }
 
     /** Returns the ids of those members whose address another source has, and the ids that the other sources have there. */
@@ -56,7 +59,7 @@ final class Duplicates {
         List<Member> members = new ArrayList<>();
         for (int source = hidesOwn ? OWN + 1 : OWN; source < sources.size(); source++) {
             int position = source;
-            ids.stream().flatMap(id -> withId(position, id)).forEach(each -> members.add(new Member(position, each)));
+            ids.stream().flatMap(id -> withId(position, id)).forEach(each -> members.add(member(position, each)));
         }
         for (int source = 0; source < sources.size(); source++) {
             int other = source;

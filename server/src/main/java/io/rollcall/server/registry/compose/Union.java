@@ -74,7 +74,7 @@ final class Union {
         sources = now;
 
         Duplicates duplicates = new Duplicates(now, hidesOwn);
-        List<Member> changed = changedSince(before);
+        List<Member> changed = changedSince(before, duplicates);
         SortedSet<String> ids = new TreeSet<>(duplicates.sharingAnAddress(changed));
         ids.forEach(id -> contestedNanos.put(id, nanos));
         changed.forEach(each -> ids.add(each.id()));
@@ -97,7 +97,7 @@ final class Union {
     }
 
     /** Returns both versions of each changed instance, because their addresses may differ. */
-    private List<Member> changedSince(List<Part> before) {
+    private List<Member> changedSince(List<Part> before, Duplicates duplicates) {
         List<Member> changed = new ArrayList<>();
         for (int source = 0; source < sources.size(); source++) {
             int position = source;
@@ -109,7 +109,7 @@ final class Union {
                             ApplicationChange.ids(was.gone(), is.gone()).stream()
                                     .map(id -> find(is.gone(), id)))
                     .filter(Objects::nonNull)
-                    .forEach(each -> changed.add(new Member(position, each)));
+                    .forEach(each -> changed.add(duplicates.member(position, each)));
         }
         return changed;
     }

@@ -160,7 +160,9 @@ public final class Block {
         System.arraycopy(sorted, copied, next, size, sorted.length - copied);
         size += sorted.length - copied;
         return size <= CAPACITY
-                ? new Block(Arrays.copyOf(next, size), nextCounts, nextBytes).halvedToFit()
+                ? new Block(Arrays.copyOf(next, size), nextCounts, nextBytes)
+                        .replacing(this)
+                        .halvedToFit()
                 : split(next, size);
     }
 
@@ -190,7 +192,7 @@ public final class Block {
         if (kept.length == sorted.length) {
             return this;
         }
-        return kept.length == 0 ? null : new Block(kept);
+        return kept.length == 0 ? null : new Block(kept).replacing(this);
     }
 
     /** Whether this block and a neighbour should merge. The result is at most half full, so it does not soon split. */
@@ -264,6 +266,23 @@ public final class Block {
             addressFingerprints = made;
         }
         return made;
+    }
+
+    /** Reuses the fingerprints of an earlier block, so that a change decodes only the changed instances. Returns this block. */
+    @SuppressWarnings("ReferenceEquality") // instances are immutable, so a change has a new identity
+    private Block replacing(Block earlier) {
+        long[] known = earlier.addressFingerprints;
+        if (known != null) {
+            addressFingerprints = Stream.of(sorted)
+                    .mapToLong(shown -> {
+                        int at = earlier.find(shown.key().id());
+                        return at >= 0 && earlier.sorted[at] == shown
+                                ? known[at]
+                                : ProcessAddress.of(shown).fingerprint();
+                    })
+                    .toArray();
+        }
+        return this;
     }
 
     /** The heap of the forms that this block keeps. */

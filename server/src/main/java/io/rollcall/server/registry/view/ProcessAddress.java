@@ -50,7 +50,7 @@ public record ProcessAddress(String address, int port, String hostName) {
 
     /**
      * Finds the instances that may be the process at each of some addresses. An address without any gets no entry. Blocks keep
-     * their fingerprints, so a repeated search decodes only changed blocks and matches.
+     * their fingerprints, so a repeated search decodes only the matches.
      */
     public static Map<ProcessAddress, List<LiveInstance>> search(
             @Nullable ApplicationView application, Set<ProcessAddress> wanted) {

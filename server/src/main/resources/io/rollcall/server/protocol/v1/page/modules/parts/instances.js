@@ -68,7 +68,7 @@ const originMark = (origin) =>
   mark("info", `from ${printable(origin)}`, "It comes from this namespace or remote. Change it there.");
 
 /**
- * Returns a mark for each other namespace or remote that lends instances. If it lends only some, the mark has their number.
+ * Returns a mark for each source that lends instances. If it lends only some, the mark has their number.
  * @param {{origin: string}[]} instances
  */
 export function originMarks(instances) {
@@ -76,7 +76,7 @@ export function originMarks(instances) {
   const counts = new Map();
   for (const { origin } of instances) if (origin) counts.set(origin, (counts.get(origin) ?? 0) + 1);
   return [...counts].map(([origin, count]) => (count === instances.length ? originMark(origin)
-    : mark("info", `${number(count)} from ${printable(origin)}`, "They come from a joined source. Change them there.")));
+    : mark("info", `${number(count)} from ${printable(origin)}`, "They come from this source. Change them there.")));
 }
 
 /** @param {Instance} instance @param {LeaseFacts | undefined} lease @param {World} world */
