@@ -10,10 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.xbill.DNS.Rcode;
 
 /** Compares a fleet with one ten times as large, by the CPU time that a node uses for small requests and while idle. */
 final class ByStates {
+    static final String ALL = "normal,held,remembered,failed-over,joined";
+
     /** The number of requests to send before the clock is read again. */
     private static final int BATCH = 100;
 
@@ -42,7 +45,9 @@ final class ByStates {
                 "µs of CPU with " + size,
                 "µs of CPU with " + 10 * size,
                 "ratio");
-        for (FleetNode.State state : FleetNode.State.values()) {
+        List<FleetNode.State> states =
+                settings.states().stream().map(ByStates::state).toList();
+        for (FleetNode.State state : states) {
             System.err.println("measuring the state " + state.label);
             try (FleetNode small = new FleetNode(settings.server(), size, state);
                     FleetNode large = new FleetNode(settings.server(), 10 * size, state)) {
@@ -61,6 +66,13 @@ final class ByStates {
             } // Print the results so far, because each state takes minutes to measure and the next one may fail.
             table.print();
         }
+    }
+
+    private static FleetNode.State state(String name) {
+        return Stream.of(FleetNode.State.values())
+                .filter(state -> state.name().replace('_', '-').equalsIgnoreCase(name))
+                .findAny()
+                .orElseThrow(() -> new IllegalArgumentException("--states " + name + ": there are " + ALL));
     }
 
     private static void measure(ScaleSettings settings, List<FleetNode> nodes, BiConsumer<String, List<Double>> row)

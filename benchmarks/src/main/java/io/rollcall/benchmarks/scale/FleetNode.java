@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -52,6 +53,9 @@ final class FleetNode implements AutoCloseable {
             .withVips(new Vips("cart", null))
             .withLease(LIVING);
 
+    private static final Instance JOINED_PROBE =
+            Instance.of("PROBE", "joined", "10.255.0.2", "10.255.0.2", new Port(8080, true));
+
     private final Fleet fleet;
     private final Path folder;
     private final List<String> settings = new ArrayList<>();
@@ -66,7 +70,8 @@ final class FleetNode implements AutoCloseable {
         NORMAL("normal"),
         HELD("half held"),
         REMEMBERED("all remembered"),
-        FAILED_OVER("half failed over");
+        FAILED_OVER("half failed over"),
+        JOINED("half joined");
 
         final String label;
 
@@ -89,6 +94,8 @@ final class FleetNode implements AutoCloseable {
                 "--delta.retention=10m"));
         if (state == State.FAILED_OVER) {
             settings.add("--fallback=public=west");
+        } else if (state == State.JOINED) {
+            settings.add("--fallback=public=+west");
         }
         server = start();
     }
@@ -102,6 +109,11 @@ final class FleetNode implements AutoCloseable {
         server.awaitAnswer("/health/ready");
         if (state == State.FAILED_OVER) {
             register("/ns/west", 0, fleet.size(), LIVING);
+        } else if (state == State.JOINED) {
+            register("/ns/west", fleet.size() / 2, number -> fleet.instance(2 * number), LIVING);
+            register("", fleet.size() / 2, number -> fleet.instance(2 * number + 1), LIVING);
+            register("/ns/west", 1, number -> JOINED_PROBE, LIVING);
+            return;
         }
         register("", 0, crashed(), CRASHED);
         register("", crashed(), fleet.size(), LIVING);
@@ -116,13 +128,18 @@ final class FleetNode implements AutoCloseable {
     }
 
     private void register(String prefix, int from, int to, LeaseTerms terms) throws IOException {
-        AtomicInteger next = new AtomicInteger(from);
+        register(prefix, to - from, number -> fleet.instance(from + number), terms);
+    }
+
+    private void register(String prefix, int count, IntFunction<Instance> instances, LeaseTerms terms)
+            throws IOException {
+        AtomicInteger next = new AtomicInteger();
         try (Load load = new Load(
                 port,
                 CONNECTIONS,
                 () -> LoadRequest.register(
-                        prefix, fleet.instance(next.getAndIncrement()).withLease(terms)))) {
-            load.some(to - from);
+                        prefix, instances.apply(next.getAndIncrement()).withLease(terms)))) {
+            load.some(count);
         }
     }
 
@@ -168,7 +185,7 @@ final class FleetNode implements AutoCloseable {
         }
     }
 
-    /** Changes the only instance of {@code probe}, whose virtual address is {@code cart}. A DNS query follows each change. */
+    /** Changes the own instance of {@code probe}, whose virtual address is {@code cart}. A DNS query follows each change. */
     void changeAndResolve(String name, int expectedCode, int times) throws IOException {
         byte[] query = Message.newQuery(
                         Record.newRecord(Name.fromString(name + ".service.rollcall."), Type.A, DClass.IN))

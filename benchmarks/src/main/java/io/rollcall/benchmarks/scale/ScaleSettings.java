@@ -15,6 +15,7 @@ public record ScaleSettings(
         @Default("1,100,1000,10000") List<Integer> watchers,
         @Default("1,3,5,7") List<Integer> nodes,
         @Default("3,10,30,100") List<Integer> simulated,
+        @Default(ByStates.ALL) List<String> states,
         @Default("10000") int fleet,
         @Default("60") int rest,
         @Default("5") int rounds,
