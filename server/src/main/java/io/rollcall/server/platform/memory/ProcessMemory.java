@@ -13,11 +13,15 @@ public record ProcessMemory(long heapBytes, long totalBytes) {
 
     private static final int MIB = 1 << 20;
 
-    /** Returns the sizes of this process. The memory is 0 if the Java runtime lacks the module that reports it. */
+    /** Returns the sizes of this process. The memory is 0 if Java cannot report it. */
     public static ProcessMemory current() {
-        long total = ModuleLayer.boot().findModule("jdk.management").isPresent()
-                ? ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize()
-                : 0;
+        long total;
+        try {
+            total = ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize();
+        } catch (RuntimeException | LinkageError | InternalError unknown) {
+            // A node must also run without the module jdk.management, and with cgroups that Java cannot read.
+            total = 0;
+        }
         return new ProcessMemory(Runtime.getRuntime().maxMemory(), total);
     }
 

@@ -18,15 +18,18 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
 /** Follows the manual on a real cluster. The image of the last release has the tag 0.1.0, and the current one the tag new. */
 @Tag("system")
 @LongRun
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.MethodName.class)
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class KubernetesIT {
     private static final Guide GUIDE = new Guide("docs/kubernetes.md");
