@@ -103,17 +103,61 @@ class ClientMovesTest {
             assertThat(client.unread()).isEmpty();
 
             cluster.node("b").store.staleBecause("");
-            a.pass(40, client);
-            assertThat(client.unread()).containsExactly(RESET);
+            awaitRequestToMove(a, client);
+            a.disconnect(List.of(client));
+            GrpcClient returned = a.connect();
+            a.pass(40, returned);
+            assertThat(returned.unread()).isEmpty();
 
             a.local.store.staleBecause("");
-            a.pass(5, client);
+            a.pass(5, returned);
             cluster.isolate(cluster.member("a"));
-            a.pass(10, client);
+            awaitRequestToMove(a, returned);
+        }
+    }
+
+    private static void awaitRequestToMove(NacosNode node, GrpcClient client) {
+        for (int second = 0; second < 40 && client.unread().isEmpty(); second++) {
+            node.pass(1, client);
+        }
+        assertThat(client.unread()).containsExactly(RESET);
+    }
+
+    @Test
+    void a_cut_off_node_closes_a_connection_that_stays_keeps_its_instances_and_lets_the_client_return(
+            @TempDir Path folder) {
+        try (VirtualCluster cluster =
+                        new VirtualCluster(folder, 3).set("nacos.port=0").start();
+                NacosNode a = new NacosNode(cluster.node("a"))) {
+            GrpcClient client = a.connect();
+            client.register("orders", 1, "");
+            cluster.isolate(cluster.member("a"));
+            awaitRequestToMove(a, client);
+            a.pass(7, client);
+            a.pass(1, client);
+            a.awaitConnections(0);
+
+            a.pass(60);
+            assertThat(a.ids("ORDERS")).hasSize(1);
+
             GrpcClient returned = a.connect();
-            a.pass(40, client, returned);
-            assertThat(client.unread()).containsExactly(RESET, RESET);
+            a.pass(60, returned);
             assertThat(returned.unread()).isEmpty();
+        }
+    }
+
+    @Test
+    void a_node_that_refuses_lists_closes_only_connections_without_instances() {
+        try (NacosNode node = new NacosNode()) {
+            GrpcClient provider = node.connect();
+            provider.register("orders", 1, "");
+            node.connect();
+            node.local.state.mayBeRead(false);
+
+            node.pass(9);
+
+            node.awaitConnections(1);
+            assertThat(provider.unread()).containsExactly(RESET);
         }
     }
 }

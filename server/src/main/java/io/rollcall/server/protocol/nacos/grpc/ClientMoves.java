@@ -11,7 +11,10 @@ import io.rollcall.server.cluster.TextCodec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -20,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Asks clients of a running node to move: all of them while the node refuses lists, all of them once when it falls
  * behind, and some if it has more connections than its peers. A client then connects to the next address of its list.
- * Thread-safe.
+ * The Go and Python clients ignore the request, so this class closes a connection that stays open. Thread-safe.
  */
 public final class ClientMoves {
     private static final Logger log = LoggerFactory.getLogger(ClientMoves.class);
@@ -35,14 +38,20 @@ public final class ClientMoves {
     private static final PeerQuestion<PeerQuestion.None, Integer> QUESTION =
             PeerQuestion.withoutParameters("nacos-connections", TextCodec.COUNT);
 
+    /** How long a client has to leave by itself. The Java client needs 3 s for each address that does not answer. */
+    private static final int LEAVE_TICKS = 8;
+
+    private record Asked(GrpcSession session, long tick) {}
+
+    private final Queue<Asked> asked = new ConcurrentLinkedQueue<>();
     private final GrpcSessions sessions;
     private final BooleanSupplier mayBeRead;
     private final OwnStanding standing;
     private final Peers peers;
     private final ConnectionBalance balance = new ConnectionBalance();
 
-    /** Confined to the thread of {@link #tick}. */
-    private long ticks;
+    /** Counts the calls of {@link #tick}. */
+    private final AtomicLong ticks = new AtomicLong();
 
     /**
      * Whether the clients were asked to move since the node fell behind. They are asked only once, because a client
@@ -70,6 +79,8 @@ public final class ClientMoves {
     }
 
     public void tick() {
+        long now = ticks.incrementAndGet();
+        closeOverdue(now);
         if (standing.offered() == Standing.CURRENT) {
             hasAsked.set(false);
         }
@@ -78,12 +89,28 @@ public final class ClientMoves {
             if (!staying.isEmpty()) {
                 log.warn("this node refuses lists, and asks its Nacos clients to move; /health/ready says why");
             }
-            staying.forEach(GrpcSession::askToMove);
+            staying.forEach(this::ask);
         } else if (standing.announced() != Standing.CURRENT) {
             leaveForBetterNode();
-        } else if (++ticks % ConnectionBalance.ROUND.toSeconds() == 0
+        } else if (now % ConnectionBalance.ROUND.toSeconds() == 0
                 && balance.beginRound(newestStart(), sessions.count())) {
             peers.questions().ask(QUESTION, PeerQuestion.None.NONE, Runnable::run, this::shed);
+        }
+    }
+
+    private void ask(GrpcSession session) {
+        session.askToMove();
+        asked.add(new Asked(session, ticks.get()));
+    }
+
+    private void closeOverdue(long now) {
+        while (!asked.isEmpty() && now - asked.element().tick >= LEAVE_TICKS) {
+            GrpcSession session = asked.remove().session;
+            // A node that refuses lists also refuses new connections.
+            // A client that knows only this node could then not register its instances again.
+            if (!session.isClosed() && (mayBeRead.getAsBoolean() || session.instances.isEmpty())) {
+                session.forceMove();
+            }
         }
     }
 
@@ -104,7 +131,7 @@ public final class ClientMoves {
         if (!hasAsked.getAndSet(true)) {
             List<GrpcSession> staying = sessions.staying();
             log.info("asking {} Nacos clients to move, because this node is behind", staying.size());
-            staying.forEach(GrpcSession::askToMove);
+            staying.forEach(this::ask);
         }
     }
 
@@ -122,6 +149,6 @@ public final class ClientMoves {
             log.info("asking {} of {} Nacos clients to move, because the peers have {}", moves, staying.size(), others);
         }
         // A client that returns has the newest connection, so all others are asked before it is asked again.
-        staying.subList(0, moves).forEach(GrpcSession::askToMove);
+        staying.subList(0, moves).forEach(this::ask);
     }
 }

@@ -171,6 +171,12 @@ final class GrpcSession implements PushChannel {
         send(Messages.RESET);
     }
 
+    /** Closes the connection. Its instances stay as if the client had moved by itself. */
+    void forceMove() {
+        movingTicks.set(MOVE_TICKS);
+        disconnect();
+    }
+
     boolean isMoving() {
         return movingTicks.get() > 0;
     }

@@ -183,6 +183,10 @@ public final class ConnectionInstances {
         return false;
     }
 
+    public synchronized boolean isEmpty() {
+        return services.isEmpty();
+    }
+
     /** Whether the current thread is changing the registry for this connection. */
     boolean isWriter() {
         return Thread.holdsLock(this);
