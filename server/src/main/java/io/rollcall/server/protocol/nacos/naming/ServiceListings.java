@@ -140,8 +140,7 @@ public final class ServiceListings {
         CallerList list = reader.list(service.namespace());
         Optional<NacosInstance> listed =
                 find(list.endpoints(service.name().vip()).iterator(), wanted);
-        return listed.isPresent()
-                        || service.namespace().equals(list.origin(service.name().vip()))
+        return listed.isPresent() || !list.isDerived()
                 ? listed
                 : find(
                         reader.own().instances(service.stored()).stream()
