@@ -33,6 +33,9 @@ class NacosReadingTest {
     private int requestsPerToken = 1_000;
     private int requestsUntilExpiry;
     private boolean checksClients = true;
+    private int firstInCatalog = 1;
+    private int emptyService;
+    private int lists;
     private int open;
     private int mostOpen;
 
@@ -56,12 +59,17 @@ class NacosReadingTest {
             return new ServerReader.Answer(403, new byte[0]);
         }
         if (url.getPath().endsWith("/catalog/services")) {
-            return ok(IntStream.rangeClosed(1, SERVICES)
+            assertThat(url.getQuery()).contains("pageSize=1000000");
+            return ok(IntStream.rangeClosed(firstInCatalog, SERVICES)
                     .mapToObj(number -> "{'groupName':'PAY','name':'" + number + "'}")
                     .collect(Collectors.joining(",", "{'count':" + SERVICES + ",'serviceList':[", "]}")));
         }
         if (url.getPath().endsWith("/service/list")) {
             return ok("{'count':0,'doms':[]}");
+        }
+        lists++;
+        if (url.getQuery().endsWith("@@" + emptyService)) {
+            return ok("{'hosts':[]}");
         }
         return ok("{'hosts':[{'ip':'10.0.0.1','port':" + url.getQuery().replaceFirst(".*@@", "") + "}]}");
     }
@@ -77,6 +85,20 @@ class NacosReadingTest {
                 .isEqualTo("PAY@@"
                         + application.instances().get(0).instance().port().number()));
         assertThat(mostOpen).isEqualTo(16);
+    }
+
+    @Test
+    void a_service_that_the_catalog_omits_stays_until_its_own_list_is_empty() {
+        reader.read();
+        firstInCatalog = 2;
+        assertThat(reader.read().applications()).hasSize(SERVICES);
+
+        emptyService = 1;
+        assertThat(reader.read().applications()).hasSize(SERVICES - 1);
+
+        lists = 0;
+        reader.read();
+        assertThat(lists).isEqualTo(SERVICES - 1);
     }
 
     @ParameterizedTest

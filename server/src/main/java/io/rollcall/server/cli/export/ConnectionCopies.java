@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -21,7 +22,8 @@ final class ConnectionCopies {
 
     /**
      * Replaces {@link #PERIOD} after Nacos has refused access to a service. It also applies while a Nacos client has
-     * registered the address of a copy, because the copy is needed as soon as that client leaves.
+     * registered the address of a copy, because the copy is needed as soon as that client leaves, and
+     * while Nacos lists an unwanted copy.
      */
     static final Duration SHORT_PERIOD = Duration.ofSeconds(5);
 
@@ -71,6 +73,15 @@ final class ConnectionCopies {
         return connection;
     }
 
+    Set<ServiceName> serviceNames() {
+        return Set.copyOf(services.keySet());
+    }
+
+    /** Also compares these services, because Nacos may still list the copies of an earlier connection. */
+    void check(Set<ServiceName> names) {
+        names.forEach(name -> services.computeIfAbsent(name, Service::new));
+    }
+
     void want(Map<ServiceName, List<NacosInstance>> wanted) {
         wanted.keySet().forEach(name -> services.computeIfAbsent(name, Service::new));
         for (Service service : services.values()) {
@@ -114,7 +125,7 @@ final class ConnectionCopies {
     /** Sends a batch if the service needs one. Running the returned task waits for the answer. */
     private Runnable repair(Service service, List<NacosInstance> listed) {
         ServiceCopies.Batch batch = service.copies
-                .compare(listed, service.reason == Reason.PERIODIC)
+                .compare(listed, service.reason == Reason.PERIODIC, nanos.getAsLong())
                 .orElse(null);
         if (batch == null) {
             return () -> schedule(service);
@@ -136,7 +147,7 @@ final class ConnectionCopies {
         if (service.copies.hasUntried()) {
             service.dueIn(Duration.ZERO, Reason.UNFINISHED);
         } else {
-            service.dueIn(service.copies.replaced() > 0 ? SHORT_PERIOD : PERIOD, Reason.PERIODIC);
+            service.dueIn(service.copies.awaitsChange() ? SHORT_PERIOD : PERIOD, Reason.PERIODIC);
         }
     }
 

@@ -19,6 +19,9 @@ import io.rollcall.server.feature.ServerReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import picocli.CommandLine.Command;
@@ -58,8 +61,13 @@ public final class ExportCommand implements Subcommand {
             description = "The servers of one Nacos cluster. Each URL ends with /nacos.")
     private List<String> targets = new ArrayList<>();
 
-    @Option(names = "--follow", description = "Runs until it is stopped. Nacos then removes this command's copies.")
+    @Option(names = "--follow", description = "Runs until it is stopped. Nacos then removes its ephemeral copies.")
     private boolean follows;
+
+    @Option(
+            names = "--imported",
+            description = "Also copies instances that were imported from Nacos, and have left it since.")
+    private boolean takesImported;
 
     @Option(names = "--dry-run", description = "Lists what would be copied, and changes nothing.")
     private boolean dryRun;
@@ -158,19 +166,35 @@ public final class ExportCommand implements Subcommand {
         NodeProcess.setLogLevel(Logger.ROOT_LOGGER_NAME, Level.ERROR);
 
         StatusPrinter printer = new StatusPrinter(console, json.isWanted());
-        try (WantedCopies wanted = new WantedCopies(nodes, target::takes, console);
-                NacosCopies atNacos =
-                        new NacosCopies(GrpcCopyConnection.to(target, console), wanted.byService(), console.nanos())) {
+        PersistentCopies persistent = target.persistentCopies(console.nanos());
+        // A persistent write waits for a majority of Nacos, and must not delay the ephemeral copies.
+        ExecutorService writer = Executors.newSingleThreadExecutor();
+        try (WantedCopies wanted = new WantedCopies(nodes, target::takes, takesImported, console);
+                NacosCopies ephemeral =
+                        new NacosCopies(GrpcCopyConnection.to(target, console), wanted.ephemeral(), console.nanos())) {
+            persistent.want(wanted.persistent());
+            CompletableFuture<Void> writing = CompletableFuture.completedFuture(null);
             while (true) {
+                ExportStatus.Source source = wanted.status();
                 if (wanted.update()) {
-                    atNacos.want(wanted.byService());
+                    ephemeral.want(wanted.ephemeral());
+                    persistent.want(wanted.persistent());
                 }
-                boolean wasBusy = atNacos.work();
-                printer.update(new ExportStatus(wanted.status(), atNacos.status()));
+                persistent.pauseIf(!source.current());
+                boolean wasBusy = ephemeral.work();
+                if (writing.isDone()) {
+                    writing.join();
+                    writing = CompletableFuture.runAsync(persistent::work, writer);
+                }
+                printer.update(new ExportStatus(
+                        source, ExportStatus.Target.sum(List.of(ephemeral.status(), persistent.status()))));
                 if (!wasBusy) {
                     console.sleep(TICK);
                 }
             }
+        } finally {
+            persistent.pauseIf(true);
+            writer.shutdownNow();
         }
     }
 
@@ -183,7 +207,8 @@ public final class ExportCommand implements Subcommand {
         // After a failure, the export restarts at the next server. That is safe, because it skips existing copies.
         return target.atAnyServer(0, server -> {
             ExportReport report = new ExportReport(console, json.isWanted());
-            new SingleExport(target.openApiOf(server), dryRun).run(instances, follows, target::takes, report::add);
+            new SingleExport(target.openApiOf(server), dryRun, takesImported)
+                    .run(instances, follows, target::takes, report::add);
             return report.finish(follows);
         });
     }

@@ -20,11 +20,21 @@ record ExportStatus(Source rollcall, Target nacos) {
      * The side of Nacos.
      *
      * @param instances the instances that Nacos should list
-     * @param copied the copies that Nacos has accepted on the present connection
+     * @param copied the copies that Nacos has accepted; ephemeral ones only on the present connection
      * @param registeredItself the instances that need no copy, because a Nacos client has registered their address
      */
     record Target(
             int instances, int services, int copied, int registeredItself, boolean connected, List<String> problems) {
+        static Target sum(List<Target> parts) {
+            return new Target(
+                    parts.stream().mapToInt(Target::instances).sum(),
+                    parts.stream().mapToInt(Target::services).sum(),
+                    parts.stream().mapToInt(Target::copied).sum(),
+                    parts.stream().mapToInt(Target::registeredItself).sum(),
+                    parts.stream().allMatch(Target::connected),
+                    parts.stream().flatMap(part -> part.problems.stream()).toList());
+        }
+
         String line() {
             StringJoiner line = new StringJoiner(
                     "; ",

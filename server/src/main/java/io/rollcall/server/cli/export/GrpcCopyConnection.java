@@ -7,6 +7,7 @@ import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.feature.http.JsonResponse;
+import io.rollcall.server.protocol.nacos.mapping.CopyMark;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.mapping.NacosJson;
 import io.rollcall.server.protocol.nacos.mapping.ServiceName;
@@ -24,7 +25,11 @@ import java.util.function.Supplier;
 final class GrpcCopyConnection implements CopyConnection {
     private static final int NO_SETUP = 301;
     private static final int UNKNOWN_REQUEST = 302;
+    private static final int INVALID = 400;
     private static final int DENIED = 403;
+
+    /** The characters that Nacos 2.5 allows in the names and values of an instance's metadata. */
+    private static final int MAX_METADATA = 1_024;
 
     private static final Duration SETUP_POLL = Duration.ofMillis(50);
 
@@ -106,17 +111,38 @@ final class GrpcCopyConnection implements CopyConnection {
 
     @Override
     public Runnable replace(ServiceName service, List<NacosInstance> copies) {
-        NacosChannel.Call call = ask("BatchInstanceRequest", json -> {
-            writeName(json, service);
-            json.writeStringField("type", "batchRegisterInstance");
-            JsonResponse.writeObjects(json, "instances", copies, copy -> NacosJson.writeForServer(json, service, copy));
-        });
+        NacosChannel.Call call = register(service, copies);
         return () -> {
-            call.await();
+            try {
+                call.await();
+            } catch (ServerReader.RefusedException refused) {
+                List<NacosInstance> shorter =
+                        copies.stream().map(GrpcCopyConnection::shortened).toList();
+                if (refused.status() != INVALID || shorter.equals(copies)) {
+                    throw refused;
+                }
+                register(service, shorter).await();
+            }
             if (copies.isEmpty()) {
                 release(service);
             }
         };
+    }
+
+    /** Drops the marks from metadata that has no room for them. The id still marks the copy. */
+    private static NacosInstance shortened(NacosInstance copy) {
+        int length = copy.metadata().entrySet().stream()
+                .mapToInt(pair -> pair.getKey().length() + pair.getValue().length())
+                .sum();
+        return length > MAX_METADATA ? CopyMark.unmarked(copy) : copy;
+    }
+
+    private NacosChannel.Call register(ServiceName service, List<NacosInstance> copies) {
+        return ask("BatchInstanceRequest", json -> {
+            writeName(json, service);
+            json.writeStringField("type", "batchRegisterInstance");
+            JsonResponse.writeObjects(json, "instances", copies, copy -> NacosJson.writeCopy(json, service, copy));
+        });
     }
 
     /** Removes this connection's empty batch, which would keep Nacos from deleting the service. */
@@ -125,7 +151,7 @@ final class GrpcCopyConnection implements CopyConnection {
                     writeName(json, service);
                     json.writeStringField("type", "deregisterInstance");
                     json.writeObjectFieldStart("instance");
-                    NacosJson.writeForServer(json, service, ANY);
+                    NacosJson.writeCopy(json, service, ANY);
                     json.writeEndObject();
                 })
                 .await();

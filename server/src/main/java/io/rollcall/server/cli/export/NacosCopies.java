@@ -9,12 +9,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the wanted copies at Nacos across failed connections. Not thread-safe.
+ * Keeps the wanted ephemeral copies at Nacos across failed connections. Not thread-safe.
  *
  * <p>Nacos may still apply a request whose answer is missing, even after a later request. So a connection gets no more
  * requests after a failure. It stays open until the next connection has all copies, because Nacos may only be slow.
@@ -29,6 +30,7 @@ final class NacosCopies implements AutoCloseable {
     private Map<ServiceName, List<NacosInstance>> wanted;
     private @Nullable ConnectionCopies current;
     private @Nullable CopyConnection previous;
+    private Set<ServiceName> previousServices = Set.of();
     private int attempts;
 
     /** The start of the wait for the next ping or connection. */
@@ -51,6 +53,7 @@ final class NacosCopies implements AutoCloseable {
 
     private void connect() {
         current = new ConnectionCopies(connections.apply(attempts++), wanted, nanos);
+        current.check(previousServices);
         waitStartNanos = nanos.getAsLong();
     }
 
@@ -104,9 +107,13 @@ final class NacosCopies implements AutoCloseable {
     private void retire(String cause) {
         failure = cause;
         waitStartNanos = nanos.getAsLong();
-        if (current != null && previous == null) {
+        if (current == null) {
+            return;
+        }
+        previousServices = current.serviceNames();
+        if (previous == null) {
             previous = current.connection();
-        } else if (current != null) {
+        } else {
             // Keep the previous connection instead, because this one never registered all copies.
             current.connection().close();
         }

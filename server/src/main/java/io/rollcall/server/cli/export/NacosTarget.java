@@ -11,6 +11,7 @@ import io.rollcall.server.protocol.nacos.NacosFeature;
 import io.rollcall.server.protocol.nacos.servers.NacosChannel;
 import io.rollcall.server.protocol.nacos.servers.NacosHttp;
 import io.rollcall.server.protocol.nacos.servers.NacosOpenApi;
+import io.rollcall.server.protocol.nacos.servers.NacosReader;
 import java.io.IOException;
 import java.net.URI;
 import java.security.NoSuchAlgorithmException;
@@ -20,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
@@ -43,12 +45,27 @@ record NacosTarget(
     }
 
     NacosHttp httpOf(RegistryAddress server) {
-        return new NacosHttp(
-                request -> {
-                    rate.acquire();
-                    return http.toNacos(server).start(request);
-                },
-                new ServerReader.Source(server.typed(), server.credentials(), namespace, groups));
+        return new NacosHttp(limited(server), source(server));
+    }
+
+    PersistentCopies persistentCopies(LongSupplier nanos) {
+        return new PersistentCopies(
+                servers.stream()
+                        .map(server -> new NacosOpenApi(httpOf(server), namespace))
+                        .toList(),
+                () -> atAnyServer(0, server -> new NacosReader(source(server), limited(server)).serviceNames()),
+                nanos);
+    }
+
+    private ServerReader.Http limited(RegistryAddress server) {
+        return request -> {
+            rate.acquire();
+            return http.toNacos(server).start(request);
+        };
+    }
+
+    private ServerReader.Source source(RegistryAddress server) {
+        return new ServerReader.Source(server.typed(), server.credentials(), namespace, groups);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.rollcall.server.cli.export;
 
 import io.rollcall.server.feature.ServerReader;
+import io.rollcall.server.protocol.nacos.mapping.CopyMark;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -41,6 +42,9 @@ final class ServiceCopies {
     /** The id of a registered copy that Nacos did not list at the last periodic comparison. */
     private Optional<String> unlisted = Optional.empty();
 
+    private final UnwantedCopies unwanted = new UnwantedCopies();
+    private boolean wasCompared;
+
     /** @param added the copies of this batch that Nacos has not accepted before */
     record Batch(List<NacosInstance> copies, List<NacosInstance> added) {}
 
@@ -57,7 +61,15 @@ final class ServiceCopies {
      * @param isPeriodic whether to send lost and invalid copies again. Only a periodic comparison can detect a loss,
      *     because Nacos still returns its old list right after a batch
      */
-    Optional<Batch> compare(List<NacosInstance> listed, boolean isPeriodic) {
+    Optional<Batch> compare(List<NacosInstance> listed, boolean isPeriodic, long nowNanos) {
+        Set<String> ids = wanted.stream().map(NacosInstance::id).collect(Collectors.toSet());
+        unwanted.listed(
+                listed.stream()
+                        .filter(other ->
+                                other.ephemeral() && CopyMark.isIn(other.metadata()) && !ids.contains(other.id())),
+                nowNanos);
+        wasCompared = true;
+
         Map<String, List<NacosInstance>> byAddress =
                 listed.stream().collect(Collectors.groupingBy(NacosInstance::address));
         needed = wanted.stream()
@@ -154,7 +166,12 @@ final class ServiceCopies {
     }
 
     boolean isEmpty() {
-        return wanted.isEmpty() && registered.isEmpty();
+        return wanted.isEmpty() && registered.isEmpty() && unwanted.isEmpty() && wasCompared;
+    }
+
+    /** Whether Nacos lists an instance that may leave soon: an unwanted copy, or a client at the address of a copy. */
+    boolean awaitsChange() {
+        return replaced > 0 || !unwanted.isEmpty();
     }
 
     int registered() {
@@ -167,8 +184,10 @@ final class ServiceCopies {
     }
 
     Optional<String> problem() {
-        return problem.or(() -> unlisted.filter(registered::containsKey)
-                .map(id ->
-                        id + ": Nacos has accepted this copy, but does not list it. Is its address disabled there?"));
+        Optional<String> hidden = unlisted.filter(registered::containsKey)
+                .map(id -> id + ": Nacos has accepted this copy, but does not list it. Is its address disabled there?");
+        return unwanted.problem("Has a Nacos member stopped, or is another export cut off from Rollcall?")
+                .or(() -> problem)
+                .or(() -> hidden);
     }
 }

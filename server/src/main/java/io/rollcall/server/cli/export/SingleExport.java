@@ -2,6 +2,7 @@ package io.rollcall.server.cli.export;
 
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.server.feature.ServerReader;
+import io.rollcall.server.protocol.nacos.mapping.CopyMark;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.mapping.ServiceName;
 import io.rollcall.server.protocol.nacos.servers.NacosOpenApi;
@@ -9,11 +10,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Copies persistent entries to Nacos once. A dry run only lists what would be copied, also for {@code --follow}. */
-record SingleExport(NacosOpenApi nacos, boolean isDryRun) {
+record SingleExport(NacosOpenApi nacos, boolean isDryRun, boolean takesImported) {
     enum Result {
         COPIED("copied"),
         WOULD_COPY("would be copied"),
@@ -32,96 +34,83 @@ record SingleExport(NacosOpenApi nacos, boolean isDryRun) {
     record Row(String service, String id, Result result, String reason) {}
 
     /** Reports each instance. Throws {@link ServerReader.RefusedException} if Nacos cannot be read. */
-    void run(
-            List<RegisteredInstance> instances,
-            boolean asEphemeral,
-            Predicate<Export> isSelected,
-            Consumer<Row> report) {
-        Map<ServiceName, List<NacosInstance>> services = new LinkedHashMap<>();
+    void run(List<RegisteredInstance> instances, boolean follows, Predicate<Export> isSelected, Consumer<Row> report) {
+        Map<ServiceName, List<Export>> services = new LinkedHashMap<>();
         for (RegisteredInstance instance : instances) {
-            Export export = Export.of(instance, asEphemeral).orElse(null);
+            Export export = Export.of(instance).orElse(null);
             if (export == null) {
                 report.accept(new Row(
                         instance.key().app(),
                         instance.key().id(),
                         Result.REFUSED,
                         "Nacos does not allow its name or address"));
-            } else if (isSelected.test(export) && (export.copy().enabled() || !asEphemeral)) {
+            } else if (isSelected.test(export) && (export.copy().enabled() || !follows)) {
                 services.computeIfAbsent(export.service(), first -> new ArrayList<>())
-                        .add(export.copy());
+                        .add(export);
             }
         }
-        services.forEach((service, copies) -> export(service, copies).forEach(report));
+        services.forEach((service, exports) -> export(service, exports).forEach(report));
     }
 
-    private List<Row> export(ServiceName service, List<NacosInstance> copies) {
+    private List<Row> export(ServiceName service, List<Export> exports) {
+        List<NacosInstance> copies = exports.stream().map(Export::copy).toList();
+        List<NacosInstance> listed;
         try {
-            List<NacosInstance> listed = nacos.list(service);
-            return copies.stream().map(copy -> export(service, copy, listed)).toList();
+            listed = nacos.list(service);
         } catch (ServerReader.RefusedException refusal) {
             if (refusal.status() != 400) {
                 throw refusal;
             }
-            return copies.stream()
-                    .map(copy -> refused(service, copy, "Nacos does not allow the name of the service"))
-                    .toList();
+            return refused(service, copies, "Nacos does not allow the name of the service");
         }
-    }
-
-    private Row export(ServiceName service, NacosInstance copy, List<NacosInstance> listed) {
         try {
-            Result result = compare(service, copy, listed);
-            if (result == Result.WOULD_COPY
-                    && listed.stream().anyMatch(other -> other.ephemeral() != copy.ephemeral())) {
-                return refused(
-                        service,
-                        copy,
-                        "Nacos allows one mode in a service, and has "
-                                + (copy.ephemeral()
-                                        ? "persistent instances in this one"
-                                        : "ephemeral instances in this one. If they are copies, stop export --follow first"));
-            }
-            if (result == Result.WOULD_COPY && !isDryRun) {
-                register(service, copy);
-                result = Result.COPIED;
-            }
-            return new Row(service.vip(), copy.id(), result, "");
+            List<NacosInstance> all = new ArrayList<>(listed);
+            all.addAll(nacos.findUnlisted(
+                    service, copies.stream().filter(copy -> !copy.ephemeral()).toList(), listed));
+            return exports.stream().map(export -> export(export, all)).toList();
         } catch (ServerReader.RefusedException refusal) {
-            return refused(service, copy, NacosTarget.explain("Nacos", refusal));
+            return refused(service, copies, NacosTarget.explain("Nacos", refusal));
         }
     }
 
-    private Result compare(ServiceName service, NacosInstance copy, List<NacosInstance> listed) {
-        List<NacosInstance> there = listed.stream()
+    private Row export(Export export, List<NacosInstance> atNacos) {
+        ServiceName service = export.service();
+        NacosInstance copy = export.copy();
+        Result result = compare(copy, atNacos);
+        if (result == Result.WOULD_COPY) {
+            Optional<String> obstacle = export.isImported() && !takesImported
+                    ? Optional.of("it was imported, and has left Nacos since. If it still runs, add --imported")
+                    : Export.modeConflict(copy, atNacos);
+            if (obstacle.isPresent()) {
+                return refused(service, copy, obstacle.get());
+            }
+        }
+        if (result == Result.WOULD_COPY && !isDryRun) {
+            try {
+                nacos.register(service, copy);
+                result = Result.COPIED;
+            } catch (ServerReader.RefusedException refusal) {
+                return refused(service, copy, NacosTarget.explain("Nacos", refusal));
+            }
+        }
+        return new Row(service.vip(), copy.id(), result, "");
+    }
+
+    private static Result compare(NacosInstance copy, List<NacosInstance> atNacos) {
+        List<NacosInstance> there = atNacos.stream()
                 .filter(other -> other.port() == copy.port() && other.ip().equals(copy.ip()))
                 .toList();
-        if (there.isEmpty() && !copy.ephemeral()) {
-            // The list omits disabled instances. Look them up, because a persistent copy would overwrite one.
-            there = nacos.findAtAddress(service, copy);
-        }
         if (there.stream().anyMatch(other -> Export.isReplacedBy(copy, other))) {
             return Result.REGISTERED_AT_NACOS;
         }
-        // Ignore health in the comparison, because Nacos checks the health of persistent instances itself.
-        return there.stream().map(NacosInstance::unhealthy).anyMatch(copy.unhealthy()::equals)
+        // Replace the mark of --follow, so that no later export takes the copy for a leftover.
+        return there.stream().anyMatch(other -> Export.isUpToDate(copy, other) && !CopyMark.isFollowed(other))
                 ? Result.UP_TO_DATE
                 : Result.WOULD_COPY;
     }
 
-    /**
-     * Registers a copy. If Nacos refuses it and the service is empty, this method deletes the service and retries. A
-     * service that {@code --follow} has left empty stays ephemeral for up to two minutes, and refuses persistent
-     * instances.
-     */
-    private void register(ServiceName service, NacosInstance copy) {
-        try {
-            nacos.register(service, copy);
-        } catch (ServerReader.RefusedException refusal) {
-            if (refusal.status() == 403 || !nacos.deleteIfEmpty(service)) {
-                throw refusal;
-            }
-            nacos.register(service, copy);
-        }
+    private static List<Row> refused(ServiceName service, List<NacosInstance> copies, String reason) {
+        return copies.stream().map(copy -> refused(service, copy, reason)).toList();
     }
 
     private static Row refused(ServiceName service, NacosInstance copy, String reason) {

@@ -12,17 +12,21 @@ import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.mapping.ServiceName;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -34,6 +38,7 @@ final class WantedCopies implements AutoCloseable {
 
     private final Console console;
     private final Predicate<Export> isSelected;
+    private final boolean takesImported;
     private final ClientEnvironment environment;
     private final RegistryClient client;
     private final UnhealthyPoll poll;
@@ -41,6 +46,7 @@ final class WantedCopies implements AutoCloseable {
     private Reading last;
     private final Map<InstanceKey, Export> listed = new HashMap<>();
     private final Map<InstanceKey, Export> retained = new HashMap<>();
+    private final TreeSet<InstanceKey> skippedImports = new TreeSet<>();
     private long retainedNanos;
     private Set<InstanceKey> unhealthy = Set.of();
 
@@ -48,7 +54,8 @@ final class WantedCopies implements AutoCloseable {
     private record Reading(Directory directory, long fullLists) {}
 
     /** Waits for the first list, or throws {@link CommandFailedException}. */
-    WantedCopies(NodeClient nodes, Predicate<Export> isSelected, Console console) {
+    WantedCopies(NodeClient nodes, Predicate<Export> isSelected, boolean takesImported, Console console) {
+        this.takesImported = takesImported;
         this.console = console;
         this.isSelected = isSelected;
         poll = new UnhealthyPoll(nodes, console);
@@ -86,12 +93,18 @@ final class WantedCopies implements AutoCloseable {
 
     private void add(RegisteredInstance instance) {
         if (Export.isOwn(instance.instance())) {
-            Export.of(instance, true).filter(isSelected).ifPresent(export -> listed.put(export.key(), export));
+            Export.of(instance).filter(isSelected).ifPresent(export -> {
+                if (export.isImported() && !takesImported) {
+                    skippedImports.add(export.key());
+                } else {
+                    listed.put(export.key(), export);
+                }
+            });
             retained.remove(instance.key());
         }
     }
 
-    /** Applies what has changed at Rollcall. Returns whether {@link #byService} may differ now. */
+    /** Applies what has changed at Rollcall. Returns whether the wanted copies may differ now. */
     boolean update() {
         boolean differs = apply(read());
         if (!retained.isEmpty() && console.since(retainedNanos).compareTo(RETENTION) >= 0) {
@@ -110,6 +123,7 @@ final class WantedCopies implements AutoCloseable {
         last = next;
         for (RegistryChange change : changes) {
             listed.remove(change.key());
+            skippedImports.remove(change.key());
             if (change.action() != ActionType.DELETED) {
                 add(change.instance());
             }
@@ -123,19 +137,30 @@ final class WantedCopies implements AutoCloseable {
         return !changes.isEmpty();
     }
 
+    Map<ServiceName, List<NacosInstance>> ephemeral() {
+        return byService(copy -> copy.ephemeral() && copy.enabled(), NacosInstance::id);
+    }
+
+    /** Includes drained entries, as disabled copies. Nacos stores one persistent instance for an address, in any cluster. */
+    Map<ServiceName, List<NacosInstance>> persistent() {
+        return byService(copy -> !copy.ephemeral(), NacosInstance::address);
+    }
+
     /**
      * Returns one copy for each address. As in a node's lists, a healthy instance is preferred, and then the
      * smallest id.
      */
-    Map<ServiceName, List<NacosInstance>> byService() {
+    private Map<ServiceName, List<NacosInstance>> byService(
+            Predicate<NacosInstance> isWanted, Function<NacosInstance, String> address) {
         Map<ServiceName, Map<String, Export>> services = new HashMap<>();
-        BinaryOperator<Export> preferred = BinaryOperator.minBy(Comparator.comparing(
-                        (Export each) -> isHeld(each) || !each.copy().healthy())
-                .thenComparing(export -> export.key().id()));
+        BinaryOperator<Export> preferred = BinaryOperator.minBy(
+                Comparator.comparing((Export each) -> !each.copy().enabled())
+                        .thenComparing(each -> isHeld(each) || !each.copy().healthy())
+                        .thenComparing(export -> export.key().id()));
         Stream.concat(listed.values().stream(), retained.values().stream())
-                .filter(export -> export.copy().enabled())
+                .filter(export -> isWanted.test(export.copy()))
                 .forEach(export -> services.computeIfAbsent(export.service(), first -> new TreeMap<>())
-                        .merge(export.copy().id(), export, preferred));
+                        .merge(address.apply(export.copy()), export, preferred));
         Map<ServiceName, List<NacosInstance>> copies = new HashMap<>();
         services.forEach((name, exports) -> copies.put(
                 name,
@@ -151,7 +176,13 @@ final class WantedCopies implements AutoCloseable {
 
     ExportStatus.Source status() {
         boolean isCurrent = client.isWatching() && !client.freshness().stale();
-        return new ExportStatus.Source(isCurrent, retained.size(), poll.failures());
+        List<String> problems = new ArrayList<>(poll.failures());
+        if (!skippedImports.isEmpty()) {
+            problems.add(
+                    "skipping " + Words.counted(skippedImports.size(), "instance") + " imported from Nacos, such as "
+                            + skippedImports.first() + ". To copy those that Nacos lacks, add --imported");
+        }
+        return new ExportStatus.Source(isCurrent, retained.size(), problems);
     }
 
     @Override

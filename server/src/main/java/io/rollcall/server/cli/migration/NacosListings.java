@@ -40,7 +40,7 @@ final class NacosListings implements Supplier<Listing> {
         if (content.persistentCopies() > 0) {
             notes.accept("skipped " + Words.counted(content.persistentCopies(), "persistent instance")
                     + " that rollcall export has written to " + address
-                    + ". To get such entries back, use rollcall snapshot restore.");
+                    + ". If Rollcall lacks their entries, use rollcall snapshot restore.");
         }
         List<Application> applications = content.applications().stream()
                 .map(each -> new Application(

@@ -81,7 +81,7 @@ class ExportTest {
         register(source, "Pay@@myShop&port=1&clusterName=east&weight=2.5&metadata=v%3D7");
         register(source, "Pay@@myShop&port=2&healthy=false");
         register(source, "Pay@@myShop&port=3&enabled=false");
-        register(source, "Pay@@myShop&port=4&ephemeral=false");
+        register(source, "Pay@@myShop&port=4");
         CommandRun.at(source, "set", "Pay@@myShop", "10.0.0.1:2", "--weight", "9")
                 .expect(0);
 
@@ -90,9 +90,8 @@ class ExportTest {
 
             List<NacosInstance> copies = list(target, "Pay@@myShop");
             assertThat(copies)
-                    .usingRecursiveFieldByFieldElementComparatorIgnoringFields("metadata", "ephemeral")
+                    .usingRecursiveFieldByFieldElementComparatorIgnoringFields("metadata")
                     .isEqualTo(list(source, "Pay@@myShop"));
-            assertThat(copies).allMatch(NacosInstance::ephemeral);
             assertThat(copies.get(0).metadata()).isEqualTo(Map.of("v", "7", "rollcall.copy", "true"));
             assertThat(target.getJson("/eureka/apps").text()).contains("\"vipAddress\":\"Pay@@myShop\"");
         }
@@ -288,6 +287,78 @@ class ExportTest {
         assertThat(CommandRun.of("import", "--dry-run", "--from", nacosUrl(target))
                         .err())
                 .contains("skipped 1 persistent instance");
+    }
+
+    @Test
+    void a_persistent_entry_has_a_persistent_copy_until_it_is_drained() {
+        register(source, "db&ephemeral=false&port=1");
+        register(target, "db&ephemeral=false&port=2");
+        try (RunningExport export = follow()) {
+            export.awaitStatus("1 instance of 1 service: 1 copied");
+            assertThat(list(target, "db")).extracting(NacosInstance::ephemeral).containsExactly(false, false);
+
+            register(source, "db&ephemeral=false&port=1&enabled=false");
+            export.passUntil(() -> assertThat(ports("db")).containsExactly(2));
+        }
+    }
+
+    @Test
+    void an_imported_entry_that_has_left_nacos_is_copied_only_on_request_or_after_its_client_has_registered() {
+        try (LocalNode earlier = new LocalNode("nacos.port=0")) {
+            register(earlier, "db&ephemeral=false&port=1");
+            register(earlier, "db&ephemeral=false&port=2");
+            CommandRun.of("import", "--from", nacosUrl(earlier), "--to", source.url())
+                    .expect(0);
+        }
+        register(source, "db&ephemeral=false&port=2");
+        try (RunningExport export = follow()) {
+            export.awaitStatus("1 instance of 1 service: 1 copied");
+            assertThat(export.err.toString())
+                    .contains("skipping 1 instance imported from Nacos, such as DB/10.0.0.1:1");
+        }
+        assertThat(once().expect(1).out()).contains("10.0.0.1:1  refused: it was imported", "10.0.0.1:2  copied");
+        assertThat(ports("db")).containsExactly(2);
+
+        assertThat(once("--imported").expect(0).out()).contains("1 copied, 1 up to date");
+    }
+
+    @Test
+    void a_registration_that_equals_the_imported_instance_is_exported() {
+        String longLease = "shop&port=1&metadata=preserved.heart.beat.timeout%3D600000";
+        register(target, longLease);
+        CommandRun.of("import", "--from", nacosUrl(target), "--to", source.url())
+                .expect(0);
+        register(source, longLease);
+
+        try (RunningExport export = follow()) {
+            export.awaitStatus("1 instance of 1 service");
+        }
+    }
+
+    @Test
+    void export_import_and_diff_take_no_joined_instance_for_an_own_one() {
+        register(target, "shop&port=1");
+        register(target, "db&port=3&ephemeral=false");
+        try (LocalNode joining =
+                new LocalNode("nacos.port=0", "remotes=old=" + nacosUrl(target), "fallback=public=+old")) {
+            register(joining, "shop&port=2");
+            register(joining, "db&port=4&ephemeral=false");
+            Eventually.asserted(() -> {
+                joining.pass(Duration.ofMillis(10));
+                assertThat(joining.json("/eureka/apps").findValues("instanceId"))
+                        .hasSize(4);
+            });
+            try (RunningExport export = new RunningExport(joining.url(), nacosUrl(target))) {
+                export.awaitStatus("2 instances of 2 services: 2 copied");
+            }
+
+            assertThat(CommandRun.of("diff", nacosUrl(target), joining.url()).out())
+                    .contains("SHOP/10.0.0.1:1: only at the first", "DB/10.0.0.1:4: only at the second");
+            CommandRun.of("import", "--from", nacosUrl(target), "--to", joining.url())
+                    .expect(0);
+            assertThat(joining.json("/eureka/apps?own=true").findValuesAsText("instanceId"))
+                    .containsExactlyInAnyOrder("10.0.0.1:2", "10.0.0.1:3", "10.0.0.1:4");
+        }
     }
 
     @Test

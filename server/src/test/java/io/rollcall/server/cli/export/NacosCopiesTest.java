@@ -28,11 +28,11 @@ class NacosCopiesTest {
     }
 
     private static NacosInstance copy(int port) {
-        return CopyMark.copyOf(original(port), true);
+        return CopyMark.copyOf(original(port));
     }
 
     private static NacosInstance tooLong(int port) {
-        return CopyMark.copyOf(original(port).withMetadata(Map.of("note", "x".repeat(MemoryNacos.MAX_METADATA))), true);
+        return CopyMark.copyOf(original(port).withMetadata(Map.of("note", "x".repeat(MemoryNacos.MAX_METADATA))));
     }
 
     private void change(String service, NacosInstance... copies) {
@@ -174,6 +174,27 @@ class NacosCopiesTest {
             assertThat(nacos.ports("s99")).containsExactly(1);
         }
         assertThat(nacos.connections).hasSize(1);
+    }
+
+    @Test
+    void a_copy_that_a_stopped_member_has_left_is_named_until_nacos_drops_it() {
+        want("shop", copy(1), copy(2));
+        nacos.connections.clear();
+        MemoryNacos.Connection keptByPeers = nacos.connect();
+        keptByPeers.batches.put("shop", List.of(copy(1), copy(2)));
+        want("shop");
+        pass(NacosCopies.RECONNECT);
+        assertThat(problems()).isEmpty();
+
+        pass(ConnectionCopies.SHORT_PERIOD);
+        assertThat(problems())
+                .singleElement()
+                .asString()
+                .startsWith("shop: 10.0.0.1:1 and 1 more: Nacos still lists a copy");
+
+        keptByPeers.close();
+        pass(ConnectionCopies.SHORT_PERIOD);
+        assertThat(problems()).isEmpty();
     }
 
     @Test

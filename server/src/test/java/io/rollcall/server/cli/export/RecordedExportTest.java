@@ -2,9 +2,10 @@ package io.rollcall.server.cli.export;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.any;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
-import static com.github.tomakehurst.wiremock.client.WireMock.delete;
+import static com.github.tomakehurst.wiremock.client.WireMock.deleteRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
+import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.serviceUnavailable;
@@ -13,23 +14,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.http.Fault;
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.JsonText;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Exports to a server that gives the recorded answers of Nacos 3. */
+/** Exports to a server that gives the recorded answers of Nacos 2 and 3. */
 class RecordedExportTest {
     private static final Instance SHOP = Instance.of("shop", "shop-1", "127.0.0.1", "127.0.0.1", new Port(1, true));
     private static final String BATCH = "BatchInstanceRequest";
     private static final String INSTANCE = "/nacos/v1/ns/instance";
     private static final String ADMIN_INSTANCE = "/nacos/v3/admin/ns/instance";
+    private static final String CATALOG = "/nacos/v1/ns/catalog/services";
     private static final String SERVICE = "/nacos/v3/admin/ns/service";
 
     @AutoClose
@@ -49,6 +53,7 @@ class RecordedExportTest {
 
     private CommandRun once(String serviceAtNacos, String instanceAtNacos) {
         node.persist(SHOP);
+        answer(CATALOG, "http-moved");
         nacos.http.stubFor(get(urlPathEqualTo(INSTANCE + "/list")).willReturn(nacos.response("http-empty-service")));
         nacos.http.stubFor(get(urlPathEqualTo(INSTANCE)).willReturn(nacos.response("http-moved")));
         nacos.http.stubFor(any(urlPathEqualTo("/nacos/v1/ns/service")).willReturn(nacos.response("http-moved")));
@@ -71,9 +76,9 @@ class RecordedExportTest {
                             JsonText.read(
                                     """
                     {"namespace":"public","groupName":"DEFAULT_GROUP","serviceName":"shop","type":"batchRegisterInstance",
-                     "instances":[{"instanceId":"127.0.0.1#1#DEFAULT#DEFAULT_GROUP@@shop","ip":"127.0.0.1","port":1,
+                     "instances":[{"instanceId":"127.0.0.1#1#DEFAULT#DEFAULT_GROUP@@shop#rollcall.copy","ip":"127.0.0.1","port":1,
                        "weight":1.0,"healthy":true,"enabled":true,"ephemeral":true,"clusterName":"DEFAULT",
-                       "metadata":{"rollcall.copy":"true","rollcall.origin":"export"}}]}"""));
+                       "metadata":{"rollcall.copy":"true","rollcall.origin":"follow"}}]}"""));
             assertThat(nacos.received("ConnectionSetupRequest")
                             .get(0)
                             .at("/labels/module")
@@ -193,20 +198,73 @@ class RecordedExportTest {
         nacos.http.verify(0, postRequestedFor(urlPathEqualTo(INSTANCE)));
     }
 
-    @ParameterizedTest
-    @CsvSource({"http-deleted, 0, 1 copied", "http-not-empty, 1, is ephemeral service"})
-    void a_single_run_replaces_an_ephemeral_service_only_if_it_is_empty(String deletion, int exitCode, String message) {
+    @Test
+    void a_single_run_deletes_no_ephemeral_service() {
         nacos.http.stubFor(post(urlPathEqualTo(INSTANCE)).willReturn(nacos.response("http-ephemeral-service")));
-        nacos.http.stubFor(delete(urlPathEqualTo(SERVICE))
-                .inScenario("mode")
-                .willSetStateTo("deleted")
-                .willReturn(nacos.response(deletion)));
-        nacos.http.stubFor(post(urlPathEqualTo(INSTANCE))
-                .inScenario("mode")
-                .whenScenarioStateIs("deleted")
-                .willReturn(nacos.response("http-registered")));
 
-        assertThat(once("http-no-service", "http-no-instance").expect(exitCode).out())
+        assertThat(once("http-no-service", "http-no-instance").expect(1).out()).contains("is ephemeral service");
+        nacos.http.verify(0, deleteRequestedFor(anyUrl()));
+    }
+
+    private void answer(String path, String recorded) {
+        nacos.http.stubFor(get(urlPathEqualTo(path)).willReturn(nacos.response(recorded)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2.2.3, http-empty-catalog, http-registered, 1, 1 copied",
+        "2.2.3, http-empty-catalog, http-ephemeral-service, 1, is ephemeral service",
+        "2.2.3, http-catalog-with-similar-name, http-registered, 1, 1 copied",
+        "2.2.3, http-catalog-with-disabled-instance, http-registered, 0, 1 registered at Nacos itself",
+        "2.2.3, http-catalog-with-disabled-copy, http-registered, 0, 1 up to date",
+        "2.5.1, http-empty-catalog, http-registered, 1, 1 copied",
+        "2.5.1, http-empty-catalog, http-ephemeral-service, 1, is ephemeral service",
+        "2.5.1, http-catalog-with-similar-name, http-registered, 1, 1 copied",
+        "2.5.1, http-catalog-with-disabled-instance, http-registered, 0, 1 registered at Nacos itself",
+        "2.5.1, http-catalog-with-disabled-copy, http-registered, 0, 1 up to date",
+        "2.2.3, http-no-service, http-registered, 0, Nacos answers 500"
+    })
+    void only_the_catalog_of_nacos_2_shows_that_an_address_is_free(
+            String version, String catalog, String registration, int writes, String message) throws IOException {
+        nacos.load(version);
+        node.persist(SHOP.withStatus(InstanceStatus.OUT_OF_SERVICE));
+        answer(INSTANCE + "/list", "http-empty-service");
+        answer(INSTANCE, "http-no-instance");
+        answer("/nacos/v1/ns/service", "http-no-service");
+        answer(CATALOG, catalog);
+        nacos.http.stubFor(post(urlPathEqualTo(INSTANCE)).willReturn(nacos.response(registration)));
+
+        assertThat(CommandRun.of("export", "--from", node.url(), "--to", nacos.url())
+                        .out())
                 .contains(message);
+        nacos.http.verify(writes, postRequestedFor(urlPathEqualTo(INSTANCE)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.2.3", "2.5.1"})
+    void a_process_that_inherits_the_metadata_of_a_copy_is_no_copy(String version) throws IOException {
+        nacos.load(version);
+        nacos.http.stubFor(
+                get(urlPathEqualTo(CATALOG)).willReturn(okJson("{\"count\":1,\"serviceList\":[{\"name\":\"cart\"}]}")));
+
+        answer(INSTANCE + "/list", "http-service-with-copy");
+        assertThat(CommandRun.of("import", "--from", nacos.url(), "--to", node.url())
+                        .out())
+                .contains("0 instances came over");
+
+        answer(INSTANCE + "/list", "http-service-with-inherited-marks");
+        CommandRun.of("import", "--from", nacos.url(), "--to", node.url()).expect(0);
+        assertThat(node.getJson("/eureka/apps").text()).contains("127.0.0.1:1").doesNotContain("follow");
+    }
+
+    @Test
+    void refused_metadata_is_sent_again_without_the_marks() {
+        nacos.answers.put(BATCH, "long-metadata");
+        node.register(SHOP.withMetadata(Map.of("a", "x".repeat(1_023))));
+        try (RunningExport export = new RunningExport(node.url(), nacos.url())) {
+            export.await(() -> assertThat(nacos.received(BATCH))
+                    .extracting(batch -> batch.at("/instances/0/metadata").size())
+                    .containsExactly(3, 1));
+        }
     }
 }

@@ -30,7 +30,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Answers on both Nacos ports with the recorded answers that a test names. */
 final class RecordedNacos implements AutoCloseable {
-    private static final Path RECORDING = Path.of("src/test/resources/fixtures/export/nacos-3.0.3.txt");
+    private static final Path RECORDINGS = Path.of("src/test/resources/fixtures/export");
 
     private final int port = Ports.freePair(1_000);
     final WireMockServer http = new WireMockServer(TlsMock.options().port(port));
@@ -51,9 +51,7 @@ final class RecordedNacos implements AutoCloseable {
     private record Recorded(String typeOrStatus, String body) {}
 
     RecordedNacos() throws IOException {
-        Files.readAllLines(RECORDING).stream()
-                .map(line -> line.split(" ", 3))
-                .forEach(parts -> recorded.put(parts[0], new Recorded(parts[1], parts[2])));
+        load("3.0.3");
         http.start();
         issue("first");
         grpc = NettyServerBuilder.forAddress(Ports.loopback(port + 1_000))
@@ -65,6 +63,13 @@ final class RecordedNacos implements AutoCloseable {
                         .build())
                 .build()
                 .start();
+    }
+
+    /** Replaces the answers that were also recorded from this version. */
+    void load(String version) throws IOException {
+        Files.readAllLines(RECORDINGS.resolve("nacos-" + version + ".txt")).stream()
+                .map(line -> line.split(" ", 3))
+                .forEach(parts -> recorded.put(parts[0], new Recorded(parts[1], parts[2])));
     }
 
     String url() {

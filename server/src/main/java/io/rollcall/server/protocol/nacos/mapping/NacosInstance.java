@@ -55,7 +55,7 @@ public record NacosInstance(
         metadata = Collections.unmodifiableMap(new LinkedHashMap<>(metadata));
     }
 
-    static boolean isCluster(String name) {
+    public static boolean isCluster(String name) {
         return name.equals(DEFAULT_CLUSTER)
                 || (CLUSTER.matcher(name).matches() && WritableText.unwritable(name, 0) < 0);
     }
@@ -66,6 +66,10 @@ public record NacosInstance(
 
     public NacosInstance unhealthy() {
         return new NacosInstance(ip, port, cluster, weight, false, enabled, ephemeral, metadata);
+    }
+
+    public NacosInstance disabled() {
+        return new NacosInstance(ip, port, cluster, weight, healthy, false, ephemeral, metadata);
     }
 
     /** The address and the port, with which the ids of all clusters begin. */

@@ -21,6 +21,13 @@ public final class NacosJson {
         return read(fields, "");
     }
 
+    /** Reads an instance that a Nacos server lists. The result has a {@link CopyMark} only if it is a copy. */
+    public static NacosInstance readListed(Fields host) {
+        // The catalog of Nacos 2 calls the health "valid".
+        return CopyMark.fromServer(
+                host.flag("valid", true) ? read(host) : read(host).unhealthy(), host.text("instanceId"));
+    }
+
     /** Reads the {@code hosts} of a service. Skips a host whose address or cluster no instance of the registry can have. */
     public static List<NacosInstance> readValidHosts(Fields service) {
         return service.objects("hosts").stream().flatMap(NacosJson::readIfValid).toList();
@@ -28,7 +35,7 @@ public final class NacosJson {
 
     private static Stream<NacosInstance> readIfValid(Fields host) {
         try {
-            return Stream.of(read(host));
+            return Stream.of(readListed(host));
         } catch (InvalidInstanceException invalid) {
             return Stream.empty();
         }
@@ -63,13 +70,12 @@ public final class NacosJson {
     }
 
     /**
-     * Like {@link #write}, but omits {@code serviceName}, because a Nacos server refuses a name with a group in that
+     * Writes an ephemeral copy for a server. Omits {@code serviceName}, because a Nacos server refuses a name with a group in that
      * field.
      */
-    public static void writeForServer(JsonGenerator json, ServiceName service, NacosInstance instance)
-            throws IOException {
-        writeValues(json, service.grouped(), instance);
-        writeMetadata(json, instance);
+    public static void writeCopy(JsonGenerator json, ServiceName service, NacosInstance instance) throws IOException {
+        writeValues(json, service.grouped() + CopyMark.ID_SUFFIX, instance);
+        writeMetadata(json, CopyMark.withMarkedId(instance));
     }
 
     private static void writeValues(JsonGenerator json, String service, NacosInstance instance) throws IOException {

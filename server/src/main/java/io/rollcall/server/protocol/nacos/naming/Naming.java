@@ -70,7 +70,9 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
         Instance instance = stored(service, nacos);
         LiveInstance stored = registry.registered(instance.key());
         Instance repeated = instance.withLastDirtyTimestamp(version(stored));
-        boolean isRepetition = stored != null && stored.encoded().instance().equals(repeated);
+        boolean isRepetition = stored != null
+                && version(stored) != 0
+                && stored.encoded().instance().equals(repeated);
         List<InstanceKey> replaced = stored == null ? inOtherClusters(service, nacos, nacos.ephemeral()) : List.of();
         return settle(write(isRepetition ? repeated : newer(instance), mode(nacos), RegistrationKind.FULL, caller))
                 .thenCompose(done -> cancel(replaced, mode(nacos), caller));

@@ -20,7 +20,7 @@ public final class NacosHttp {
     private static final List<String> LOGINS = List.of("v3/auth/user/login", "v1/auth/users/login");
 
     /** Nacos answers so if its release lacks a route, or a setting has turned it off. */
-    private static final Set<Integer> NO_ROUTE = Set.of(404, 405, 410, 501);
+    static final Set<Integer> NO_ROUTE = Set.of(404, 405, 410, 501);
 
     private final ServerReader.Http http;
     private final ServerReader.Source source;
@@ -51,7 +51,7 @@ public final class NacosHttp {
         }
     }
 
-    static boolean isDenial(int status) {
+    public static boolean isDenial(int status) {
         return status == 401 || status == 403;
     }
 

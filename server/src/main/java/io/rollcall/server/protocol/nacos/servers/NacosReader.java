@@ -30,13 +30,15 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Reads one namespace of a Nacos server: first the names of its services, then the instances of each. Nacos leaves
  * disabled instances out of these lists, and this reader skips the copies from {@code rollcall export}.
  */
 public final class NacosReader implements ServerReader {
-    private static final int PAGE_SIZE = 500;
+    /** One page must have all services. If a service left between two pages, a living one could be on neither. */
+    static final int PAGE_SIZE = 1_000_000;
 
     /** Each service needs a request. With this many at once, 2,000 services at 70 ms take 9 s. */
     private static final int IN_FLIGHT = 16;
@@ -46,6 +48,14 @@ public final class NacosReader implements ServerReader {
         String grouped() {
             return group + "@@" + name;
         }
+
+        Stream<ServiceName> ifValid() {
+            try {
+                return Stream.of(new ServiceName(group, name));
+            } catch (InvalidInstanceException invalid) {
+                return Stream.empty();
+            }
+        }
     }
 
     /** @param count of the services on all pages */
@@ -54,6 +64,9 @@ public final class NacosReader implements ServerReader {
     private final NacosHttp http;
     private final String namespace;
     private final List<String> groups;
+
+    /** The services that had instances at the last reading. Only its own empty list shows that a service is gone. */
+    private Set<Service> living = Set.of();
 
     public NacosReader(Source source, Http http) {
         this.http = new NacosHttp(http, source);
@@ -73,14 +86,30 @@ public final class NacosReader implements ServerReader {
 
     @Override
     public Content read() {
-        return http.withValidToken(this::readAll);
+        Set<Service> known = living;
+        // A service that this login may no longer read must not make every later reading fail.
+        living = Set.of();
+        return http.withValidToken(() -> readAll(known));
     }
 
-    private Content readAll() {
+    /** Returns the services whose names the registry accepts. */
+    public List<ServiceName> serviceNames() {
+        return http.withValidToken(() -> orDefaultGroup(services())).stream()
+                .flatMap(Service::ifValid)
+                .toList();
+    }
+
+    private Set<Service> orDefaultGroup(Optional<? extends Collection<Service>> all) {
+        return new LinkedHashSet<>(all.isPresent() ? all.get() : ofGroup(ServiceName.DEFAULT_GROUP));
+    }
+
+    private Content readAll(Set<Service> known) {
         List<Application> applications = new ArrayList<>();
         List<UnusableInstance> unusable = new ArrayList<>();
         Optional<? extends Collection<Service>> all = services();
-        Collection<Service> services = all.isPresent() ? all.get() : ofGroup(ServiceName.DEFAULT_GROUP);
+        Set<Service> services = orDefaultGroup(all);
+        services.addAll(known);
+        Set<Service> found = new LinkedHashSet<>();
         int persistentCopies = 0;
         Iterator<Service> unasked = services.iterator();
         Queue<Supplier<Fields>> inFlight = new ArrayDeque<>();
@@ -99,9 +128,11 @@ public final class NacosReader implements ServerReader {
                 }
             }
             if (!instances.isEmpty()) {
+                found.add(service);
                 applications.add(new Application(instances.get(0).key().app(), instances));
             }
         }
+        living = found;
         return new Content(applications, unusable, all.isEmpty(), persistentCopies);
     }
 
@@ -147,7 +178,7 @@ public final class NacosReader implements ServerReader {
                 "namespaceId", namespace, "pageNo", Integer.toString(number), "pageSize", Integer.toString(PAGE_SIZE));
     }
 
-    /** Reads until it has all services, or a page has no new one. Returns nothing if a page cannot be read. */
+    /** Reads further pages only from a server that limits their size. Returns nothing if a page cannot be read. */
     private static Optional<Set<Service>> pages(IntFunction<Optional<Page>> pages) {
         Set<Service> services = new LinkedHashSet<>();
         for (int number = 1; ; number++) {
@@ -172,7 +203,7 @@ public final class NacosReader implements ServerReader {
         for (Fields host : answer.objects("hosts")) {
             try {
                 ServiceName name = new ServiceName(service.group(), service.name());
-                instances.add(new RegisteredInstance(mapped(name, NacosJson.read(host)), Registration.NONE));
+                instances.add(new RegisteredInstance(mapped(name, NacosJson.readListed(host)), Registration.NONE));
             } catch (InvalidInstanceException | MalformedDocumentException wrong) {
                 String id = host.text("ip") + ":" + host.text("port");
                 unusable.add(new UnusableInstance(
