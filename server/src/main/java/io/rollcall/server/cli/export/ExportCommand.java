@@ -16,12 +16,12 @@ import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.serve.NodeProcess;
 import io.rollcall.server.feature.ServerReader;
+import io.rollcall.server.platform.SystemEnvironment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import picocli.CommandLine.Command;
@@ -168,7 +168,7 @@ public final class ExportCommand implements Subcommand {
         StatusPrinter printer = new StatusPrinter(console, json.isWanted());
         PersistentCopies persistent = target.persistentCopies(console.nanos());
         // A persistent write waits for a majority of Nacos, and must not delay the ephemeral copies.
-        ExecutorService writer = Executors.newSingleThreadExecutor();
+        ExecutorService writer = new SystemEnvironment().threadPerTask("export-persistent");
         try (WantedCopies wanted = new WantedCopies(nodes, target::takes, takesImported, console);
                 NacosCopies ephemeral =
                         new NacosCopies(GrpcCopyConnection.to(target, console), wanted.ephemeral(), console.nanos())) {

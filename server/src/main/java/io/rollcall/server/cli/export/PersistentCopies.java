@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the wanted persistent copies at Nacos, by HTTP. One thread calls {@link #work}, and any thread may call the other
+ * Keeps the wanted persistent copies at Nacos, by HTTP. One thread at a time calls {@link #work}, and any thread may call the other
  * methods.
  */
 final class PersistentCopies {
