@@ -206,10 +206,14 @@ class ExportTest {
             assertThat(ports("shop")).containsExactly(1, 2, 3);
             export.passUntil(() -> assertThat(export.err.toString()).contains("127.0.0.1:" + link.port()));
 
-            restarted.register(instance("shop", 4));
             link.leadTo(restarted.port());
             link.heal();
-            export.await(() -> assertThat(ports("shop")).containsExactly(1, 2, 3, 4));
+            export.await(() -> {
+                // The node waits on its own clock before it answers a watch from another node with a snapshot.
+                restarted.pass(Duration.ofSeconds(1));
+                restarted.register(instance("shop", 4));
+                assertThat(ports("shop")).containsExactly(1, 2, 3, 4);
+            });
 
             export.awaitStatus("waiting for 3 instances to register at Rollcall again");
             export.pass(WantedCopies.RETENTION);
