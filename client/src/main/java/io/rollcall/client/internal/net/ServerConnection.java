@@ -120,7 +120,13 @@ final class ServerConnection {
         proxy.getOutputStream()
                 .write(("CONNECT " + target + " HTTP/1.1\r\nHost: " + target + "\r\n\r\n")
                         .getBytes(StandardCharsets.ISO_8859_1));
-        int status = AnswerHead.read(proxy.getInputStream()).status();
+        int status;
+        try {
+            status = AnswerHead.read(proxy.getInputStream()).status();
+        } catch (SocketTimeoutException late) {
+            throw new HttpTimeoutException("the proxy " + route.firstHost()
+                    + " does not open the connection in time; http.nonProxyHosts bypasses it");
+        }
         if (status / 100 != 2) {
             throw new ProtocolException("the proxy " + route.firstHost() + " refuses the connection with " + status
                     + "; http.nonProxyHosts bypasses it");

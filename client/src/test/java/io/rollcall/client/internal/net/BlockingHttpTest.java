@@ -339,6 +339,15 @@ class BlockingHttpTest {
     }
 
     @Test
+    void a_silent_proxy_is_named_as_the_cause() {
+        ProxySelector silent = ProxySelector.of(InetSocketAddress.createUnresolved("registry", server.getLocalPort()));
+        http = new BlockingHttp(
+                new BlockingHttp.Options(Duration.ofMillis(200), PATIENCE, Optional::empty, silent), hosts, loop);
+
+        assertThat(failure(send("GET", "https://behind.test")).why()).startsWith("the proxy registry does not open");
+    }
+
+    @Test
     void a_header_cannot_add_a_line() {
         assertThatThrownBy(() -> OutgoingRequest.of("GET", "http://registry").with("Name", "a\r\nb: c"))
                 .hasMessage("the header Name has a character that HTTP does not allow");

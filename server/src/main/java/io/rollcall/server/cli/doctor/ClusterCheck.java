@@ -23,7 +23,7 @@ record ClusterCheck(List<RunningNode> nodes, List<Finding> addresses) implements
         }
         found.addAll(new AccessCheck(nodes).run());
         found.addAll(addresses);
-        if (found.stream().noneMatch(Finding::isProblem)) {
+        if (!nodes.isEmpty() && found.stream().noneMatch(Finding::isProblem)) {
             found.add(Finding.ok("The nodes that were asked know of no problem: " + nodes.size() + "."));
         }
         return List.copyOf(found);

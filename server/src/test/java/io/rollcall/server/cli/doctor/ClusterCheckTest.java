@@ -50,4 +50,9 @@ class ClusterCheckTest {
                                 "{'self':'c','why':'its disk hangs','disk':{'stalled':true}," + members + "}")))
                 .containsExactly("Node c cannot store persistent entries: its disk hangs.");
     }
+
+    @Test
+    void without_an_answer_of_any_node_nothing_is_ok() {
+        assertThat(new ClusterCheck(List.of(), List.of()).run()).isEmpty();
+    }
 }
