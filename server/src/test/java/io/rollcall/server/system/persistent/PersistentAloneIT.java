@@ -61,7 +61,7 @@ class PersistentAloneIT {
         HttpAnswer answer = first.put(node);
         assertThat(answer.status()).as(node::output).isEqualTo(200);
         assertThat(LedgerEntry.shown(node)).containsEntry("x", first);
-        assertThat(ProcessPorts.listening(node.process().pid())).hasSize(2);
+        assertThat(ProcessPorts.listening(node.process().pid())).containsExactly(node.port());
         assertThat(engineThreads()).isNotEmpty();
         assertThat(ephemeral.renew(node)).isEqualTo(200);
     }
