@@ -207,7 +207,7 @@ public final class ExportCommand implements Subcommand {
         // After a failure, the export restarts at the next server. That is safe, because it skips existing copies.
         return target.atAnyServer(0, server -> {
             ExportReport report = new ExportReport(console, json.isWanted());
-            new SingleExport(target.openApiOf(server), dryRun, takesImported)
+            new SingleExport(target.openApiOf(server), dryRun, takesImported, console)
                     .run(instances, follows, target::takes, report::add);
             return report.finish(follows);
         });

@@ -89,6 +89,7 @@ final class PersistentService {
         listed.forEach(instance -> there.put(instance.address(), instance));
         nacos.findUnlisted(name, known, listed).forEach(instance -> there.put(instance.address(), instance));
 
+        listed.forEach(instance -> withdrawIfEnabled(instance, nowNanos));
         boolean hasWritten = removeUnwanted(nacos, there.values(), nowNanos);
         for (NacosInstance copy : outdated(there, listed, nowNanos)) {
             hasWritten = true;
@@ -102,6 +103,16 @@ final class PersistentService {
             return LIST_DELAY;
         }
         return copied < wanted.size() || !leftovers.isEmpty() ? ConnectionCopies.SHORT_PERIOD : ConnectionCopies.PERIOD;
+    }
+
+    /** Gives up a disabled copy that Nacos offers anyway. Nacos does so if an operator has enabled its address. */
+    private void withdrawIfEnabled(NacosInstance listed, long nowNanos) {
+        Write last = writes.get(listed.address());
+        if (last != null && last.refusal.isEmpty() && !last.copy.enabled() && listed.enabled()) {
+            writes.remove(listed.address());
+            wanted.remove(listed.address());
+            removals.put(listed.address(), new Removal(last.copy, nowNanos));
+        }
     }
 
     private boolean removeUnwanted(NacosOpenApi nacos, Collection<NacosInstance> there, long nowNanos) {

@@ -1,6 +1,7 @@
 package io.rollcall.server.cli.export;
 
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.protocol.nacos.mapping.CopyMark;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
@@ -11,11 +12,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Copies persistent entries to Nacos once. A dry run only lists what would be copied, also for {@code --follow}. */
-record SingleExport(NacosOpenApi nacos, boolean isDryRun, boolean takesImported) {
+record SingleExport(NacosOpenApi nacos, boolean isDryRun, boolean takesImported, Console console) {
     enum Result {
         COPIED("copied"),
         WOULD_COPY("would be copied"),
@@ -67,10 +71,43 @@ record SingleExport(NacosOpenApi nacos, boolean isDryRun, boolean takesImported)
             List<NacosInstance> all = new ArrayList<>(listed);
             all.addAll(nacos.findUnlisted(
                     service, copies.stream().filter(copy -> !copy.ephemeral()).toList(), listed));
-            return exports.stream().map(export -> export(export, all)).toList();
+            return withdrawIfEnabled(
+                    service,
+                    copies,
+                    exports.stream().map(export -> export(export, all)).toList());
         } catch (ServerReader.RefusedException refusal) {
             return refused(service, copies, NacosTarget.explain("Nacos", refusal));
         }
+    }
+
+    /** Removes each new copy of a drained entry that Nacos offers anyway. Nacos does so if an operator has enabled its address. */
+    private List<Row> withdrawIfEnabled(ServiceName service, List<NacosInstance> copies, List<Row> rows) {
+        List<Integer> drained = IntStream.range(0, rows.size())
+                .filter(i ->
+                        rows.get(i).result() == Result.COPIED && !copies.get(i).enabled())
+                .boxed()
+                .toList();
+        if (drained.isEmpty()) {
+            return rows;
+        }
+        console.sleep(PersistentService.LIST_DELAY);
+        Set<String> offered = nacos.list(service).stream()
+                .filter(listed -> listed.enabled() && CopyMark.isIn(listed.metadata()))
+                .map(NacosInstance::address)
+                .collect(Collectors.toSet());
+        List<Row> checked = new ArrayList<>(rows);
+        for (int i : drained) {
+            if (offered.contains(copies.get(i).address())) {
+                nacos.deregister(service, copies.get(i));
+                checked.set(
+                        i,
+                        refused(
+                                service,
+                                copies.get(i),
+                                "it is drained, but an operator has enabled its address at Nacos. Undrain it, or repeat this in two minutes"));
+            }
+        }
+        return checked;
     }
 
     private Row export(Export export, List<NacosInstance> atNacos) {
@@ -87,7 +124,7 @@ record SingleExport(NacosOpenApi nacos, boolean isDryRun, boolean takesImported)
         }
         if (result == Result.WOULD_COPY && !isDryRun) {
             try {
-                nacos.register(service, copy);
+                nacos.register(service, copy.enabled() ? copy : copy.unhealthy());
                 result = Result.COPIED;
             } catch (ServerReader.RefusedException refusal) {
                 return refused(service, copy, NacosTarget.explain("Nacos", refusal));

@@ -180,6 +180,19 @@ class PersistentCopiesTest {
     }
 
     @Test
+    void the_copy_of_an_unhealthy_entry_is_removed_if_an_operator_has_enabled_its_address() {
+        want(entry(1).unhealthy());
+        atNacos(copy(1));
+
+        pass(100);
+        assertThat(writes).containsExactly("POST 1", "DELETE 1");
+
+        want(entry(1));
+        pass(1);
+        assertThat(stored.values()).containsExactly(copy(1));
+    }
+
+    @Test
     void an_update_keeps_the_result_of_the_check_at_nacos() {
         atNacos(original(2));
         atNacos(copy(1).withMetadata(Map.of(CopyMark.KEY, "follow", "v", "1")).unhealthy());

@@ -17,6 +17,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.CommandRun;
+import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.JsonText;
 import java.io.IOException;
@@ -255,6 +256,26 @@ class RecordedExportTest {
         answer(INSTANCE + "/list", "http-service-with-inherited-marks");
         CommandRun.of("import", "--from", nacos.url(), "--to", node.url()).expect(0);
         assertThat(node.getJson("/eureka/apps").text()).contains("127.0.0.1:1").doesNotContain("follow");
+    }
+
+    @Test
+    void a_single_run_removes_the_copy_of_a_drained_entry_if_nacos_offers_it() throws IOException {
+        nacos.load("2.2.3");
+        node.persist(SHOP.withStatus(InstanceStatus.OUT_OF_SERVICE));
+        answer(INSTANCE + "/list", "http-empty-service");
+        answer(CATALOG, "http-empty-catalog");
+        nacos.http.stubFor(any(urlPathEqualTo(INSTANCE)).willReturn(nacos.response("http-registered")));
+        Console.Sleeper listCatchesUp = pause -> {
+            if (pause.equals(PersistentService.LIST_DELAY)) {
+                answer(INSTANCE + "/list", "http-service-with-copy");
+            }
+        };
+
+        CommandRun run =
+                CommandRun.onClock(() -> 0, listCatchesUp, "export", "--from", node.url(), "--to", nacos.url());
+
+        assertThat(run.expect(1).out()).contains("an operator has enabled its address");
+        nacos.http.verify(1, deleteRequestedFor(urlPathEqualTo(INSTANCE)));
     }
 
     @Test
