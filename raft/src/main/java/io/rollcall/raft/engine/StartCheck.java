@@ -59,8 +59,8 @@ public final class StartCheck {
             throw new ObstacleException(
                     isOfThisMachine(address)
                             ? "the Raft port " + self.port() + " on " + host + " cannot be opened: "
-                                    + failed.getMessage() + ". Stop the process that uses it, or give "
-                                    + where(settings, self) + " another port"
+                                    + failed.getMessage() + ". Stop the process that uses it, or give member "
+                                    + self.id() + " in raft.members another port"
                             : notOfThisMachine(settings, self, host),
                     failed);
         }

@@ -170,6 +170,15 @@ public final class Config {
         return droppedVariables;
     }
 
+    /** Throws {@link InvalidConfigException} if the variable of a guard is dropped, unless a flag overrides it. */
+    public void requireUsableVariable(Key<?> guard) {
+        if (droppedVariables.contains(guard.environmentName())
+                && !setting(guard).source().startsWith("flag ")) {
+            throw new InvalidConfigException(guard.name() + " (from environment variable " + guard.environmentName()
+                    + ") is invalid; use " + guard.allowed());
+        }
+    }
+
     /** One sentence for each dropped variable. It leaves out the value, which may have a secret. */
     public List<String> warnings() {
         return droppedVariables.stream()

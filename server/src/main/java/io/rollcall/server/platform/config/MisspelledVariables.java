@@ -24,16 +24,9 @@ final class MisspelledVariables {
             limits.watchers-per-address limits.watcher-lag workers cache-mib health.enabled health.checks
             health.allow health.parallel shutdown.grace log.level log.format log.requests""";
 
-    /** Later keys that restrict something. A node that ignored their variable would allow more than its operator meant. */
-    private static final Set<String> GUARDS = Set.of(
-            "access.strict-vips",
-            "addresses.allow",
-            "fallback-except",
-            "limits.instances-per-namespace",
-            "dns.allow",
-            "dns.namespaces",
-            "dns.connections",
-            "dns.resolve-hosts");
+    /** Later keys that restrict something. A node that ignored their variable would allow more than its operator meant. A feature checks its own guards, because they restrict nothing while it is off. */
+    private static final Set<String> GUARDS =
+            Set.of("access.strict-vips", "addresses.allow", "fallback-except", "limits.instances-per-namespace");
 
     private MisspelledVariables() {}
 

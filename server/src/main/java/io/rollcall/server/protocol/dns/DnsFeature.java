@@ -134,6 +134,7 @@ public record DnsFeature() implements Feature {
 
     @Override
     public void validate(Config config) {
+        List.of(ALLOW, NAMESPACES, CONNECTIONS, RESOLVE_HOSTS).forEach(config::requireUsableVariable);
         if (!address(config).isLoopbackAddress()
                 && config.setting(ALLOW).source().equals("default")) {
             throw new InvalidConfigException(given(config, BIND) + " can be reached by others, and DNS has no login;"

@@ -95,7 +95,7 @@ class EnvironmentVariablesTest {
         "ROLLCALL_DNS_RESOLVE_HOSTS, never"
     })
     void an_invalid_guard_stops_the_start(String variable, String value) {
-        assertThatThrownBy(() -> resolve(variable, value))
+        assertThatThrownBy(() -> Features.resolve(Optional.empty(), Map.of(variable, value), Map.of("dns.port", "0")))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining(variable);
     }
