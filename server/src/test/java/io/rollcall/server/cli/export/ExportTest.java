@@ -195,7 +195,8 @@ class ExportTest {
     @Test
     void copies_stay_while_rollcall_is_down_and_for_a_while_after_it_has_lost_its_list() {
         IntStream.range(1, 4).forEach(port -> source.register(instance("shop", port)));
-        try (LocalNode restarted = new LocalNode();
+        // All test nodes start at the same virtual time. With the same name, this one would accept the old watch token.
+        try (LocalNode restarted = new LocalNode("name=restarted");
                 TcpProxy link = new TcpProxy(source.port());
                 RunningExport export = new RunningExport("http://127.0.0.1:" + link.port(), nacosUrl(target))) {
             export.awaitStatus("3 copied");
