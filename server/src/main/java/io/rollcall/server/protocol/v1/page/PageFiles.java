@@ -41,6 +41,9 @@ public final class PageFiles {
             "js", "text/javascript; charset=utf-8",
             "svg", "image/svg+xml");
 
+    /** A line that only the type checker reads. It is served empty, so that the line numbers stay. */
+    private static final String TYPE_LINE = "(?m)^ */\\*\\* @(type|param)[^*\\n]*\\*/$";
+
     private static final Properties LIBRARIES = libraries();
 
     /** The files that have been requested. A name without a file is not kept. */
@@ -119,6 +122,7 @@ public final class PageFiles {
             // A browser resolves the name of a package only with an inline import map, which the policy forbids.
             byte[] plain = new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .replace("from\"preact\"", "from\"./preact.js\"")
+                    .replaceAll(TYPE_LINE, "")
                     .getBytes(StandardCharsets.UTF_8);
             ByteArrayOutputStream gzip = new ByteArrayOutputStream();
             try (OutputStream out = new GZIPOutputStream(gzip)) {
