@@ -17,13 +17,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that the pages, anchors and classes exist that the docs, the messages and the alerts name. */
+/** Checks that the pages, anchors, classes and tests exist that the docs, the messages and the alerts name. */
 class ManualTest {
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```$");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern LINK = Pattern.compile("\\]\\((?![a-z]+:)([^)\\s]+)\\)");
     private static final Pattern PAGE_IN_CODE = Pattern.compile("(?<![\\w/])(docs/[\\w/-]+\\.md(?:#[\\w-]+)?)");
     private static final Pattern CLASS_NAME = Pattern.compile("`((?:[A-Z][a-z0-9]+){2,}(?:IT)?)[`.]");
+
+    /** The beginning of a test method, as {@code -Dtest} takes it. */
+    private static final Pattern TEST_NAME = Pattern.compile("`(\\w+#\\w+)\\*`");
 
     @Test
     void each_link_anchor_and_class_name_exists() {
@@ -42,6 +45,14 @@ class ManualTest {
                         "a.md: #other", "a.md: b.md", "README.md: TwoClass", "OneClass.java: docs/c.md");
     }
 
+    @Test
+    void a_missing_test_is_found(@TempDir Path root) throws IOException {
+        Files.writeString(root.resolve("README.md"), "`OneTest#a_write*`, `OneTest#a_read*`, `TwoTest#a_write*`");
+        Files.writeString(root.resolve("OneTest.java"), "class OneTest { void a_write_survives() {} }");
+
+        assertThat(faults(root)).containsExactly("README.md: OneTest#a_read", "README.md: TwoTest#a_write");
+    }
+
     private static List<String> faults(Path root) {
         Map<Path, String> pages = new TreeMap<>();
         Map<Path, String> code = new TreeMap<>();
@@ -55,9 +66,11 @@ class ManualTest {
         });
 
         List<String> faults = new ArrayList<>();
-        pages.forEach((page, text) -> Stream.concat(
+        pages.forEach((page, text) -> Stream.of(
                         find(LINK, text).filter(link -> !exists(link, page, pages)),
-                        find(CLASS_NAME, text).filter(name -> !isInCode(name, code)))
+                        find(CLASS_NAME, text).filter(name -> !isInCode(name, code)),
+                        find(TEST_NAME, text).filter(name -> !isTest(name, code)))
+                .flatMap(missing -> missing)
                 .forEach(missing -> faults.add(page.getFileName() + ": " + missing)));
         code.forEach((file, text) -> text.lines()
                 .filter(line -> line.contains("docs/"))
@@ -71,6 +84,13 @@ class ManualTest {
         Pattern word = Pattern.compile("\\b" + name + "\\b");
         return code.values().stream()
                 .anyMatch(text -> text.contains(name) && word.matcher(text).find());
+    }
+
+    private static boolean isTest(String name, Map<Path, String> code) {
+        String[] parts = name.split("#", 2);
+        return code.entrySet().stream()
+                .anyMatch(file -> file.getKey().endsWith(parts[0] + ".java")
+                        && file.getValue().contains("void " + parts[1]));
     }
 
     private static boolean exists(String link, Path from, Map<Path, String> pages) {

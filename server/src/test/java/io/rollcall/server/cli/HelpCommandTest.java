@@ -4,7 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.Features;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +31,25 @@ class HelpCommandTest {
             }
         });
         assertThat(CommandRun.of("help")).isEqualTo(help);
+    }
+
+    @Test
+    void the_table_of_the_manual_lists_each_command() throws IOException {
+        String section = Files.readString(Path.of("..", "docs", "commands.md")).split("\n## ", -1)[1];
+        List<String> listed = section.lines()
+                .filter(line -> line.startsWith("| `"))
+                .flatMap(row ->
+                        Stream.of(row.split("\\|", -1)[1].replaceAll("[` ]", "").split(",", -1)))
+                .toList();
+
+        assertThat(listed)
+                .containsExactlyInAnyOrderElementsOf(Commands.describe().getSubcommands().entrySet().stream()
+                        .filter(command -> !command.getValue()
+                                .getCommandSpec()
+                                .usageMessage()
+                                .hidden())
+                        .map(Map.Entry::getKey)
+                        .toList());
     }
 
     @Test

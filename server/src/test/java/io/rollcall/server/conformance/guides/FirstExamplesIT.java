@@ -38,7 +38,7 @@ class FirstExamplesIT {
             entry("backup.md", "BackupGuideTest"),
             entry("concepts.md", "no example"),
             entry("eureka-clients.md", "SpringSettingsIT"),
-            entry("http-api.md", "HttpApiPageTest"),
+            entry("guarantees.md", "no example"),
             entry("install.md", "ReleaseArchiveIT"),
             entry("java-client.md", "JavaProgramsIT"),
             entry("dead-hosts.md", "HeldInstancesTest"),

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares docs/http-api.md with the routes of a node and with their OpenAPI description, and sends its examples. A new
- * route needs an example and a row with its name. Then write the rows with {@code mvn test -pl server -am
+ * Compares docs/http-api.md with the routes of a node and with their OpenAPI description, and calls each route. A new
+ * route needs a line in {@link #REQUESTS}, and a row with its name. Then write the rows with {@code mvn test -pl server -am
  * -Dtest=HttpApiPageTest -Drollcall.write.docs=true}. The description of a
  * Eureka route is written by hand.
  */
@@ -39,8 +39,13 @@ import org.junit.jupiter.api.io.TempDir;
 class HttpApiPageTest {
     private static final Path PAGE = Path.of("..", "docs", "http-api.md");
     private static final Pattern ROW = Pattern.compile("^\\| `([A-Z]+ /\\S+)` \\|.*$", Pattern.MULTILINE);
-    private static final Pattern EXAMPLE = Pattern.compile("^curl .*$", Pattern.MULTILINE);
-    private static final Pattern FILE = Pattern.compile("```json\n(.*?)```", Pattern.DOTALL);
+    private static final Path REQUESTS = Path.of("src", "test", "resources", "one-request-for-each-route.txt");
+    private static final String INSTANCE =
+            """
+            {"instance": {"instanceId": "shop-1", "app": "SHOP", "hostName": "10.0.0.9", "ipAddr": "10.0.0.9",
+              "status": "UP", "vipAddress": "shop", "port": {"$": 8080, "@enabled": "true"},
+              "dataCenterInfo": {"@class": "com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo", "name": "MyOwn"}}}
+            """;
 
     /** Routes of the web page. */
     private static final Pattern PAGE_ROUTES = Pattern.compile("GET (|/[{]name}|/page.json|/page/.*|/modules/.*)");
@@ -114,15 +119,12 @@ class HttpApiPageTest {
     }
 
     @Test
-    void each_route_has_one_example_that_works() throws IOException {
+    void each_route_answers_with_a_status_of_its_row() throws IOException {
         String page = Files.readString(PAGE);
-        Matcher file = FILE.matcher(page);
-        assertThat(file.find()).isTrue();
-        Files.writeString(folder.resolve("shop-1.json"), file.group(1));
+        Files.writeString(folder.resolve("shop-1.json"), INSTANCE);
         Map<String, String> rows =
                 ROW.matcher(page).results().collect(Collectors.toMap(row -> row.group(1), MatchResult::group));
-        List<String> examples =
-                EXAMPLE.matcher(page).results().map(MatchResult::group).toList();
+        List<String> examples = Files.readAllLines(REQUESTS);
 
         String script = String.join("\n", examples).replace("http://localhost:8761", node.url());
         TestProcess.run(Eventually.PATIENCE, List.of("bash", "-ec", "cd " + folder + "\n" + script));
