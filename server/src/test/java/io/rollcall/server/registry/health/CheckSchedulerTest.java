@@ -98,6 +98,22 @@ class CheckSchedulerTest {
     }
 
     @Test
+    void a_failed_target_is_down_within_42_s_of_its_last_good_check() {
+        rig.startWithEntry("DB: tcp");
+        rig.passSeconds(600);
+        int dials = rig.dialer.to(ONE).size();
+        while (rig.dialer.to(ONE).size() == dials) {
+            rig.pass(Duration.ofMillis(100));
+        }
+        rig.dialer.unhealthy(ONE);
+
+        rig.passSeconds(30);
+        assertThat(rig.notes.published).containsExactly("db-1 UP");
+        rig.passSeconds(12);
+        assertThat(rig.notes.published).containsExactly("db-1 UP", "db-1 DOWN");
+    }
+
+    @Test
     void the_interval_has_jitter_and_grows_while_the_verdict_is_stable() {
         rig.startWithEntry("DB: tcp interval=10s");
         rig.passSeconds(600);
