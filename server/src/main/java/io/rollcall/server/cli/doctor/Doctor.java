@@ -35,6 +35,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
 
@@ -147,21 +150,32 @@ public record Doctor(Config config, InstantSource wall, RandomGenerator random) 
         try (Environment environment = new SystemEnvironment()) {
             PeerHttpClient http = new PeerHttpClient(environment, environment.loop("greetings"), tls.outgoing());
             PeerGreeting greeting = new PeerGreeting(http, secret.get(), config.get(Keys.NAME), random);
-            found.addAll(new PeerCheck(config, List.copyOf(others), greeting).run());
+            found.addAll(askAtOnce(others, environment, other -> new PeerCheck(config, other, greeting).run()));
+            RegistryHttp probes = new RegistryHttp(TIMEOUT, TIMEOUT, tls.outgoing());
+            List<ClockReading> clocks = new ArrayList<>(List.of(new ClockReading("this machine", Duration.ZERO)));
+            clocks.addAll(askAtOnce(others, environment, other -> clock(other, probes)));
+            found.addAll(new ClockCheck(config, clocks).run());
         }
-        found.addAll(new ClockCheck(config, clocks(others, new RegistryHttp(TIMEOUT, TIMEOUT, tls.outgoing()))).run());
         return found;
     }
 
-    private List<ClockReading> clocks(Set<PeerAddress> others, RegistryHttp http) {
-        List<ClockReading> clocks = new ArrayList<>(List.of(new ClockReading("this machine", Duration.ZERO)));
-        for (PeerAddress other : others) {
-            try {
-                clocks.add(ClockReading.of(http, RegistryAddress.parse(Keys.PEERS.name(), other.address()), wall));
-            } catch (CommandFailedException reported) {
-                // PeerCheck says why there is no answer.
-            }
+    /** Asks each peer on its own thread, so that the timeouts of hung peers do not add up. */
+    static <T> List<T> askAtOnce(
+            Set<PeerAddress> peers, Environment environment, Function<PeerAddress, List<T>> question) {
+        ExecutorService threads = environment.threadPerTask("doctor-peer");
+        List<CompletableFuture<List<T>>> answers = peers.stream()
+                .map(peer -> CompletableFuture.supplyAsync(() -> question.apply(peer), threads))
+                .toList();
+        threads.shutdown();
+        return answers.stream().flatMap(answer -> answer.join().stream()).toList();
+    }
+
+    private List<ClockReading> clock(PeerAddress other, RegistryHttp http) {
+        try {
+            return List.of(ClockReading.of(http, RegistryAddress.parse(Keys.PEERS.name(), other.address()), wall));
+        } catch (CommandFailedException reported) {
+            // PeerCheck says why there is no answer.
+            return List.of();
         }
-        return clocks;
     }
 }

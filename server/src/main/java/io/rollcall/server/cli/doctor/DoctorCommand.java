@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import picocli.CommandLine.Command;
@@ -102,7 +103,8 @@ public final class DoctorCommand extends SettingsCommand {
         List<VerdictDocument> inTrouble = new ArrayList<>();
         Set<Finding> drains = new LinkedHashSet<>();
         SortedMap<String, NodeClient> ready = new TreeMap<>();
-        for (NodeClient node : nodes.each()) {
+        Consumer<String> unanswered = why -> found.add(Finding.problem(why, "start that node, or correct --at"));
+        for (NodeClient node : nodes.eachAlive(unanswered)) {
             try {
                 RunningNode running = RunningNode.ask(node);
                 reports.add(running);
@@ -125,7 +127,7 @@ public final class DoctorCommand extends SettingsCommand {
                 if (failed.exitCode() == CommandFailedException.REFUSED) {
                     throw new CommandFailedException(failed.getMessage());
                 }
-                found.add(Finding.problem(failed.getMessage(), "start that node, or correct --at"));
+                unanswered.accept(failed.getMessage());
             }
         }
         found.addAll(doctor.examineNodes(reports, AddressFindings.of(addresses, earlier), clocks));

@@ -15,12 +15,8 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Says hello to the other nodes that {@code peers} names, to compare URLs, certificates and secrets.
- *
- * @param others their addresses
- */
-record PeerCheck(Config config, List<PeerAddress> others, PeerGreeting greeting) implements Check {
+/** Says hello to another node that {@code peers} names, to compare URLs, certificates and secrets. */
+record PeerCheck(Config config, PeerAddress other, PeerGreeting greeting) implements Check {
     private static final int CONNECT_MILLIS = 2_000;
     private static final int HELLOS = 4;
     private static final PeerReply.Failed NO_TLS =
@@ -28,7 +24,7 @@ record PeerCheck(Config config, List<PeerAddress> others, PeerGreeting greeting)
 
     @Override
     public List<Finding> run() {
-        return others.stream().map(other -> check(other.address())).toList();
+        return List.of(check(other.address()));
     }
 
     private Finding check(String address) {

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -74,10 +75,21 @@ public record NodeClient(
                 .collect(Collectors.joining("/"));
     }
 
-    /** Returns a client for each node, to compare their answers. */
-    public List<NodeClient> each() {
-        return addresses.stream()
-                .map(address -> new NodeClient(access, http, List.of(address), new AtomicInteger()))
+    /**
+     * Returns a client for each node that answers a liveness probe, to compare their answers. A single node gets no probe.
+     *
+     * @param skipped receives a message for each other node
+     */
+    public List<NodeClient> eachAlive(Consumer<String> skipped) {
+        if (addresses.size() == 1) {
+            return List.of(this);
+        }
+        List<Optional<String>> failures =
+                http.probeAll(addresses, access.timeouts().apply(PROBE_TIMEOUT));
+        failures.forEach(failure -> failure.ifPresent(skipped));
+        return IntStream.range(0, addresses.size())
+                .filter(index -> failures.get(index).isEmpty())
+                .mapToObj(index -> new NodeClient(access, http, List.of(addresses.get(index)), new AtomicInteger()))
                 .toList();
     }
 

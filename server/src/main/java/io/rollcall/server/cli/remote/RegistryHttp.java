@@ -24,8 +24,11 @@ import java.net.URI;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -121,12 +124,38 @@ public final class RegistryHttp {
 
     /** Whether a node answers a liveness probe in time, with any status. The probe carries no password or token. */
     boolean isAlive(RegistryAddress address, Duration limit) {
+        return probeFailure(address, limit).isEmpty();
+    }
+
+    /**
+     * Probes all nodes at once, and returns for each why it gave no answer. The {@code grace} begins with the first
+     * answer, so a slow link or the first TLS handshake of this process excludes no node.
+     */
+    List<Optional<String>> probeAll(List<RegistryAddress> nodes, Duration grace) {
+        CompletableFuture<Void> graceOver = new CompletableFuture<>();
+        List<CompletableFuture<Optional<String>>> failures = new ArrayList<>();
+        for (RegistryAddress node : nodes) {
+            Supplier<Optional<String>> probe = () -> {
+                Optional<String> failure = probeFailure(node, within);
+                if (failure.isEmpty()) {
+                    TIMERS.after(grace, () -> graceOver.complete(null));
+                }
+                return failure;
+            };
+            String late = node + " has not answered a health probe within " + grace.toSeconds() + " s";
+            failures.add(CompletableFuture.supplyAsync(probe, REQUESTS)
+                    .applyToEither(graceOver.thenApply(over -> Optional.of(late)), first -> first));
+        }
+        return failures.stream().map(CompletableFuture::join).toList();
+    }
+
+    private Optional<String> probeFailure(RegistryAddress address, Duration limit) {
         OutgoingRequest probe = OutgoingRequest.of("GET", address.withoutNamespace() + "health/live");
         try {
             await(address, start(probe, MAX_PROBE_BYTES), limit);
-            return true;
+            return Optional.empty();
         } catch (CommandFailedException noAnswer) {
-            return false;
+            return Optional.of(noAnswer.getMessage());
         }
     }
 

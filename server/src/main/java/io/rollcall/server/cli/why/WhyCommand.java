@@ -94,7 +94,7 @@ public final class WhyCommand extends NodeCommand {
             BiConsumer<NodeClient, T> onAnswer,
             List<String> failures) {
         List<T> answers = new ArrayList<>();
-        for (NodeClient node : nodes.each()) {
+        for (NodeClient node : nodes.eachAlive(failures::add)) {
             try {
                 T answer = question.apply(node);
                 answers.add(answer);

@@ -14,6 +14,7 @@ import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import io.rollcall.server.protocol.peers.ClusterSecret;
 import io.rollcall.server.protocol.peers.PeerGreeting;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TestIdentity;
@@ -23,6 +24,9 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,7 +56,7 @@ class PeerCheckTest {
     private PeerCheck check(String address, String secret) {
         return new PeerCheck(
                 config("peers=" + address, "cluster-secret-file=" + secretFile),
-                List.of(new PeerAddress(address)),
+                new PeerAddress(address),
                 new PeerGreeting(
                         new PeerHttpClient(environment, loop, Optional.empty()),
                         ClusterSecret.of(secret),
@@ -105,5 +109,19 @@ class PeerCheckTest {
         assertThat(check(closed).run())
                 .containsExactly(Finding.note(
                         "Nothing listens at " + closed + " now. Run this again once that node has started."));
+    }
+
+    @Test
+    void a_hung_peer_does_not_delay_the_question_to_the_next() {
+        Set<PeerAddress> peers = new TreeSet<>(List.of(new PeerAddress("http://a:1"), new PeerAddress("http://b:1")));
+        AtomicInteger asked = new AtomicInteger();
+
+        List<String> answers = Doctor.askAtOnce(peers, environment, peer -> {
+            asked.incrementAndGet();
+            Eventually.until("both peers are asked", () -> asked.get() == 2);
+            return List.of(peer.address());
+        });
+
+        assertThat(answers).containsExactly("http://a:1", "http://b:1");
     }
 }

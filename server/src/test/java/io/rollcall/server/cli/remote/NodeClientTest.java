@@ -31,6 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,6 +111,25 @@ class NodeClientTest {
 
             assertThat(node.find("SHOP", "s-1")).isNull();
             assertThat(unreadRequests(hung)).doesNotContain("DELETE", BASIC);
+        }
+    }
+
+    @Test
+    void a_command_that_asks_all_nodes_skips_and_names_the_hung_ones() throws IOException {
+        try (ServerSocketChannel hung = ServerSocketChannel.open()) {
+            hung.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            String silent = "http://127.0.0.1:" + hung.socket().getLocalPort();
+            OptionValue at = new OptionValue("--at", silent + "/a," + empty.url() + "," + silent + "/c");
+            List<String> skipped = new ArrayList<>();
+
+            List<NodeClient> alive =
+                    NodeClient.of(withShortProbes(), at, NodeClient.TIMEOUT).eachAlive(skipped::add);
+
+            assertThat(alive).singleElement().hasToString(empty.url() + "/");
+            assertThat(skipped)
+                    .containsExactly(
+                            silent + "/a/ has not answered a health probe within 0 s",
+                            silent + "/c/ has not answered a health probe within 0 s");
         }
     }
 
