@@ -46,8 +46,7 @@ kubernetesRemote:
   # The namespaces must exist. Needs serviceAccount.create or serviceAccount.name.
   namespaces: []
 
-# Empty for 60 % of the memory limit, unless env has ROLLCALL_JAVA_OPTS. The chart lowers a size, such as 2g, that leaves
-# too little of that limit.
+# Empty for 60 % of the memory limit. The chart lowers a size, such as 2g, that leaves too little of that limit.
 heap: ""
 resources:
   requests:

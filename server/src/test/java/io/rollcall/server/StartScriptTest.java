@@ -168,10 +168,33 @@ class StartScriptTest {
 
     /** Starts a node on a machine whose files below /sys all have this content. */
     private List<String> startedWithKernelFiles(String content, String options) throws IOException {
+        return started("17.0.15", Map.of("PATH", pathWithKernelFiles(content), "ROLLCALL_JAVA_OPTS", options));
+    }
+
+    private String pathWithKernelFiles(String content) throws IOException {
         Path tools = Files.createDirectories(folder.resolve("tools"));
         Path cat = Files.writeString(tools.resolve("cat"), "#!/bin/sh\necho '" + content + "'\n");
         assertThat(cat.toFile().setExecutable(true)).isTrue();
-        return started("17.0.15", Map.of("PATH", tools + ":" + System.getenv("PATH"), "ROLLCALL_JAVA_OPTS", options));
+        return tools + ":" + System.getenv("PATH");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ROLLCALL_JAVA_OPTS, '', true, false",
+        "ROLLCALL_JAVA_OPTS, -Xlog:gc, true, false",
+        "ROLLCALL_JAVA_OPTS, -Xmx256m, true, true",
+        "ROLLCALL_JAVA_OPTS, -XX:MaxRAMFraction=4, false, true",
+        "JAVA_TOOL_OPTIONS, -XX:MaxRAMPercentage=30, false, true"
+    })
+    void the_heap_share_of_the_image_stays_unless_the_user_sets_one(
+            String variable, String options, boolean stays, boolean isSmallHeap) throws Exception {
+        List<String> given = started(
+                "17.0.15",
+                Map.of("PATH", pathWithKernelFiles("2147483648"), "ROLLCALL_HEAP_PERCENT", "60", variable, options));
+
+        assertThat(given.contains("-XX:MaxRAMPercentage=60")).isEqualTo(stays);
+        assertThat(given.contains("-XX:-C1UpdateMethodData")).isEqualTo(isSmallHeap);
+        assertThat(given).noneMatch(line -> line.startsWith("env"));
     }
 
     @Test
