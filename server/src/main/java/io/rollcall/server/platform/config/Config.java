@@ -95,7 +95,18 @@ public final class Config {
         Map<String, RawValue> found = new LinkedHashMap<>(EurekaVariables.read(environment, warnings, dropped));
         Optional<Path> path = file.map(ConfigFile::locate);
         path.ifPresent(named -> found.putAll(ConfigFile.read(keys, named, warnings)));
-        found.putAll(EnvironmentVariables.read(keys, environment, warnings, dropped));
+        EnvironmentVariables.read(keys, environment, warnings, dropped).forEach((name, variable) -> {
+            RawValue overridden = found.put(name, variable);
+            if (overridden != null
+                    && overridden.isFromFile()
+                    && overridden.text() != null
+                    && !flags.containsKey(name)
+                    && !ValueExpansion.meanTheSame(keys.get(name), overridden, variable, environment)) {
+                // The warning omits both values, because they may contain secrets.
+                warnings.add(name + " (from " + overridden.source() + ") has no effect, because the "
+                        + variable.source() + " overrides it with another value");
+            }
+        });
         flags.forEach((name, text) -> found.put(name, RawValue.ofFlag(text, "flag --" + name)));
         UnknownKeys.requireNone(keys, found);
         ValueExpansion expansion = new ValueExpansion(environment, warnings);

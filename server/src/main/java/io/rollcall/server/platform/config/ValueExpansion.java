@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -74,6 +75,17 @@ record ValueExpansion(Map<String, String> environment, List<String> warnings) {
             warnings.add("ignored: " + wrong.getMessage());
             return false;
         }
+    }
+
+    /** Whether two values are equal after their expansion, such as {@code 60s} and {@code 1m}. They may be invalid. */
+    static boolean meanTheSame(Key<?> key, RawValue one, RawValue other, Map<String, String> environment) {
+        ValueExpansion quiet = new ValueExpansion(environment, new ArrayList<>());
+        String first = Objects.requireNonNullElse(quiet.replace(key, one).text(), key.fallback());
+        String second = Objects.requireNonNullElse(quiet.replace(key, other).text(), key.fallback());
+        return first.equals(second)
+                || (key.allows(first)
+                        && key.allows(second)
+                        && key.read(first, one.source()).equals(key.read(second, other.source())));
     }
 
     /** The value is left out, because it may have a secret. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,9 @@ final class YamlFile {
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(YAMLParser.Feature.EMPTY_STRING_AS_NULL)
             .build();
+
+    /** Octal numbers from 8 on. Smaller ones have the same value as decimal numbers. */
+    private static final Pattern OCTAL = Pattern.compile("[-+]?0[0_]*[1-7]_*[0-7][0-7_]*");
 
     private final KeyTable keys;
     private final YAMLParser parser;
@@ -98,6 +102,10 @@ final class YamlFile {
             return;
         }
         boolean typed = key != null && key.kind() == Key.Kind.SCALAR && value.text() != null;
+        if (typed && OCTAL.matcher(parser.getText()).matches() && parser.currentToken() == JsonToken.VALUE_NUMBER_INT) {
+            warnings.add(name + " (from " + source + ") is " + value.earlier() + ", because YAML reads " + value.text()
+                    + " as an octal number; write the number without a leading zero");
+        }
         put(name, typed ? new RawValue(value.earlier().strip(), value.earlier(), source) : value);
     }
 
