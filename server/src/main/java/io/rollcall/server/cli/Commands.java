@@ -43,6 +43,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -130,8 +131,15 @@ public final class Commands {
         if (arguments.get(0).equals("serve")) {
             return List.of(ServeCommand.class);
         }
+        // The parser refuses a flag's value that is the name of a described command, as in --access.file access.
+        List<String> words = IntStream.range(0, arguments.size())
+                .filter(index -> index == 0
+                        || !arguments.get(0).startsWith("--")
+                        || !SettingsCommand.needsValue(arguments.get(index - 1)))
+                .mapToObj(arguments::get)
+                .toList();
         return all().stream()
-                .filter(type -> names(type).anyMatch(arguments::contains))
+                .filter(type -> names(type).anyMatch(words::contains))
                 .toList();
     }
 

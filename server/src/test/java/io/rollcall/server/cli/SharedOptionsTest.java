@@ -67,4 +67,13 @@ class SharedOptionsTest {
                 .isEqualTo("rollcall: --port has no effect before ls; name the node with --at");
         assertThat(run("--port 1 config").expect(0).err()).isEmpty();
     }
+
+    @Test
+    void the_value_of_a_setting_may_be_the_name_of_a_command() {
+        assertThat(run("--name demo --insecure config").expect(0).out())
+                .containsPattern("(?m)^name +demo ")
+                .containsPattern("(?m)^insecure +true ");
+        run("--access.file access --port none").expectFailure(2, "port: 'none'");
+        run("--config config").expectFailure(2, "file config does not exist");
+    }
 }

@@ -40,7 +40,7 @@ public abstract class SettingsCommand implements Subcommand {
                 .optionListHeading("%n")
                 .footer("", "Every setting is an option: rollcall help settings lists them.");
         for (Key<?> key : Features.KEYS.all()) {
-            boolean flag = key.fallback().equals("true") || key.fallback().equals("false");
+            boolean flag = isSwitch(key);
             String description =
                     key.meaning() + " Default: " + (key.fallback().isEmpty() ? "none" : key.fallback()) + ".";
             spec.addOption(OptionSpec.builder("--" + key.name())
@@ -53,6 +53,16 @@ public abstract class SettingsCommand implements Subcommand {
                     .description(description.replace("`", "").replace("%", "%%"))
                     .build());
         }
+    }
+
+    /** Whether this argument is a flag whose value must follow it. */
+    public static boolean needsValue(String argument) {
+        return argument.equals("--config")
+                || Features.KEYS.all().stream().anyMatch(key -> argument.equals("--" + key.name()) && !isSwitch(key));
+    }
+
+    private static boolean isSwitch(Key<?> key) {
+        return key.fallback().equals("true") || key.fallback().equals("false");
     }
 
     protected final GivenSettings settings(Console console) {
