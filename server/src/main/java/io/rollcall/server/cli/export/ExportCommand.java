@@ -17,12 +17,14 @@ import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.serve.NodeProcess;
 import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.platform.SystemEnvironment;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,6 +62,9 @@ public final class ExportCommand implements Subcommand {
             required = true,
             description = "The servers of one Nacos cluster. Each URL ends with /nacos.")
     private List<String> targets = new ArrayList<>();
+
+    @Option(names = "--to-credentials-file", paramLabel = "FILE", description = "Replaces --credentials-file for --to.")
+    private @Nullable Path targetCredentials;
 
     @Option(names = "--follow", description = "Runs until it is stopped. Nacos then removes its ephemeral copies.")
     private boolean follows;
@@ -136,7 +141,7 @@ public final class ExportCommand implements Subcommand {
     }
 
     private NacosTarget target(NodeClient nodes, Console console) {
-        NodeAccess access = nodes.access();
+        NodeAccess access = nodes.access().withCredentials("--to-credentials-file", targetCredentials);
         List<RegistryAddress> servers = parse("--to", targets, access, console);
         if (servers.isEmpty() || !servers.stream().allMatch(server -> ServerReader.Source.isNacos(server.typed()))) {
             throw new CommandFailedException(

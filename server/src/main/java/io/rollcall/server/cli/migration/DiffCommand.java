@@ -7,6 +7,7 @@ import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.NodeAccess;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -32,6 +33,12 @@ public final class DiffCommand implements Subcommand {
 
     @Parameters(index = "1", paramLabel = "SECOND", description = URL)
     private String secondUrl = "";
+
+    @Option(
+            names = "--first-credentials-file",
+            paramLabel = "FILE",
+            description = "Replaces --credentials-file for FIRST.")
+    private @Nullable Path firstCredentials;
 
     @Option(names = "--watch", description = "Looks each second until both are equal for a while.")
     private boolean watches;
@@ -62,7 +69,8 @@ public final class DiffCommand implements Subcommand {
     public int run(Console console) {
         NodeAccess access = options.access.open(console);
         RegistryHttp http = access.http(options.within);
-        RegistryAddress one = access.anyRegistry("FIRST", firstUrl, console.environment());
+        RegistryAddress one = access.withCredentials("--first-credentials-file", firstCredentials)
+                .anyRegistry("FIRST", firstUrl, console.environment());
         RegistryAddress other = access.anyRegistry("SECOND", secondUrl, console.environment());
         options.checkGroups(one, other);
         Supplier<Listing> first = options.reader(one, access, http, console);

@@ -9,6 +9,7 @@ import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
 import io.rollcall.server.feature.ServerReader;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -41,6 +42,12 @@ public final class ImportCommand implements Subcommand {
                     "The registry to fill. Default: the first node of ROLLCALL_AT, or " + NodeClient.LOCAL_NODE + ".")
     private @Nullable String target;
 
+    @Option(
+            names = "--from-credentials-file",
+            paramLabel = "FILE",
+            description = "Replaces --credentials-file for --from.")
+    private @Nullable Path sourceCredentials;
+
     @Option(names = "--dry-run", description = "Lists what would come over, and what is odd about it; changes nothing.")
     private boolean dryRun;
 
@@ -55,7 +62,8 @@ public final class ImportCommand implements Subcommand {
         NodeAccess access = options.access.open(console);
         Map<String, String> environment = console.environment();
         RegistryHttp http = access.http(options.within);
-        RegistryAddress from = access.anyRegistry("--from", source, environment);
+        RegistryAddress from = access.withCredentials("--from-credentials-file", sourceCredentials)
+                .anyRegistry("--from", source, environment);
         options.checkGroups(from);
         Supplier<Listing> reader = options.reader(from, access, http, console);
         Optional<RegistryAddress> to = target != null

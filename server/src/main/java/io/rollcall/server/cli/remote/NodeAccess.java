@@ -6,7 +6,9 @@ import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.platform.config.CommandVariable;
+import io.rollcall.server.platform.config.CredentialsFile;
 import io.rollcall.server.platform.discovery.UnderscoredUrl;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The connection settings of a command: trusted certificates, login, namespace and time-outs.
@@ -56,6 +59,20 @@ public record NodeAccess(
      */
     NodeAccess forSignIn() {
         return new NodeAccess(trusted, identity, Optional.empty(), false, Optional.empty(), Optional.empty(), timeouts);
+    }
+
+    /** Returns a copy with the login of this file, for one of two registries. Returns this object if the file is null. */
+    public NodeAccess withCredentials(String option, @Nullable Path file) {
+        return file == null
+                ? this
+                : new NodeAccess(
+                        trusted,
+                        identity,
+                        Optional.of(CredentialsFile.authorization(option, file)),
+                        true,
+                        saved,
+                        namespace,
+                        timeouts);
     }
 
     /** Parses the URLs of nodes, which have commas between them and may lack the scheme. Returns at least one. */

@@ -8,6 +8,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.getRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.notFound;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
+import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.status;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,13 +19,18 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.registry.routing.Backends;
 import io.rollcall.testkit.Eventually;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -223,6 +229,30 @@ class NacosImportTest {
             node.register(Backends.in("dev", Backends.at("SHOP", "other", "10.0.0.7", 80)));
 
             assertThat(dryRun(url(), "--to", node.url()).out()).contains("1 instance would come over");
+        }
+    }
+
+    @Test
+    void each_registry_gets_the_login_of_its_own_file(@TempDir Path folder) throws IOException {
+        AccessList access = new AccessList(folder).add("ops", "admin");
+        String own =
+                "--credentials-file=" + Files.writeString(folder.resolve("own"), "ops:" + AccessList.secret("ops"));
+        Path other = Files.writeString(folder.resolve("other"), "nacos:secret");
+        nacos.stubFor(post("/nacos/v1/auth/users/login").willReturn(okJson("{\"accessToken\":\"T\"}")));
+        hasShop(WEB);
+        try (LocalNode node = new LocalNode("access.file=" + access.path())) {
+            for (List<String> command : List.of(
+                    List.of("import", "--from", url(), "--to", node.url(), "--from-credentials-file=" + other),
+                    List.of("diff", url(), node.url(), "--first-credentials-file=" + other),
+                    List.of("export", "--from", node.url(), "--to", url(), "--to-credentials-file=" + other))) {
+                nacos.resetRequests();
+
+                CommandRun.of(command, own).expect(0);
+
+                assertThat(nacos.findAll(postRequestedFor(anyUrl())))
+                        .extracting(request -> request.getBodyAsString())
+                        .containsOnly("password=secret&username=nacos");
+            }
         }
     }
 }
