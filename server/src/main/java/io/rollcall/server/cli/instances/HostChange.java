@@ -64,6 +64,8 @@ record HostChange(HostClient client, NodeOptions at, JsonOption json, Console co
             if (result.lasting() == null) {
                 console.out().println("A reboot of the host can end this drain. To keep it, add --lasting.");
             }
+            client.endOfDrain(result)
+                    .ifPresent(end -> console.out().println("The drain ends at " + Words.printable(end) + "."));
             console.out().println("To put the host back: " + at.suggest(UNDRAIN, client));
         }
         int exitCode = exitCode(DRAIN, result);

@@ -7,6 +7,7 @@ import io.rollcall.server.protocol.v1.document.HostChangeDocument;
 import io.rollcall.server.protocol.v1.document.LastingDrainDocument;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,19 @@ public record HostClient(NodeClient node, String host, boolean allNamespaces, St
                 .flatMap(listing -> listing.drains().stream())
                 .filter(drain -> drain.target().covers(node.namespace()))
                 .toList();
+    }
+
+    /** Asks when a drain with a time limit ends. Returns nothing for other drains, or if no node answers. */
+    public Optional<String> endOfDrain(HostChangeDocument result) {
+        HostChangeDocument.Lasting lasting = result.lasting();
+        if (lasting == null || !terms.contains("&for=")) {
+            return Optional.empty();
+        }
+        return lastingDrains(node).stream()
+                .filter(drain -> drain.host().equals(result.host())
+                        && lasting.namespaces().contains(drain.namespace()))
+                .findFirst()
+                .map(LastingDrainDocument::until);
     }
 
     public HostChangeDocument preview(String action) {

@@ -96,7 +96,7 @@ record OutageReport(
         if (verdict != null && List.of("UNAVAILABLE", "STOPPED").contains(verdict.verdict())) {
             lines.add("If it need not run any more: rollcall retire " + Words.argument(app)
                     + (namespace.isPublic() ? "" : " --namespace " + namespace));
-            lines.add("The settings outages.required and outages.optional say which applications must run.");
+            lines.add("If outages.required has its name, remove it there first. For a job, use outages.optional.");
         }
         return lines.stream().map(Words::printable).toList();
     }

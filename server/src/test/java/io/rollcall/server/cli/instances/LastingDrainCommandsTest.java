@@ -133,7 +133,10 @@ class LastingDrainCommandsTest {
     @Test
     void a_drain_ends_after_its_time() {
         assertThat(run("drain --host 10.0.0.1 --lasting --dry-run").err()).contains("--for");
-        run("drain --host 10.0.0.1 --lasting --for 30s").expect(0);
+        assertThat(run("drain --host Web-3. --lasting --for 2h").expect(0).out())
+                .contains("The drain ends at 2026-03-01T14:00:00Z.");
+        assertThat(run("drain --host 10.0.0.1 --lasting --for 30s").expect(0).out())
+                .contains("The drain ends at 2026-03-01T12:00:30Z.");
         node.pass(Duration.ofSeconds(29));
         assertThat(statuses(node, shop)).containsExactly(OUT_OF_SERVICE);
         node.pass(Duration.ofSeconds(2));

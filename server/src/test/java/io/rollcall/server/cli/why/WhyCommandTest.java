@@ -102,7 +102,7 @@ class WhyCommandTest {
                             "- TIME: s-1 (10.0.0.1:8080, s-1.example) was set to DOWN",
                             "- TIME: s-2 (10.0.0.1:8080, s-2.example) was cancelled",
                             "If it need not run any more: rollcall retire SHOP",
-                            "The settings outages.required and outages.optional say which applications must run.",
+                            "If outages.required has its name, remove it there first. For a job, use outages.optional.",
                             "SHOP at node a now:",
                             "- Instances: 1 listed, 0 of them up.",
                             "Recent changes:",
