@@ -30,6 +30,7 @@ public final class Issuers implements TokenVerifier {
     private static final Logger log = LoggerFactory.getLogger(Issuers.class);
 
     private final List<IssuerKeys> all;
+    private final Set<String> names;
     private final TokenChecks checks;
     private final LongAdder valid = new LongAdder();
     private final LongAdder invalid = new LongAdder();
@@ -45,6 +46,7 @@ public final class Issuers implements TokenVerifier {
                         saved.computeIfAbsent(issuer.keySource(), source -> new SavedKeys(config, issuer)),
                         loop))
                 .toList();
+        names = all.stream().map(each -> each.issuer().name()).collect(Collectors.toUnmodifiableSet());
         checks = new TokenChecks(new TokenRules(environment.wall()), loop);
     }
 
@@ -72,7 +74,7 @@ public final class Issuers implements TokenVerifier {
 
     @Override
     public Set<String> sources() {
-        return all.stream().map(each -> each.issuer().name()).collect(Collectors.toSet());
+        return names;
     }
 
     /** The issuer at which people sign in. */

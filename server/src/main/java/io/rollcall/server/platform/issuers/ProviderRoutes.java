@@ -6,7 +6,6 @@ import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.client.internal.net.WholeAnswer;
 import io.rollcall.server.platform.network.IpLiteral;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.URI;
@@ -78,10 +77,7 @@ final class ProviderRoutes {
     }
 
     boolean hasProxy(URI url) {
-        boolean isLocal = IN_CLUSTER.matcher(url.getHost()).matches()
-                || IpLiteral.ofHost(url.getHost())
-                        .filter(InetAddress::isLoopbackAddress)
-                        .isPresent();
+        boolean isLocal = IN_CLUSTER.matcher(url.getHost()).matches() || IpLiteral.isLoopback(url.getHost());
         return !isLocal && proxies.select(url).stream().limit(1).anyMatch(proxy -> proxy.type() == Proxy.Type.HTTP);
     }
 

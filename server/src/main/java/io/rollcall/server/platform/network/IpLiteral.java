@@ -31,6 +31,11 @@ public final class IpLiteral {
                 host.indexOf(':') < 0 ? host : BRACKETS_AND_ZONE.matcher(host).replaceAll(""));
     }
 
+    /** Whether a host is {@code localhost} or a loopback address. */
+    public static boolean isLoopback(String host) {
+        return ofHost(host).filter(InetAddress::isLoopbackAddress).isPresent();
+    }
+
     /** Removes host name and zone, and converts an IPv4-mapped IPv6 address to IPv4. */
     static InetAddress plain(InetAddress address) {
         return of(address.getAddress());

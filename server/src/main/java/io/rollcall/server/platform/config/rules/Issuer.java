@@ -1,7 +1,6 @@
 package io.rollcall.server.platform.config.rules;
 
 import io.rollcall.server.platform.network.IpLiteral;
-import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -65,9 +64,7 @@ public record Issuer(
         if (url.getHost() == null || url.getRawUserInfo() != null || url.getRawFragment() != null) {
             throw new IllegalArgumentException(what + " needs a host, and must have no user or fragment");
         }
-        boolean isLoopback = IpLiteral.ofHost(url.getHost())
-                .filter(InetAddress::isLoopbackAddress)
-                .isPresent();
+        boolean isLoopback = IpLiteral.isLoopback(url.getHost());
         if (!"https".equals(url.getScheme()) && !(isLoopback && "http".equals(url.getScheme()))) {
             throw new IllegalArgumentException(what + " must begin with https://, or with http:// on loopback");
         }
