@@ -892,6 +892,7 @@
       <modules>
         <module>server/reference/versions</module>
         <module>server/reference</module>
+        <module>server/reference/current</module>
       </modules>
     </profile>
   </profiles>

@@ -16,6 +16,11 @@ public final class TableReport {
         content.put("machine", machine);
     }
 
+    /** Records a condition of the run. */
+    public void fact(String name, String value) {
+        content.put(name, value);
+    }
+
     /** Adds an empty table. The caller fills and prints it. */
     public Table table(String name, String... columns) {
         Table table = new Table(name, List.of(columns));

@@ -47,7 +47,7 @@ public final class Reference {
             // The server ignores a peer URL with its own host name.
             "eureka.client.service-url.defaultZone", "http://localhost:1/eureka/");
 
-    /** Selects Spring's RestTemplate: the class path has several HTTP clients, and the client would choose none. */
+    /** Selects Spring's default HTTP client. The class path has several, and the client would choose none. */
     private static final Map<String, String> READER = Map.of(
             "logging.level.root", "off",
             "spring.cloud.service-registry.auto-registration.enabled", "false",
@@ -73,7 +73,7 @@ public final class Reference {
         if (!Files.exists(list)) {
             throw new IOException(list
                     + " with the class path of a Spring Cloud Eureka server is missing: `mvn -DskipTests package` writes it"
-                    + " (module server/reference); run from the root of the project, or set the path with"
+                    + " (modules in server/reference); run from the root of the project, or set the path with"
                     + " --reference FILE");
         }
         String jars = Files.readString(list).strip();
@@ -95,7 +95,8 @@ public final class Reference {
         return new Reference(directory, directory + File.pathSeparator + jars);
     }
 
-    String version() {
+    /** Returns the versions in the names of the server's jars. */
+    public String version() {
         return "spring-cloud-netflix-eureka-server " + part(VERSION) + ", eureka-core " + part(CORE);
     }
 

@@ -42,6 +42,7 @@ record NewConnections(SecuredSetup setup) {
         SslContext tls = SecuredSetup.clientTls(SslContextBuilder.forClient());
         Reference eureka =
                 Reference.find(setup.settings.reference(), Files.createTempDirectory(setup.folder, "eureka"));
+        report.fact("compared with", eureka.version());
         for (String key : setup.settings.keys()) {
             TestIdentity own = setup.serverIdentity(key);
             List<Contender> all = new ArrayList<>();
