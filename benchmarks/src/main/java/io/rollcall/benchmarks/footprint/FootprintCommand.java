@@ -69,10 +69,11 @@ public final class FootprintCommand {
         String other = isConsul ? "Consul" : "before";
         Table table = report.table("Beside " + other, "less is better", "Rollcall", other, "Rollcall / " + other);
         Path folder = Files.createTempDirectory("rollcall-benchmark-");
-        Product own = new Product.Rollcall(settings.script(), folder.resolve("cache"));
+        Product own = new Product.Rollcall(settings.script(), folder.resolve("cache"), "");
         Product beside = isConsul
                 ? new Product.Consul(settings.consul())
-                : new Product.Rollcall(Path.of(settings.before()), folder.resolve("cache-before"));
+                : new Product.Rollcall(
+                        Path.of(settings.before()), folder.resolve("cache-before"), settings.beforeJvm());
         try (RunningCluster ours = new RunningCluster(own, NODES);
                 RunningCluster theirs = new RunningCluster(beside, NODES)) {
             FootprintCommand command = new FootprintCommand(settings, table, ours, theirs);

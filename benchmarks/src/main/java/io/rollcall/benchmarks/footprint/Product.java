@@ -61,7 +61,7 @@ sealed interface Product {
     }
 
     /** The start script keeps its class archives in {@code cache}. */
-    record Rollcall(Path script, Path cache) implements Product {
+    record Rollcall(Path script, Path cache, String jvmFlags) implements Product {
         @Override
         public ProcessBuilder node(Member own, List<Member> all, Path folder) throws IOException {
             List<String> arguments = new ArrayList<>(List.of(
@@ -106,7 +106,7 @@ sealed interface Product {
             program.command().addAll(arguments);
             program.environment().put("JAVA_HOME", System.getProperty("java.home"));
             program.environment().put("XDG_CACHE_HOME", cache.toString());
-            program.environment().put("ROLLCALL_JAVA_OPTS", "-Xmx256m");
+            program.environment().put("ROLLCALL_JAVA_OPTS", "-Xmx256m " + jvmFlags);
             return program;
         }
 

@@ -137,11 +137,12 @@ final class Comparison implements AutoCloseable {
 
     /** Compares two builds with the same kind of requests, to see what a change costs. */
     void ofBuilds() throws IOException, InterruptedException {
-
+        List<String> beforeFlags = new ArrayList<>(settings.jvm());
+        beforeFlags.addAll(settings.beforeJvm());
         rollcall(
                 "before",
                 settings.before(),
-                StartScript.flags(settings.before(), settings.jvm()),
+                StartScript.flags(settings.before(), beforeFlags),
                 LoadCommand.SHORT_DELTAS);
         rollcall(
                 "now",
@@ -154,7 +155,9 @@ final class Comparison implements AutoCloseable {
         Figures.say(
                 "%d instances, %d connections; %s; medians (ranges)%n",
                 settings.fleet().size(), settings.connections(), conditions());
-        Figures.say("| %s | %s | %s | ratio |", settings.requests(), settings.before(), settings.server());
+        Figures.say(
+                "| %s | %s %s | %s %s | ratio |",
+                settings.requests(), settings.before(), beforeFlags, settings.server(), settings.jvm());
         Figures.say("|---|---|---|---|");
         compare("CPU µs a request", costs, Pressure.Cost::cpuMicros);
         compare("requests/s", costs, Pressure.Cost::perSecond);

@@ -5,10 +5,15 @@ import io.rollcall.benchmarks.Fleet;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The settings of a run. */
+/**
+ * The settings of a run.
+ *
+ * @param beforeJvm additional JVM flags of the build {@code before}
+ */
 public record LoadSettings(
         @Default("server/target/rollcall.jar") Path server,
         @Default("before.jar") Path before,
+        @Default(value = "", separator = " ") List<String> beforeJvm,
         @Default("renew") String requests,
         @Default("0") int port,
         @Default("100") int applications,
