@@ -75,7 +75,8 @@ class ServiceBalancing {
                         SingletonSupplier.of(() -> context.getBeanProvider(ServiceInstanceListSupplier.class)
                                 .getIfAvailable(NoopServiceInstanceListSupplier::new)),
                         LoadBalancerEnvironmentPropertyUtils.equalToForClientOrDefault(
-                                environment, "configurations", "weighted"),
+                                        environment, "configurations", "weighted")
+                                || environment.getProperty(WeightedChoice.SETTING, Boolean.class, false),
                         () -> ThreadLocalRandom.current().nextDouble());
                 return new RoundRobinLoadBalancer(
                         new SimpleObjectProvider<>(choice), LoadBalancerClientFactory.getName(environment));

@@ -21,6 +21,9 @@ import reactor.core.publisher.Flux;
  * it passes the list on, and logs once if that ignores weights. Thread-safe.
  */
 final class WeightedChoice implements ServiceInstanceListSupplier, SelectedInstanceCallback {
+    /** Turns registered weights on. Unlike Spring's configuration {@code weighted}, it keeps the zone preference. */
+    static final String SETTING = "spring.cloud.rollcall.weighted";
+
     private static final Logger log = LoggerFactory.getLogger(WeightedChoice.class);
 
     private final Supplier<ServiceInstanceListSupplier> filters;
@@ -97,8 +100,9 @@ final class WeightedChoice implements ServiceInstanceListSupplier, SelectedInsta
         if (Set.copyOf(listed).size() == listed.size()) {
             log.warn(
                     "The instances of {} have registered different weights, but each gets the same share of the calls."
-                            + " To use the weights, set spring.cloud.loadbalancer.configurations=weighted",
-                    getServiceId());
+                            + " To use the weights, set {}=true",
+                    getServiceId(),
+                    SETTING);
         }
     }
 

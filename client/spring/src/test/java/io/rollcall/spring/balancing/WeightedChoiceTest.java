@@ -15,15 +15,19 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClientsProperties;
+import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
 import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.ZonePreferenceServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSuppliers;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 
 /** Which share Spring's default balancer gives a light instance beside one with the registered weight 9. */
 @ExtendWith(OutputCaptureExtension.class)
 class WeightedChoiceTest {
-    private static final String ADVICE = "set spring.cloud.loadbalancer.configurations=weighted";
+    private static final String ADVICE = "set spring.cloud.rollcall.weighted=true";
 
     private static ServiceInstance instance(String id, Map<String, String> metadata) {
         return new RollcallServiceInstance(
@@ -39,14 +43,17 @@ class WeightedChoiceTest {
         ServiceInstance light = instance("light", metadata);
         ServiceInstance[] all =
                 Stream.concat(Stream.of(light), Stream.of(others)).toArray(ServiceInstance[]::new);
+        return callsOf(
+                light,
+                ServiceInstanceListSuppliers.from("orders", all),
+                "spring.cloud.loadbalancer.configurations=" + configurations);
+    }
+
+    private static long callsOf(ServiceInstance light, ServiceInstanceListSupplier listed, String setting) {
         try (var context = new AnnotationConfigApplicationContext()) {
-            TestPropertyValues.of(
-                            "loadbalancer.client.name=orders",
-                            "spring.cloud.loadbalancer.configurations=" + configurations)
-                    .applyTo(context);
+            TestPropertyValues.of("loadbalancer.client.name=orders", setting).applyTo(context);
             context.register(ServiceBalancing.class);
-            context.registerBean(
-                    ServiceInstanceListSupplier.class, () -> ServiceInstanceListSuppliers.from("orders", all));
+            context.registerBean(ServiceInstanceListSupplier.class, () -> listed);
             context.registerBean(
                     "reactorServiceInstanceLoadBalancer",
                     RoundRobinLoadBalancer.class,
@@ -76,6 +83,22 @@ class WeightedChoiceTest {
     @Test
     void registered_weights_count_after_the_setting() {
         assertThat(callsOfLight(Map.of("weight", "1"), "weighted")).isBetween(750L, 1_250L);
+    }
+
+    @Test
+    void the_starters_setting_uses_registered_weights_within_the_zone() {
+        ServiceInstance light = instance("light", Map.of("weight", "1", "zone", "a"));
+        ServiceInstance heavy = instance("heavy", Map.of("weight", "9", "zone", "a"));
+        ServiceInstance far = instance("far", Map.of("weight", "90", "zone", "b"));
+        var inZone = new ZonePreferenceServiceInstanceListSupplier(
+                ServiceInstanceListSuppliers.from("orders", light, heavy, far),
+                new LoadBalancerZoneConfig("a"),
+                new LoadBalancerClientFactory(new LoadBalancerClientsProperties()));
+
+        assertThat(callsOf(light, inZone, "spring.cloud.rollcall.weighted=true"))
+                .isBetween(750L, 1_250L);
+        assertThat(callsOf(light, inZone, "spring.cloud.rollcall.weighted=false"))
+                .isEqualTo(5_000);
     }
 
     @Test
