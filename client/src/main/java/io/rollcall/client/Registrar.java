@@ -10,10 +10,12 @@ import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.RegisteredInstance;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -36,7 +38,7 @@ final class Registrar {
     private final EventCounter events;
     private final CompletableFuture<Void> cancelled = new CompletableFuture<>();
     private final Queue<OverrideChange> overrides = new ArrayDeque<>();
-    /** The answers that running drains and undrains wait for. */
+    /** The answers that running reads, drains and undrains wait for. */
     private final List<CompletableFuture<RegistryReply>> awaited = new ArrayList<>();
 
     private boolean busy;
@@ -353,6 +355,25 @@ final class Registrar {
                         throw new RegistryUnavailableException("no server ended the drain: " + failover.causes());
                     }
                 });
+    }
+
+    /** Reads the instance from a server. It does not wait for a running registration or renewal. */
+    CompletableFuture<Optional<RegisteredInstance>> read(Duration limit) {
+        CompletableFuture<RegistryReply> answer = new CompletableFuture<>();
+        Loop.Timer timeout = loop.after(limit, () -> answer.complete(new RegistryReply.Unreachable("timed out")));
+        awaited.add(answer);
+        failover.sendWithin(new RegistryRequest.FetchInstance(key), limit, answer::complete);
+        return answer.thenApply(reply -> {
+            timeout.cancel();
+            awaited.removeIf(CompletableFuture::isDone);
+            if (reply instanceof RegistryReply.Found found) {
+                return Optional.of(found.instance());
+            }
+            if (reply instanceof RegistryReply.Unknown) {
+                return Optional.empty();
+            }
+            throw new RegistryUnavailableException("no server returned " + key + ": " + failover.causes());
+        });
     }
 
     @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity

@@ -9,6 +9,7 @@ import io.rollcall.client.internal.servers.ServerList;
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.RegisteredInstance;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -262,6 +263,18 @@ public final class RegistryClient implements AutoCloseable {
      */
     public CompletionStage<Void> stopRenewingAsync() {
         return stages.of(own.stopRenewing());
+    }
+
+    /**
+     * Reads this client's instance and its status override from a server, also if look-ups are off.
+     *
+     * @param limit longest wait for all servers together, more than zero
+     * @return empty if the server lacks the instance; fails with a {@link RegistryUnavailableException} after the limit
+     * @throws IllegalStateException if this client has no instance
+     */
+    public CompletionStage<Optional<RegisteredInstance>> readInstanceAsync(Duration limit) {
+        ClientSettings.requirePositive("limit", limit);
+        return stages.of(own.call(registrar -> registrar.read(limit)));
     }
 
     /**

@@ -26,6 +26,9 @@ public sealed interface RegistryReply {
         }
     }
 
+    /** The answer to {@link RegistryRequest.FetchInstance}. */
+    record Found(RegisteredInstance instance) implements RegistryReply {}
+
     /** Any other answer, with its HTTP status. */
     record Refused(int status) implements RegistryReply {}
 

@@ -41,6 +41,9 @@ public sealed interface RegistryRequest {
     /** Reads a part of the list. Only a client that follows some applications sends it. */
     record FetchSome(Interest interest) implements RegistryRequest {}
 
+    /** Reads one instance. Only {@link RegistryClient#readInstanceAsync} sends it. */
+    record FetchInstance(InstanceKey key) implements RegistryRequest {}
+
     /** Reads the recent changes. */
     record FetchDelta() implements RegistryRequest {}
 }

@@ -8,9 +8,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.Registration;
 import io.rollcall.client.model.Vips;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
@@ -79,6 +82,36 @@ class LaterChangesTest {
         assertThat(rig.failed(rig.client.overrideStatusAsync(OUT_OF_SERVICE))).isTrue();
 
         assertThat(requests()).containsExactly("a SetOverride", "a Renew");
+    }
+
+    @Test
+    void a_read_returns_the_instance_of_the_server_or_nothing() {
+        RegisteredInstance stored = new RegisteredInstance(OWN, Registration.NONE);
+        rig.servers.answer("a", new RegistryReply.Found(stored));
+        var found = rig.client.readInstanceAsync(Duration.ofSeconds(2));
+        rig.loop.settle();
+        rig.servers.answer("a", new RegistryReply.Unknown());
+        var missing = rig.client.readInstanceAsync(Duration.ofSeconds(2));
+        rig.loop.settle();
+
+        assertThat(found).isCompletedWithValue(Optional.of(stored));
+        assertThat(missing).isCompletedWithValue(Optional.empty());
+    }
+
+    @Test
+    void a_read_asks_each_silent_server_and_fails_at_its_limit() {
+        rig.client.changeServers(List.of(ServerAddress.parse("http://a/", ""), ServerAddress.parse("http://b/", "")));
+        rig.loop.settle();
+        rig.servers.takeRequests();
+        rig.servers.hold();
+
+        var read = rig.client.readInstanceAsync(Duration.ofSeconds(2));
+        rig.advance(Duration.ofSeconds(1));
+        assertThat(requests()).containsExactlyInAnyOrder("a FetchInstance", "b FetchInstance");
+        assertThat(read).isNotDone();
+
+        rig.advance(Duration.ofSeconds(1));
+        assertThat(read).isCompletedExceptionally();
     }
 
     @Test

@@ -38,6 +38,9 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
 
     /** Longest wait for a server that does not answer. The client goes on until it is closed. */
     private static final Duration DEREGISTER_TIMEOUT = Duration.ofSeconds(2);
+    /** With {@link #DEREGISTER_TIMEOUT}, it must stay below the 5 s that the shutdown phase has beyond the stop's waits. */
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
+
     /** Time until a failed change of the override is requested again. */
     private static final Duration OVERRIDE_RETRY = Duration.ofSeconds(2);
 
@@ -196,9 +199,8 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
     }
 
     /** Whether an operator has taken the instance out of service, and not this application. */
-    private boolean isTakenOut(InstanceKey key) {
-        return known(key)
-                .map(known -> known.registration().overriddenStatus())
+    private boolean isTakenOut(Optional<RegisteredInstance> entry) {
+        return entry.map(known -> known.registration().overriddenStatus())
                 .filter(override -> override == InstanceStatus.OUT_OF_SERVICE || override == InstanceStatus.DOWN)
                 .filter(override -> override != ownOverride)
                 .isPresent();
@@ -212,25 +214,39 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
      */
     synchronized CompletionStage<?> leave(RollcallProperties properties) {
         RollcallProperties.Stop stop = properties.stop();
-        boolean keepEntry = registered != null && isTakenOut(registered.key());
+        boolean keepEntry = registered != null && isTakenOut(known(registered.key()));
         CompletionStage<?> told = CompletableFuture.completedFuture(null);
         if (!abandon()) {
             return told;
         }
-        if (keepEntry) {
-            log.info("an operator has taken this instance out of service, so its entry stays until its lease ends");
-        }
         if (!properties.lookUp()) {
             // No drain: after a kill, the next run could not read its mark, and would stay out of service.
             logFailure("take out", client.changeStatusAsync(InstanceStatus.OUT_OF_SERVICE));
-            told = after(stop.waitForPollers());
-        } else if (!stop.drainTimeout().isZero() && reachesServer()) {
-            // Without a server, callers cannot be notified.
+            return release(after(stop.waitForPollers()).thenCompose(waited -> readIsTakenOut()));
+        }
+        // Without a server, callers cannot be notified.
+        if (!stop.drainTimeout().isZero() && reachesServer()) {
             told = drain(stop, keepEntry);
         }
-        return told.exceptionally(failure -> null)
-                .thenCompose(nothing ->
-                        atMost(DEREGISTER_TIMEOUT, keepEntry ? client.stopRenewingAsync() : client.deregisterAsync()))
+        return release(told.handle((nothing, failure) -> keepEntry));
+    }
+
+    /** False if no server answers, because an entry that stays might still be UP. */
+    private CompletionStage<Boolean> readIsTakenOut() {
+        CompletionStage<Boolean> read = client.readInstanceAsync(READ_TIMEOUT).thenApply(this::isTakenOut);
+        // The application can block the client's callback thread, so the read needs a timer here too.
+        return atMost(READ_TIMEOUT, read).handle((isOut, failure) -> Boolean.TRUE.equals(isOut));
+    }
+
+    private CompletionStage<?> release(CompletionStage<Boolean> keepEntry) {
+        return keepEntry
+                .thenCompose(keep -> {
+                    if (keep) {
+                        log.info(
+                                "an operator has taken this instance out of service, so its entry stays until its lease ends");
+                    }
+                    return atMost(DEREGISTER_TIMEOUT, keep ? client.stopRenewingAsync() : client.deregisterAsync());
+                })
                 .exceptionally(failure -> null);
     }
 

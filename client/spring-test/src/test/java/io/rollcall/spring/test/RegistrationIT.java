@@ -11,6 +11,8 @@ import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.spring.OwnRegistration;
+import io.rollcall.spring.RollcallServiceRegistry;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
@@ -154,6 +156,34 @@ class RegistrationIT {
             awaitOrders(UP);
             RegistryClient client = orders.getBean(RegistryClient.class);
             Eventually.until(() -> !client.application("orders").isEmpty());
+        }
+        awaitOrders();
+    }
+
+    @Test
+    void without_look_ups_a_stop_keeps_only_the_drain_of_an_operator() {
+        String[] settings = {"spring.cloud.rollcall.instance.id=no-look-up", "spring.cloud.rollcall.look-up=false"};
+        String drain = "api/v1/instances/ORDERS/no-look-up/drain";
+        try (ConfigurableApplicationContext orders = ExampleApplication.startOrders(registry.url(), settings)) {
+            awaitOrders(UP);
+            server.post(drain, "").expect(200);
+            orders.stop();
+            server.get("eureka/apps/ORDERS/no-look-up").expect(200);
+        }
+
+        try (ConfigurableApplicationContext orders = ExampleApplication.startOrders(registry.url(), settings)) {
+            refreshMetadata(orders, "run", "second");
+            awaitOrders(OUT_OF_SERVICE);
+            server.delete("eureka/apps/ORDERS/no-look-up/status?value=UP").expect(200);
+            awaitOrders(UP);
+            orders.stop();
+            awaitOrders();
+
+            orders.start();
+            awaitOrders(UP);
+            orders.getBean(RollcallServiceRegistry.class)
+                    .setStatus(orders.getBean(OwnRegistration.class), "OUT_OF_SERVICE");
+            awaitOrders(OUT_OF_SERVICE);
         }
         awaitOrders();
     }

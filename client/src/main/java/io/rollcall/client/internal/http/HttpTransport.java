@@ -240,6 +240,9 @@ public final class HttpTransport implements RegistryTransport {
         if (request instanceof RegistryRequest.RemoveOverride remove) {
             return OutgoingRequest.of("DELETE", status(base, remove.key(), remove.own()));
         }
+        if (request instanceof RegistryRequest.FetchInstance fetch) {
+            return toRead(base + "apps/" + path(fetch.key()));
+        }
         return toRead(base + (request instanceof RegistryRequest.FetchDelta ? "apps/delta" : "apps") + listQuery)
                 .with("Accept-Encoding", "gzip");
     }
@@ -290,6 +293,9 @@ public final class HttpTransport implements RegistryTransport {
             }
             if (request instanceof RegistryRequest.FetchSome some) {
                 return FollowRequest.select(unpacked(response), some.interest());
+            }
+            if (request instanceof RegistryRequest.FetchInstance) {
+                return new RegistryReply.Found(EurekaJson.readInstance(response.body()));
             }
             if (isFetch(request)) {
                 return new RegistryReply.Listed(EurekaJson.readApplications(unpacked(response)));

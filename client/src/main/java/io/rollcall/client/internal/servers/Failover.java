@@ -86,6 +86,13 @@ public final class Failover {
         start(new Call(request, owner, reply -> false, whenDone));
     }
 
+    /** Sends a read so that it reaches every server within {@code limit}, even if some servers are silent. */
+    public void sendWithin(RegistryRequest request, Duration limit, Consumer<RegistryReply> whenDone) {
+        Call call = new Call(request, null, reply -> false, whenDone);
+        call.ownPatience = limit.dividedBy(servers.all().size());
+        start(call);
+    }
+
     private void start(Call call) {
         running.add(call);
         call.askNext();
@@ -116,9 +123,10 @@ public final class Failover {
         private final Consumer<RegistryReply> whenDone;
         private final Iterator<ServerAddress> order =
                 servers.inOrder(loop.nanos()).iterator();
-        /** The servers that have not answered yet; more than one only after {@link #hurry}. */
+        /** The servers that have not answered yet; more than one only after {@link #hurry} or {@link #sendWithin}. */
         private final List<ServerAddress> asked = new ArrayList<>();
 
+        private @Nullable Duration ownPatience;
         private @Nullable RegistryReply doubtfulReply;
         private Loop.Timer silenceTimer = () -> {};
 
@@ -163,9 +171,10 @@ public final class Failover {
 
         void limitSilence() {
             silenceTimer.cancel();
-            if (patience != null && order.hasNext()) {
-                String cause = "no answer within " + patience.toMillis() + " ms";
-                silenceTimer = loop.after(patience, () -> {
+            Duration wait = patience != null ? patience : ownPatience;
+            if (wait != null && order.hasNext()) {
+                String cause = "no answer within " + wait.toMillis() + " ms";
+                silenceTimer = loop.after(wait, () -> {
                     asked.forEach(silent -> failed(silent, cause));
                     failOver();
                 });
