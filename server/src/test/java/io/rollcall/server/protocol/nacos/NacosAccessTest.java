@@ -99,6 +99,18 @@ class NacosAccessTest {
     }
 
     @Test
+    void an_unknown_route_answers_404_only_to_a_valid_token() {
+        String token = token(node, "reader");
+
+        node.get("/core/cluster/nodes?accessToken=" + token).expect(404);
+        node.get("/auth/users", "accessToken", token).expect(404);
+        node.get("/auth/users").expect(401);
+        node.get("/auth/users?accessToken=wrong").expect(401);
+        node.local.get("/api/v1/identity?accessToken=" + token).expect(401);
+        node.local.get("/unknown?accessToken=" + token).expect(401);
+    }
+
+    @Test
     void a_bearer_token_counts_unless_the_request_has_other_credentials() {
         String list = "/ns/service/list?namespaceId=";
         String token = token(node, "reader");

@@ -3,15 +3,18 @@ package io.rollcall.server.platform.http.guard;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AuditedChange;
 import io.rollcall.server.platform.access.Login;
+import io.rollcall.server.platform.access.LoginTokens;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.access.Verdict;
 import io.rollcall.server.platform.http.connections.ClientCertificates;
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.Reply;
+import io.rollcall.server.platform.http.route.RequestTimes;
 import io.rollcall.server.platform.http.route.Route;
 import io.rollcall.server.platform.http.route.RouteTable;
 import io.rollcall.server.platform.http.wire.HeaderBytes;
+import java.net.InetAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -46,6 +49,7 @@ public final class AccessFilter extends BaseFilter {
             Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.audited-change");
 
     private static final Pattern TOKEN_PARAMETER = Pattern.compile("(?:^|&)token=([^&]+)");
+    private static final Pattern NACOS_PARAMETER = Pattern.compile("(?:^|&)accessToken=([^&]+)");
 
     private final AccessControl access;
     private final RouteTable routes;
@@ -79,7 +83,16 @@ public final class AccessFilter extends BaseFilter {
         long began = refusals.nanos().getAsLong();
         DataChunk header = request.getHeaders().getValue(Header.Authorization);
         if (header == null) {
-            String token = route.tokenHeader().isEmpty() ? null : token(request, route.tokenHeader());
+            String ofNacos = nacosToken(route, request);
+            if (ofNacos != null) {
+                InetAddress address = ClientAddress.orLoopback(context.getConnection());
+                return await(
+                        context,
+                        request,
+                        access.credentials().checkToken(LoginTokens.Use.NACOS, ofNacos, address),
+                        began);
+            }
+            String token = route.tokenHeader().isEmpty() ? null : token(request, route.tokenHeader(), TOKEN_PARAMETER);
             return token == null
                     ? decide(
                             context,
@@ -97,14 +110,22 @@ public final class AccessFilter extends BaseFilter {
         return check(context, request, header.toString(), began);
     }
 
-    /** The secret in a header, or else in the parameter {@code token}; null if there is none. */
-    private static @Nullable String token(HttpRequestPacket request, String header) {
+    /** The token of a Nacos request without a route, which then gets 404 or 405. Nacos's routes check tokens themselves. */
+    private static @Nullable String nacosToken(Route route, HttpRequestPacket request) {
+        return route.label().equals(RequestTimes.UNMATCHED)
+                        && request.getRequestURI().startsWith("/nacos/")
+                ? token(request, "accessToken", NACOS_PARAMETER)
+                : null;
+    }
+
+    /** The secret in a header, or else in a parameter; null if there is none. */
+    private static @Nullable String token(HttpRequestPacket request, String header, Pattern inQuery) {
         String inHeader = request.getHeader(header);
         if (inHeader != null && !inHeader.isEmpty()) {
             return inHeader;
         }
         String query = request.getQueryString();
-        Matcher parameter = TOKEN_PARAMETER.matcher(query == null ? "" : query);
+        Matcher parameter = inQuery.matcher(query == null ? "" : query);
         if (!parameter.find()) {
             return null;
         }
@@ -118,6 +139,11 @@ public final class AccessFilter extends BaseFilter {
     private NextAction check(FilterChainContext context, HttpRequestPacket request, String header, long began) {
         CompletableFuture<Verdict> check =
                 access.credentials().check(header, ClientAddress.orLoopback(context.getConnection()));
+        return await(context, request, check, began);
+    }
+
+    private NextAction await(
+            FilterChainContext context, HttpRequestPacket request, CompletableFuture<Verdict> check, long began) {
         if (check.isDone()) {
             return decide(context, request, check.join(), began);
         }
