@@ -10,6 +10,7 @@ import io.rollcall.client.model.Port;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.testkit.HttpAnswer;
 import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -200,6 +201,47 @@ class NacosOpenApiTest {
         send("PUT" + route, batch + "&app=unknown&encoding=UTF-8&consistencyType=ephemeral")
                 .expect(200);
         assertThat(NODE.local.json("/eureka/apps/TYPO").findValues("color")).hasSize(2);
+    }
+
+    @Test
+    void an_update_finds_instances_with_other_ids_by_address_port_and_cluster() {
+        List<Instance> all = List.of(
+                Instance.of("other-ids", "first", "host", "10.0.0.1", new Port(1, true)),
+                Instance.of("other-ids", "same-port", "host", "10.0.0.1", new Port(1, true)),
+                Instance.of("other-ids", "other-port", "host", "10.0.0.1", new Port(2, true)));
+        all.forEach(NODE.local::register);
+
+        instance("PUT", "other-ids", "&enabled=false&clusterName=east").expect(404);
+        instance("PUT", "other-ids", "&enabled=false&weight=3").expect(200);
+        assertThat(all)
+                .extracting(each -> Objects.requireNonNull(NODE.local.registry.own(each.key()))
+                        .status())
+                .containsExactly(InstanceStatus.OUT_OF_SERVICE, InstanceStatus.OUT_OF_SERVICE, InstanceStatus.UP);
+
+        instance("PUT", "other-ids", "&enabled=true").expect(200);
+        String named = URLEncoder.encode("[{\"ip\":\"10.0.0.1\",\"port\":1}]", StandardCharsets.UTF_8);
+        send("PUT v1/ns/instance/metadata/batch", "serviceName=other-ids&metadata=a%3Db&instances=" + named)
+                .expect(200);
+
+        JsonNode host = instance("GET", "other-ids", "").json();
+        assertThat(host.path("enabled").asBoolean()).isTrue();
+        assertThat(host.path("weight").asDouble()).isEqualTo(3);
+        assertThat(host.at("/metadata/a").asText()).isEqualTo("b");
+        assertThat(NODE.ids("OTHER-IDS")).containsExactly("first", "other-port", "same-port");
+    }
+
+    @Test
+    void an_update_sets_the_health_of_an_instance_with_another_id() {
+        NODE.local.register(Instance.of("own-health", "first", "host", "10.0.0.1", new Port(1, true)));
+
+        instance("PUT", "own-health", "&healthy=false").expect(200);
+        assertThat(instance("GET", "own-health", "").json().path("healthy").asBoolean())
+                .isFalse();
+
+        instance("PUT", "own-health", "&healthy=true").expect(200);
+        assertThat(instance("GET", "own-health", "").json().path("healthy").asBoolean())
+                .isTrue();
+        assertThat(NODE.ids("OWN-HEALTH")).containsExactly("first");
     }
 
     @Test

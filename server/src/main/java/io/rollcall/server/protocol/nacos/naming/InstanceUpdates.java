@@ -23,7 +23,9 @@ import io.rollcall.server.registry.Mode;
 import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Precondition;
 import io.rollcall.server.registry.health.CheckState;
+import io.rollcall.server.registry.view.Endpoint;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -59,11 +61,12 @@ public final class InstanceUpdates {
     /** Changes the instance with the address and the cluster of {@code named}. */
     public CompletableFuture<Void> update(Service service, NacosInstance named, NacosUpdate update, Caller caller) {
         naming.requireRightToChange(caller, service);
-        return change(service, Naming.key(service, named), update, caller).thenAccept(changed -> {
-            if (changed.isEmpty()) {
-                throw Naming.notFound(service, named);
-            }
-        });
+        return changeEach(service, keys(service, List.of(named)), update, caller)
+                .thenAccept(changed -> {
+                    if (changed.isEmpty()) {
+                        throw Naming.notFound(service, named);
+                    }
+                });
     }
 
     /**
@@ -79,20 +82,60 @@ public final class InstanceUpdates {
             Caller caller,
             Function<List<Updated>, T> render) {
         List<InstanceKey> keys = named.isEmpty()
-                ? naming.instances(service).stream().map(LiveInstance::key).toList()
-                : named.stream().map(each -> Naming.key(service, each)).toList();
+                ? naming.instances(service).stream()
+                        .map(LiveInstance::key)
+                        .filter(this::hasNacosId)
+                        .toList()
+                : keys(service, named);
         Grant grant = naming.reader().grant();
         grant.take(keys.stream()
                 .mapToLong(key ->
                         BATCH_BYTES + (long) BATCH_CHARACTER_BYTES * key.id().length())
                 .sum());
+        return changeEach(service, keys, update, caller)
+                .thenApply(render)
+                .whenComplete((answer, failure) -> grant.close());
+    }
+
+    /**
+     * Finds instances by their Nacos id, or else by address, port and cluster. The second search returns all matches,
+     * because a list shows only one of them, and would show the next after a drain.
+     */
+    private List<InstanceKey> keys(Service service, List<NacosInstance> named) {
+        List<InstanceKey> keys = new ArrayList<>();
+        Set<String> missing = new HashSet<>();
+        for (NacosInstance each : named) {
+            InstanceKey key = Naming.key(service, each);
+            if (hasNacosId(key)) {
+                keys.add(key);
+            } else {
+                missing.add(each.id());
+            }
+        }
+        if (!missing.isEmpty()) {
+            for (LiveInstance listed : naming.instances(service)) {
+                InstanceMapping.toNacos(Endpoint.of(listed))
+                        .filter(seen -> missing.contains(seen.id()))
+                        .ifPresent(seen -> keys.add(listed.key()));
+            }
+        }
+        return keys;
+    }
+
+    private boolean hasNacosId(InstanceKey key) {
+        Found found = find(key);
+        return found != null && found.stated.id().equals(key.id());
+    }
+
+    private CompletableFuture<List<Updated>> changeEach(
+            Service service, List<InstanceKey> keys, NacosUpdate update, Caller caller) {
         List<Updated> updated = new ArrayList<>();
         CompletableFuture<Void> batch = completedFuture(null);
         for (InstanceKey key : keys) {
             batch = batch.thenCompose(done -> change(service, key, update, caller))
                     .thenAccept(changed -> changed.ifPresent(updated::add));
         }
-        return batch.thenApply(done -> render.apply(updated)).whenComplete((answer, failure) -> grant.close());
+        return batch.thenApply(done -> updated);
     }
 
     /** Makes an ephemeral instance healthy that has just sent a beat. */
@@ -100,14 +143,15 @@ public final class InstanceUpdates {
         boolean isUnhealthy = report(beating) != InstanceStatus.UP
                 && !beating.kind().isPersistent()
                 && InstanceMapping.stated(reported(beating), true)
-                        .filter(stated -> !stated.healthy())
+                        .filter(stated -> !stated.healthy()
+                                && stated.id().equals(beating.key().id()))
                         .isPresent();
         return isUnhealthy
                 ? amend(service, beating.key(), NacosUpdate.ofHealth(true), caller, ATTEMPTS)
                 : completedFuture(null);
     }
 
-    /** The registration of an instance that has a Nacos id. */
+    /** The registration of an instance that Nacos clients can see. */
     private record Found(LiveInstance stored, Instance instance, NacosInstance stated) {
         Optional<Updated> after(Outcome outcome) {
             return Naming.require(outcome) instanceof Outcome.NotFound
@@ -137,7 +181,6 @@ public final class InstanceUpdates {
         }
         Instance instance = reported(stored);
         return InstanceMapping.stated(instance, !stored.kind().isPersistent())
-                .filter(stated -> stated.id().equals(key.id()))
                 .map(stated -> new Found(stored, instance, stated))
                 .orElse(null);
     }
