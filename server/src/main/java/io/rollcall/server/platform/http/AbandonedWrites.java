@@ -66,9 +66,10 @@ public final class AbandonedWrites {
 
     /**
      * Reads from the socket without blocking, because Grizzly reads nothing during a request. Any input counts as a
-     * hang-up: it is TLS's closing alert, or a pipelined request that hides the end of the input.
+     * hang-up: it is TLS's closing alert, or a pipelined request that hides the end of the input. The read consumes
+     * that input, so the connection must end after the answer.
      */
-    private static boolean hasHungUp(NIOConnection connection) {
+    public static boolean hasHungUp(NIOConnection connection) {
         try {
             return ((SocketChannel) connection.getChannel()).read(ByteBuffer.allocate(1)) != 0;
         } catch (IOException resetOrClosed) {

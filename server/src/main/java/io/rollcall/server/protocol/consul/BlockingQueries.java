@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,8 @@ final class BlockingQueries {
 
     /** A slow check is followed by a longer pause, so that checks take at most a quarter of a processor. */
     private static final int PAUSE_FACTOR = 3;
+
+    private static final Duration HANG_UP_CHECK = Duration.ofSeconds(5);
 
     private final Catalog catalog;
     private final Loop loop;
@@ -50,14 +53,21 @@ final class BlockingQueries {
         this.nextCheckNanos = loop.nanos();
     }
 
-    /** Completes when the answer has another hash, the time is over, or the node stops. */
-    CompletableFuture<Void> await(CatalogQuery query, long hash, Duration time) {
+    /** Completes when the answer has another hash, the time is over, the client has left, or the node stops. */
+    CompletableFuture<Void> await(CatalogQuery query, long hash, Duration time, BooleanSupplier hasLeft) {
         Waiter waiter = new Waiter(hash, new CompletableFuture<>());
         Loop.Timer timer = loop.after(time, () -> waiter.over.complete(null));
+        Loop.Timer hangUps = loop.every(HANG_UP_CHECK, () -> {
+            // After the wait, the connection's input belongs to the next request.
+            if (!waiter.over.isDone() && hasLeft.getAsBoolean()) {
+                waiter.over.complete(null);
+            }
+        });
         waiting.incrementAndGet();
         loop.execute(() -> add(query, waiter));
         CompletableFuture<Void> unused = waiter.over.thenRun(() -> {
             timer.cancel();
+            hangUps.cancel();
             waiting.decrementAndGet();
             loop.execute(() -> remove(query, waiter));
         });

@@ -4,6 +4,7 @@ import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.feature.http.HttpCallers;
 import io.rollcall.server.feature.http.Refusals;
 import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.AbandonedWrites;
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.guard.ClientAddress;
@@ -29,11 +30,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.server.Request;
 import org.glassfish.grizzly.http.util.Header;
+import org.glassfish.grizzly.nio.NIOConnection;
 import org.jspecify.annotations.Nullable;
 
 /** The routes of Consul that have an index, so that a client can wait for a change. */
@@ -209,9 +212,20 @@ public record CatalogResource(NodeContext node, Catalog catalog, BlockingQueries
         }
         polled(request, query, time);
         BooleanSupplier hasAccess = Admission.whileCurrent(request, query.namespace());
-        CompletableFuture<Void> over = blocking.await(query, document.hash(), time);
+        NIOConnection connection = (NIOConnection) request.getConnection();
+        AtomicBoolean hasHungUp = new AtomicBoolean();
+        CompletableFuture<Void> over = blocking.await(query, document.hash(), time, () -> {
+            hasHungUp.set(AbandonedWrites.hasHungUp(connection));
+            return hasHungUp.get();
+        });
         CompletableFuture<Void> unused = over.thenRun(() -> watches.release(address));
-        return new Reply.Deferred(over, () -> hasAccess.getAsBoolean() ? current(query, index, gzip) : accessEnded());
+        return new Reply.Deferred(over, () -> {
+            if (hasHungUp.get()) {
+                // The client still gets its answer, because it may have closed only its sending side.
+                request.getResponse().setHeader(Header.Connection, "close");
+            }
+            return hasAccess.getAsBoolean() ? current(query, index, gzip) : accessEnded();
+        });
     }
 
     private void polled(HttpRequestPacket request, CatalogQuery query, Duration wait) {

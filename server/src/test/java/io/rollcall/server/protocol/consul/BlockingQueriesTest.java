@@ -11,10 +11,15 @@ import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BlockingQueriesTest {
 
@@ -163,22 +168,45 @@ class BlockingQueriesTest {
     }
 
     @Test
-    void waiting_requests_count_against_the_limit_of_watchers_until_their_time_is_over() throws IOException {
+    void waiting_requests_count_against_the_limit_of_watchers_until_their_client_leaves() throws IOException {
         String blocking = SHOP + "?index=" + index(SHOP);
         CompletableFuture<HttpAnswer> first = block(SHOP, "");
         try (HttpConnection leaving = new HttpConnection(node.port())) {
-            leaving.send(HttpConnection.get(blocking + "&wait=5s"));
+            leaving.send(HttpConnection.get(blocking + "&wait=60s"));
             Eventually.until(() -> waiting() == 2);
 
             node.get(blocking).expectProblem(503, "2 watchers");
             node.get("/api/v1/watch").expectProblem(503, "2 watchers");
         }
 
-        node.pass(Duration.ofSeconds(5));
+        node.pass(Duration.ofSeconds(30));
 
         Eventually.until(() ->
                 node.get("/api/v1/watch?wait=60s", "Accept", "application/json").isGood());
         assertThat(first).isNotDone();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_client_that_half_closes_or_pipelines_gets_a_last_answer(boolean pipelines) throws IOException {
+        try (Socket client = new Socket(InetAddress.getLoopbackAddress(), node.port())) {
+            client.setSoTimeout((int) Eventually.PATIENCE.toMillis());
+            String request = "GET " + SHOP + "?index=" + index(SHOP) + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
+            client.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+            Eventually.until(() -> waiting() == 1);
+            if (pipelines) {
+                client.getOutputStream().write('G');
+            } else {
+                client.shutdownOutput();
+            }
+            assertThat(waiting()).isEqualTo(1);
+
+            node.pass(Duration.ofSeconds(30));
+
+            assertThat(new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                    .startsWith("HTTP/1.1 200")
+                    .contains("Connection: close", "10.0.0.1");
+        }
     }
 
     @Test
