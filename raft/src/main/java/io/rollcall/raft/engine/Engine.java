@@ -3,6 +3,7 @@ package io.rollcall.raft.engine;
 import io.rollcall.client.internal.net.KnownHosts;
 import io.rollcall.raft.disk.Failures;
 import io.rollcall.raft.disk.MemberFile.Bootstrap;
+import io.rollcall.raft.log.SpareVote;
 import io.rollcall.raft.log.VoteFile;
 import io.rollcall.raft.model.LinkState;
 import io.rollcall.raft.model.MemberCertificates;
@@ -53,6 +54,10 @@ public final class Engine {
         this.members = new MemberWatch(group, client, MemberRpc.of(server), machine.comparisons());
     }
 
+    private static SpareVote spareVote(RaftSettings settings) {
+        return new SpareVote(settings.dataDir(), settings.groupDirectory());
+    }
+
     private static RaftGroupId groupId(RaftSettings settings) {
         return RaftGroupId.valueOf(settings.groupId());
     }
@@ -79,6 +84,7 @@ public final class Engine {
             Optional<Bootstrap> bootstrap,
             boolean removed)
             throws IOException {
+        spareVote(settings).reserve();
         RaftProperties properties = EngineProperties.of(settings);
         if (removed) {
             EngineProperties.postponeFirstElection(properties);
@@ -205,6 +211,10 @@ public final class Engine {
     public void close() {
         try {
             server.close();
+            // The term is unknown if the group has not opened.
+            if (group.term() > 0) {
+                spareVote(settings).repair(group.term(), settings.self());
+            }
         } catch (IOException | RuntimeException failed) {
             log.warn("Raft stopped with an error: {}. The next start checks its log", Failures.reason(failed));
         }

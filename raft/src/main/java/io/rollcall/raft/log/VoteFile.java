@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The engine's file with the current term and this member's vote in it. The engine replaces the file atomically. If the
- * disk is full, the new file may be truncated, and the vote is lost.
+ * disk is full, the new file may be truncated. {@link SpareVote} then repairs it.
  */
 public final class VoteFile {
     private static final String TERM = "term";
@@ -65,6 +65,10 @@ public final class VoteFile {
 
     /** Records a vote for this member itself, so that it votes for no other candidate in {@code term}. */
     public void write(long term, String self) throws IOException {
-        DurableFile.write(file, VOTED_FOR + "=" + self + "\n" + TERM + "=" + term + "\n");
+        DurableFile.write(file, text(term, self));
+    }
+
+    static String text(long term, String self) {
+        return VOTED_FOR + "=" + self + "\n" + TERM + "=" + term + "\n";
     }
 }

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,23 @@ class FailedWritesTest {
         await(() -> store.status().state() == State.RUNNING
                 && store.engine().filter(now -> now != before).isPresent());
         eventually(store, register("y"));
+    }
+
+    @Test
+    void a_member_repairs_its_truncated_vote_file_when_it_stops() throws IOException {
+        stores.startAll();
+        RaftStore store = stores.follower();
+        committed(store, register("x"));
+        String id = store.status().self();
+        Engine engine = store.engine().orElseThrow();
+        // Without a majority, no election rewrites the file.
+        Stream.of("n0", "n1", "n2").filter(other -> !other.equals(id)).forEach(stores::stop);
+        Files.writeString(voteFile(id), "");
+
+        stores.stop(id);
+
+        assertThat(voteFile(id))
+                .hasContent("votedFor=" + id + "\nterm=" + engine.group().term() + "\n");
     }
 
     @Test

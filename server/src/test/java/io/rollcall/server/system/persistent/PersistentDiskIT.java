@@ -105,6 +105,39 @@ class PersistentDiskIT {
     }
 
     @Test
+    void a_member_that_restarts_on_a_full_disk_keeps_its_vote_and_waits_for_space() throws IOException {
+        try (SmallDisk disk = new SmallDisk(folder.resolve("data/c"), 64);
+                ProcessCluster cluster = new ProcessCluster(folder)
+                        .persistent()
+                        .with("raft.least-disk-mib=8")
+                        .start()) {
+            RollcallProcess c = cluster.c;
+            FIRST.awaitPut(c);
+            disk.fill(0);
+            // Each new term makes c write its vote file.
+            Eventually.until("c has repaired its vote file", () -> {
+                for (RollcallProcess node : List.of(cluster.a, cluster.b)) {
+                    node.status("POST", "/api/v1/raft/leader?name=" + node, "");
+                }
+                return c.output().contains("repaired the truncated file");
+            });
+            c.kill();
+            disk.fill(0);
+
+            c.start();
+            c.awaitListening();
+
+            Eventually.asserted(() -> {
+                assertThat(c.raft().path("state").asText()).isEqualTo("STALLED");
+                assertThat(c.raft().path("why").asText()).contains("No space left on device");
+            });
+            disk.clear();
+            new LedgerEntry("more", 1).awaitPut(c);
+            assertThat(LedgerEntry.awaitEqual(cluster.nodes)).containsOnlyKeys("first", "more");
+        }
+    }
+
+    @Test
     void a_member_with_a_read_only_directory_runs_and_reports_the_reason() throws IOException {
         Path own = folder.resolve("data").resolve("c");
         try (SmallDisk disk = new SmallDisk(own, 64);
