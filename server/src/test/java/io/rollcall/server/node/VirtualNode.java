@@ -75,6 +75,11 @@ public final class VirtualNode {
         return this;
     }
 
+    /** Returns to the cluster's value of a setting at the next start. */
+    public void unset(String key) {
+        ownSettings.remove(key);
+    }
+
     /** A node that starts after the first call polls its remotes, and the clock waits for each answer. */
     public void linkToRemotes(Link link) {
         remoteLink = link;

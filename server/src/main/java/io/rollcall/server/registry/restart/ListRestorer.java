@@ -91,6 +91,10 @@ public final class ListRestorer {
                     || (saved.commit().map(this::isOfThisCluster).orElse(true)
                             && list.mayCompletePeers(saved.downtime()))) {
                 importAll(saved, isProvided);
+            } else if (!saved.commit().map(this::isOfThisCluster).orElse(true)) {
+                log.warn(
+                        "this node skips its last list {}, because the node had other peers then, and its new peers already have a registry; clients register again, but you must repeat drains and status overrides",
+                        file.path());
             }
         } catch (IOException unusable) {
             ignore(unusable);

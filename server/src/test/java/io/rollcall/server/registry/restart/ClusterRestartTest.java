@@ -16,6 +16,7 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.files.PrivateFile;
+import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.server.protocol.dns.DnsServer;
 import io.rollcall.server.registry.persistent.MemoryStore;
 import io.rollcall.testkit.Eventually;
@@ -144,6 +145,27 @@ class ClusterRestartTest {
 
         assertThat(listed(a)).containsExactly("one OUT_OF_SERVICE", "two UP");
         assertThat(a.replica.peering().vector().of(formerPeer)).isZero();
+    }
+
+    @Test
+    void a_single_node_that_joins_a_running_cluster_logs_why_it_skips_its_list() {
+        LocalNode single = start("a", "peers=");
+        single.register("SHOP", "one");
+        time.pass(ofSeconds(3));
+        stop(single);
+        start("b", "proxies.restart-grace=1s").register("SHOP", "two");
+        time.pass(ofSeconds(3));
+
+        try (CapturedLog log = new CapturedLog(ListRestorer.class.getName())) {
+            cluster.member("a").unset("peers");
+            LocalNode a = start("a");
+
+            assertThat(listed(a)).containsExactly("two UP");
+            assertThat(log.linesWith("skips its last list " + folder))
+                    .singleElement()
+                    .asString()
+                    .contains("had other peers");
+        }
     }
 
     /** Starts node b. As soon as b has copied the registry of node a, its calls to a time out. */
