@@ -34,11 +34,6 @@ public final class BlockingHttp implements AutoCloseable {
             Duration requestTimeout,
             Supplier<Optional<SSLContext>> tls,
             @Nullable ProxySelector proxies) {
-        /** Returns options for nodes and commands. They bypass the JVM's proxy, which is meant for external traffic. */
-        public static Options direct(Duration connectTimeout, Duration requestTimeout, Optional<SSLContext> tls) {
-            return new Options(connectTimeout, requestTimeout, () -> tls, null);
-        }
-
         /**
          * The timeout of a host's first DNS look-up. It is shorter than the request timeout, so that a hanging look-up
          * is reported as a DNS failure.

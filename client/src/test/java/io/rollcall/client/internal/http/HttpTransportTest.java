@@ -352,7 +352,7 @@ class HttpTransportTest {
             ClientSettings.Calls calls = settings().build().calls();
             new HttpTransport(
                             new BlockingHttp(
-                                    BlockingHttp.Options.direct(PATIENCE, PATIENCE, Optional.empty()),
+                                    new BlockingHttp.Options(PATIENCE, PATIENCE, Optional::empty, null),
                                     new KnownHosts(KnownHosts.Resolver.SYSTEM, Runnable::run, loop::nanos),
                                     loop),
                             environment.background(),

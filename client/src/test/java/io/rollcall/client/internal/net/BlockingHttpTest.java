@@ -59,7 +59,7 @@ class BlockingHttpTest {
 
     @AutoClose
     private BlockingHttp http =
-            new BlockingHttp(BlockingHttp.Options.direct(PATIENCE, PATIENCE, Optional.empty()), hosts, loop);
+            new BlockingHttp(new BlockingHttp.Options(PATIENCE, PATIENCE, Optional::empty, null), hosts, loop);
 
     private final String authority;
 
