@@ -20,6 +20,7 @@ import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.discovery.AddressFile;
 import io.rollcall.server.platform.discovery.PeerHosts;
 import io.rollcall.server.platform.http.AbandonedWrites;
 import io.rollcall.server.platform.http.HttpPorts;
@@ -202,6 +203,14 @@ public final class Node implements NodeContext, AutoCloseable {
         try {
             restart.load();
             listen();
+            if (grace.keepsList()) {
+                new AddressFile(
+                                config.nodeFile("addresses"),
+                                environment.hosts(),
+                                config.bindAddress(),
+                                environment.wall())
+                        .start(environment.loop("address-file"));
+            }
             persistence.start(peers, port());
             clock.start();
             startVerdicts();

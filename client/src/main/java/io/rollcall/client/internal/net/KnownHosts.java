@@ -74,6 +74,8 @@ public final class KnownHosts {
     /** The least recently used host is the first. */
     private final Map<String, Host> hosts = new LinkedHashMap<>(8, 0.75f, true);
 
+    private volatile Map<String, List<InetAddress>> saved = Map.of();
+
     /**
      * Creates an instance that knows no host yet.
      *
@@ -83,6 +85,22 @@ public final class KnownHosts {
         this.resolver = resolver;
         this.executor = executor;
         this.nanos = nanos;
+    }
+
+    /** Sets the addresses of an earlier run. A host gets them only if its look-up fails or hangs before DNS has answered. */
+    public void restore(Map<String, List<InetAddress>> saved) {
+        this.saved = Map.copyOf(saved);
+    }
+
+    /** Returns the last addresses of each host name that DNS has resolved in this run. */
+    public synchronized Map<String, List<InetAddress>> resolved() {
+        Map<String, List<InetAddress>> resolved = new TreeMap<>();
+        hosts.forEach((name, host) -> {
+            if (host.wasResolved) {
+                resolved.put(name, host.addresses);
+            }
+        });
+        return resolved;
     }
 
     /** Starts a look-up in the background, so that the addresses are known if DNS fails before the first connection. */
@@ -95,7 +113,7 @@ public final class KnownHosts {
      *
      * @param host a name or an IP address
      * @param wait how long to wait if the host has never been resolved; the look-up continues after that time
-     * @throws UnknownHostException if DNS has never answered for this host
+     * @throws UnknownHostException if DNS has never answered for this host, and no saved address applies
      */
     public List<InetAddress> addresses(String host, Duration wait) throws IOException {
         try {
@@ -207,6 +225,7 @@ public final class KnownHosts {
 
         private volatile List<InetAddress> addresses;
         private volatile boolean hasFailed;
+        private volatile boolean wasResolved;
         private volatile Attempt last = new Attempt(nanos.getAsLong() - REFRESH.toNanos(), new CountDownLatch(0));
 
         Host(String name) {
@@ -218,17 +237,31 @@ public final class KnownHosts {
 
         List<InetAddress> addresses(Duration wait) throws InterruptedException, UnknownHostException {
             refresh();
+            useSavedIfFailing();
             Attempt attempt = last;
             long limit = addresses.isEmpty()
                     ? wait.toNanos()
                     : Math.min(wait.toNanos(), PROMPT_ANSWER.toNanos() - age(attempt));
             boolean isDone = attempt.done.await(limit, TimeUnit.NANOSECONDS);
+            useSavedIfFailing();
             if (addresses.isEmpty()) {
                 throw isDone
                         ? new UnknownHostException("DNS has no address for " + name)
                         : new SlowLookUpException(name);
             }
             return addresses;
+        }
+
+        private synchronized void useSavedIfFailing() {
+            List<InetAddress> earlier = addresses.isEmpty() && isFailing() ? saved.get(name) : null;
+            if (earlier != null) {
+                addresses = earlier;
+                SafeLog.of(KnownHosts.class)
+                        .warn(
+                                "DNS does not resolve {}; this node uses the saved address {}",
+                                name,
+                                earlier.get(0).getHostAddress());
+            }
         }
 
         synchronized void refresh() {
@@ -274,6 +307,7 @@ public final class KnownHosts {
             addresses = Stream.concat(addresses.stream().filter(found::contains), found.stream())
                     .distinct()
                     .toList();
+            wasResolved = true;
             demoted.removeIf(each -> !found.contains(each.getAddress()));
         }
 

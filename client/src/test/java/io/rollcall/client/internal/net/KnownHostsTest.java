@@ -128,4 +128,28 @@ class KnownHostsTest {
         assertThat(hosts.candidates("a", 1, Duration.ZERO)).containsExactly(third, OLD, NEW);
         assertThat(hosts.candidates("a", 2, Duration.ZERO)).containsExactly(OLD, NEW, third);
     }
+
+    @Test
+    void a_saved_address_applies_only_until_dns_answers() throws IOException {
+        dns.clear();
+        hosts.restore(Map.of("a", List.of(OLD)));
+        assertThat(addressesAfter(Duration.ZERO)).containsExactly(OLD);
+        assertThat(hosts.failures()).isEqualTo(Map.of("a", List.of(OLD)));
+
+        dns.put("a", List.of(NEW));
+        assertThat(addressesAfter(KnownHosts.REFRESH)).containsExactly(NEW);
+        dns.clear();
+        assertThat(addressesAfter(KnownHosts.REFRESH)).containsExactly(NEW);
+    }
+
+    @Test
+    void a_slow_look_up_has_five_seconds_before_a_saved_address_applies() throws IOException {
+        hangs = true;
+        hosts.restore(Map.of("a", List.of(OLD)));
+        hosts.prepare("a");
+        assertThatThrownBy(() -> addressesAfter(Duration.ofSeconds(5))).hasMessage("DNS does not answer for a");
+
+        nanos++;
+        assertThat(hosts.addresses("a", Duration.ofDays(1))).containsExactly(OLD);
+    }
 }

@@ -59,8 +59,12 @@ public final class PeerHosts {
         URI uri = URI.create(peer.address());
         int port = uri.getPort() >= 0 ? uri.getPort() : uri.getScheme().equals("https") ? 443 : 80;
         return port == ownPort
-                && addresses.getOrDefault(host(peer), List.of()).stream()
-                        .anyMatch(address -> bind.isAnyLocalAddress() ? isOwn(address) : address.equals(bind));
+                && addresses.getOrDefault(host(peer), List.of()).stream().anyMatch(address -> listensAt(bind, address));
+    }
+
+    /** Whether a port that is bound to {@code bind} accepts connections at {@code address}. */
+    static boolean listensAt(InetAddress bind, InetAddress address) {
+        return bind.isAnyLocalAddress() ? isOwn(address) : address.equals(bind);
     }
 
     private static boolean isOwn(InetAddress address) {

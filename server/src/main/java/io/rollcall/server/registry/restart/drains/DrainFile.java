@@ -1,13 +1,9 @@
 package io.rollcall.server.registry.restart.drains;
 
 import io.rollcall.server.platform.files.DataFolder;
-import io.rollcall.server.platform.files.PrivateFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
@@ -60,19 +56,7 @@ public final class DrainFile {
         if (table.checksum() == savedChecksum && (table.rows().isEmpty() || now - savedAt < REWRITE.toMillis())) {
             return;
         }
-        Path part = path.resolveSibling(path.getFileName() + ".part");
-        DataFolder.createFor(path);
-        Files.deleteIfExists(part);
-        PrivateFile.create(part, now + "\n" + table.text());
-        try (FileChannel file = FileChannel.open(part, StandardOpenOption.WRITE)) {
-            file.force(true);
-        }
-        Files.move(part, path, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel folder = FileChannel.open(path.toAbsolutePath().resolveSibling(""))) {
-            folder.force(true);
-        } catch (IOException unsupported) {
-            log.debug("this system cannot sync the directory of {}", path, unsupported);
-        }
+        DataFolder.write(path, now + "\n" + table.text());
         savedChecksum = table.checksum();
         savedAt = now;
     }
