@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kills a whole service while nodes and clients have their default intervals. Prints the times for {@code docs/regions.md}. */
+/** Kills a whole service while nodes and clients have their default intervals. Prints the times for the benchmarks page. */
 @Tag("system")
 @LongRun
 class CrashFailoverIT {
