@@ -16,8 +16,8 @@ import picocli.CommandLine.Option;
         name = "drain",
         description = "Takes an instance or a host out of service, and ends when all watching clients know it.")
 public final class DrainCommand extends InstanceOrHostCommand {
-    /** Each request waits at the node for a second, so that progress can be shown. */
-    private static final String REQUEST = "/drain?wait=1s";
+    /** Longest wait of one request at the node. It leaves room below the time-out of the request. */
+    private static final long MAX_REQUEST_SECONDS = 16;
 
     private Duration wait = Duration.ofSeconds(30);
 
@@ -74,13 +74,17 @@ public final class DrainCommand extends InstanceOrHostCommand {
             throw new CommandFailedException("--lasting needs --host");
         }
         long start = console.nanos().getAsLong();
-        JsonNode answer = instance.ask("POST", REQUEST);
+        long seconds = 1;
+        JsonNode answer = instance.ask("POST", "/drain?wait=" + seconds + "s");
         DrainReport report = report(instance, answer);
         while (!report.isComplete() && console.since(start).compareTo(wait) < 0) {
             if (!json.isWanted()) {
                 console.err().println("Waiting: " + report.missing());
             }
-            answer = instance.ask("POST", REQUEST);
+            // Each request checks all watchers anew, so a slow link needs a longer one. Short ones show progress.
+            long left = Math.max(1, wait.minus(console.since(start)).toSeconds());
+            seconds = Math.min(Math.min(2 * seconds, MAX_REQUEST_SECONDS), left);
+            answer = instance.ask("POST", "/drain?wait=" + seconds + "s");
             report = report(instance, answer);
         }
         if (!report.isComplete()) {

@@ -2,7 +2,6 @@ package io.rollcall.server.cli.instances;
 
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.DrainDocument;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -33,8 +32,9 @@ record DrainReport(Collection<DrainDocument> parts) {
                     .mapToLong(DrainDocument::slowestPollMillis)
                     .max()
                     .orElse(0);
-            lines.add("Others ask from time to time. Wait another " + Words.time(Duration.ofMillis(slowest + 999))
-                    + " before you stop it.");
+            // Words.time would round down to minutes, and a shorter wait lets calls fail.
+            long seconds = (slowest + 999) / 1_000;
+            lines.add("Others ask from time to time. Wait another " + seconds + " s before you stop it.");
         }
         return lines;
     }

@@ -11,6 +11,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.PatientMock;
 import io.rollcall.server.node.LocalNode;
+import java.util.List;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -72,6 +73,35 @@ class DrainCommandTest {
                 nanos, pause -> {}, "drain", "SHOP", "s-1", "--wait", "1s", "--json", "--at", mock.baseUrl());
 
         run.expectFailure(1, "out of service, but not all clients know: 2 of 12", "rollcall undrain SHOP s-1");
+    }
+
+    @Test
+    void the_requests_wait_longer_each_time_so_that_a_slow_link_can_confirm() {
+        mock.stubFor(post(anyUrl()).willReturn(okJson(BEHIND)));
+        LongSupplier nanos = () -> requestedSeconds().stream()
+                .mapToLong(each -> each * 1_000_000_000L)
+                .sum();
+
+        CommandRun.onClock(nanos, pause -> {}, "drain", "SHOP", "s-1", "--wait", "50s", "--at", mock.baseUrl())
+                .expect(1);
+
+        assertThat(requestedSeconds()).as("newest first").containsExactly(3, 16, 16, 8, 4, 2, 1);
+    }
+
+    private List<Integer> requestedSeconds() {
+        return mock.getAllServeEvents().stream()
+                .map(event -> event.getRequest().queryParameter("wait").firstValue())
+                .map(wait -> Integer.parseInt(wait.replace("s", "")))
+                .toList();
+    }
+
+    @Test
+    void a_long_wait_for_polling_clients_is_rounded_up_to_seconds() {
+        mock.stubFor(
+                post(anyUrl()).willReturn(okJson("{\"complete\":true,\"pollers\":1,\"slowestPollMillis\":166200}")));
+
+        assertThat(CommandRun.of("drain", "SHOP", "s-1", "--at", mock.baseUrl()).out())
+                .contains("Wait another 167 s before");
     }
 
     @Test
