@@ -231,14 +231,13 @@ class NacosOpenApiTest {
     }
 
     @Test
-    void an_update_sets_the_health_of_an_instance_with_another_id() {
+    void an_update_cannot_change_the_health_that_a_eureka_client_reports() {
         NODE.local.register(Instance.of("own-health", "first", "host", "10.0.0.1", new Port(1, true)));
 
-        instance("PUT", "own-health", "&healthy=false").expect(200);
-        assertThat(instance("GET", "own-health", "").json().path("healthy").asBoolean())
-                .isFalse();
+        assertThat(instance("PUT", "own-health", "&healthy=false").expect(404).text())
+                .contains("only its client reports");
+        instance("PUT", "own-health", "&healthy=true&weight=2").expect(200);
 
-        instance("PUT", "own-health", "&healthy=true").expect(200);
         assertThat(instance("GET", "own-health", "").json().path("healthy").asBoolean())
                 .isTrue();
         assertThat(NODE.ids("OWN-HEALTH")).containsExactly("first");

@@ -191,6 +191,14 @@ public final class InstanceUpdates {
         if (found == null) {
             return completedFuture(Optional.empty());
         }
+        boolean changesHealth = Objects.equals(update.healthy(), !found.stated.healthy());
+        if (changesHealth && found.stated.ephemeral() && !found.stated.id().equals(key.id())) {
+            // Only a Nacos beat would undo the change.
+            throw new NacosException(
+                    NacosException.Code.NOT_FOUND,
+                    key.id()
+                            + " is not registered through Nacos, so only its client reports its health; use the field enabled");
+        }
         if (update.healthy() != null && !update.isOfOperator()) {
             return amend(service, key, update, caller, ATTEMPTS);
         }
@@ -213,7 +221,7 @@ public final class InstanceUpdates {
         if (ofPort.isPresent()) {
             result = then(result, () -> amend(service, key, ofPort.get(), caller, ATTEMPTS));
         }
-        if (enablesReport || Objects.equals(update.healthy(), !found.stated.healthy())) {
+        if (enablesReport || changesHealth) {
             NacosUpdate report =
                     new NacosUpdate(null, update.healthy(), enablesReport ? true : null, Map.of(), Set.of());
             result = then(result, () -> amend(service, key, report, caller, ATTEMPTS));
