@@ -43,6 +43,10 @@ final class HeapRules {
     }
 
     private static Finding liveHeap(String node, ClusterDocument.Heap heap) {
+        if (heap.liveBytes() == 0) {
+            return Finding.ok("Node " + node + " has a heap of " + heap.maxBytes() / MIB
+                    + " MiB, and has not measured its use yet.");
+        }
         String use = heap.liveBytes() / MIB + " of " + heap.maxBytes() / MIB + " MiB";
         return heap.liveBytes() > FULL_HEAP * heap.maxBytes()
                 ? Finding.problem(

@@ -133,10 +133,11 @@ public final class NodeRules {
                 .toList();
         return hosts.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Finding.problem(
-                        "DNS does not resolve " + String.join(", ", hosts) + " for node " + cluster.node()
-                                + ", which uses the last known addresses.",
-                        "Repair DNS before you restart the node, because a restart loses these addresses."));
+                : Optional.of(
+                        Finding.problem(
+                                "DNS does not resolve " + String.join(", ", hosts) + " for node " + cluster.node()
+                                        + ", which uses the last known addresses.",
+                                "Repair DNS, because the node cannot follow a changed address. See docs/runbook.md#dns-fails."));
     }
 
     private static List<Finding> lastPeers(ClusterDocument cluster) {

@@ -51,6 +51,12 @@ class HeapRulesTest {
     }
 
     @Test
+    void a_heap_before_its_first_measurement_is_not_shown_as_empty() {
+        assertThat(check(0, 512))
+                .containsExactly(Finding.ok("Node a has a heap of 512 MiB, and has not measured its use yet."));
+    }
+
+    @Test
     void a_heap_with_room_is_shown_and_one_of_an_earlier_release_is_left_out() {
         assertThat(check(100, 512))
                 .containsExactly(Finding.ok("The heap of node a has room: 100 of 512 MiB are in use."));
