@@ -126,7 +126,7 @@ class OutageRulesTest {
         CommandRun.at(node, "retire", "orders").expectFailure(1, "has a living instance");
         node.cancel(key);
         assertThat(CommandRun.at(node, "why", "orders").out())
-                .contains("and it is required", "rollcall retire ORDERS", "outages.required and outages.optional");
+                .contains("and it is required", "rollcall retire ORDERS", "If outages.required has its name, remove");
         CommandRun.at(node, "retire", "orders").expect(0);
         assertAfter(20, Scene.NONE);
         assertThat(scene.series()).isEmpty();
