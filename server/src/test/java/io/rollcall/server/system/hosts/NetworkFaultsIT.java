@@ -124,6 +124,7 @@ class NetworkFaultsIT {
             RollcallProcess alone = client.awaitNode();
             List<RollcallProcess> majority = cluster.without(alone);
             cluster.cutOff(alone);
+            shop.allowSkipAt(alone);
 
             String successor = shop.register(majority.get(0), Map.of());
             shop.drain(majority.get(0), old);
@@ -215,6 +216,7 @@ class NetworkFaultsIT {
         shop.assertNothingLostDuring(() -> {
             List<RollcallProcess> majority = cluster.without(cluster.c);
             majority.forEach(peer -> network.dropBothWays("c", peer.name(), "meta length > 1400"));
+            shop.allowSkipAt(cluster.c);
             // Random text stays large if a message is compressed.
             String large = new BigInteger(20_000, new Random(1)).toString(Character.MAX_RADIX);
             List<String> ids = cluster.nodes.stream()

@@ -44,6 +44,7 @@ final class Shop implements AutoCloseable {
 
     private final HostCluster cluster;
     private final BackgroundTasks renewals = new BackgroundTasks(3);
+    private final Set<String> skippable = new TreeSet<>();
     private int lastPort = 9_000;
 
     /** Starts the clients in a running cluster. */
@@ -77,6 +78,14 @@ final class Shop implements AutoCloseable {
         }
     }
 
+    /**
+     * Lets the clients stop calling the instance of a node that is cut off. The other nodes cannot tell it from an
+     * instance on a dead host, so they skip it after one and a half leases. They must still list it.
+     */
+    void allowSkipAt(RollcallProcess cutOff) {
+        skippable.add(instanceAt(cutOff).id());
+    }
+
     /** Runs a scenario, and fails if a living instance has meanwhile left a list of a node or a client. */
     void assertNothingLostDuring(Runnable scenario) {
         assertNothingLostDuring(cluster.nodes, scenario);
@@ -93,9 +102,11 @@ final class Shop implements AutoCloseable {
             scenario.run();
             assertThat(watch.losses()).as("losses at the nodes").isEmpty();
         }
+        Set<String> callable = new TreeSet<>(living);
+        callable.removeAll(skippable);
         earlier.forEach((client, count) -> assertThat(client.lists().stream().skip(count))
                 .as("the lists of %s", client)
-                .allSatisfy(list -> assertThat(list).containsAll(living)));
+                .allSatisfy(list -> assertThat(list).containsAll(callable)));
         // Check the lists again, because the background check skips a node that refuses reads.
         survivors.forEach(node -> node.awaitListed(living));
     }
