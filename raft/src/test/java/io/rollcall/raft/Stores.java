@@ -369,6 +369,10 @@ public final class Stores implements AutoCloseable {
         return store.propose(command, Eventually.PATIENCE);
     }
 
+    public static ProposeResult proposeWithin(Duration limit, RaftStore store, Command command) {
+        return store.propose(command, limit).join();
+    }
+
     public static ProposeResult barrier(RaftStore store) {
         return store.barrier(Eventually.PATIENCE).join();
     }

@@ -283,6 +283,12 @@ public final class EngineClient {
                         CHANGE_LIMIT);
     }
 
+    /** Ends the leadership of this member without a successor. Blocks for seconds. */
+    public void stepDown() throws IOException {
+        require(server.transferLeadership(
+                new TransferLeadershipRequest(id, self, group, nextCall(), null, CHANGE_LIMIT.toMillis())));
+    }
+
     /** Creates the group on this member while the engine runs. Blocks. */
     void createGroup(RaftGroup created) throws IOException {
         require(server.groupManagement(GroupManagementRequest.newAdd(id, self, nextCall(), created, false)));

@@ -81,6 +81,7 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
     private final SilentLeader silentLeader;
     public final MembershipChanges membershipChanges;
     private final UnfitLeader unfitLeader;
+    private final MinorityLeader minorityLeader;
     private final InvitedMembers invited;
     private final Divergence divergence;
     private final ChecksumRound checksums;
@@ -116,6 +117,7 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
         this.silentLeader = new SilentLeader(requests, this::engine, settings.election());
         this.membershipChanges = new MembershipChanges(settings, lifecycle, this::engine, requests, proposals);
         this.unfitLeader = new UnfitLeader(membershipChanges, loop);
+        this.minorityLeader = new MinorityLeader(settings.election(), requests);
         this.invited = new InvitedMembers(settings.dataDir(), membershipChanges, loop, requests);
         this.divergence = new Divergence(settings, lifecycle, environment.nodes(), this::appliedIndex);
         this.checksums =
@@ -307,6 +309,7 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
         checksums.check(running);
         leaderWatch.check(running);
         unfitLeader.check(running);
+        minorityLeader.check(running);
         silentLeader.watch();
         joiner.requireMembership(running);
         invited.check(running);
