@@ -1,12 +1,10 @@
 package io.rollcall.server.platform.http;
 
 import io.rollcall.server.platform.Pauses;
+import io.rollcall.server.platform.http.connections.HangUps;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.Route;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import org.glassfish.grizzly.Grizzly;
@@ -51,7 +49,7 @@ public final class AbandonedWrites {
 
     /** Whether to drop a write whose whole body has been read. The answer must then be 503, which ends the connection. */
     public boolean drops(HttpRequestPacket write) {
-        boolean drops = mayHaveWaited(write) && hasHungUp((NIOConnection) write.getConnection());
+        boolean drops = mayHaveWaited(write) && HangUps.hasHungUp((NIOConnection) write.getConnection());
         if (drops) {
             countDropped();
         }
@@ -62,19 +60,6 @@ public final class AbandonedWrites {
         Long queuedAt = QUEUED_AT_NANOS.peek(request);
         return pauses.isRecovering()
                 || (queuedAt != null && nanos.getAsLong() - queuedAt >= Pauses.LONG_WAIT.toNanos());
-    }
-
-    /**
-     * Reads from the socket without blocking, because Grizzly reads nothing during a request. Any input counts as a
-     * hang-up: it is TLS's closing alert, or a pipelined request that hides the end of the input. The read consumes
-     * that input, so the connection must end after the answer.
-     */
-    public static boolean hasHungUp(NIOConnection connection) {
-        try {
-            return ((SocketChannel) connection.getChannel()).read(ByteBuffer.allocate(1)) != 0;
-        } catch (IOException resetOrClosed) {
-            return true;
-        }
     }
 
     public Pauses pauses() {

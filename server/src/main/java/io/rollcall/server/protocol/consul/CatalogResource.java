@@ -4,8 +4,8 @@ import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.feature.http.HttpCallers;
 import io.rollcall.server.feature.http.Refusals;
 import io.rollcall.server.platform.access.Role;
-import io.rollcall.server.platform.http.AbandonedWrites;
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
+import io.rollcall.server.platform.http.connections.HangUps;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.guard.ClientAddress;
 import io.rollcall.server.platform.http.guard.LoginChallenge;
@@ -215,7 +215,7 @@ public record CatalogResource(NodeContext node, Catalog catalog, BlockingQueries
         NIOConnection connection = (NIOConnection) request.getConnection();
         AtomicBoolean hasHungUp = new AtomicBoolean();
         CompletableFuture<Void> over = blocking.await(query, document.hash(), time, () -> {
-            hasHungUp.set(AbandonedWrites.hasHungUp(connection));
+            hasHungUp.set(HangUps.hasHungUp(connection));
             return hasHungUp.get();
         });
         CompletableFuture<Void> unused = over.thenRun(() -> watches.release(address));

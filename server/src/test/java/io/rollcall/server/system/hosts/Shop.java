@@ -79,7 +79,7 @@ final class Shop implements AutoCloseable {
     }
 
     /**
-     * Lets the clients stop calling the instance of a node that is cut off. The other nodes cannot tell it from an
+     * Lets the clients stop calling the instance of a node that is cut off. To the other nodes, it looks like an
      * instance on a dead host, so they skip it after one and a half leases. They must still list it.
      */
     void allowSkipAt(RollcallProcess cutOff) {

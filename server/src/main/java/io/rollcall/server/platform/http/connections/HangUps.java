@@ -1,5 +1,8 @@
 package io.rollcall.server.platform.http.connections;
 
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import org.glassfish.grizzly.Grizzly;
 import org.glassfish.grizzly.IOEvent;
 import org.glassfish.grizzly.attributes.Attribute;
@@ -12,8 +15,8 @@ import org.glassfish.grizzly.nio.NIOTransport;
 import org.glassfish.grizzly.nio.SelectorRunner;
 
 /**
- * Notices at once that the client of an endless response has left. Grizzly reads nothing during a response, so it would notice that only
- * at the second write. Precedes TLS, whose closing alert is input like any other.
+ * Detects that a client has left during its request. Grizzly reads nothing until the response ends, so it would notice that only
+ * at the second write. The filter precedes TLS, whose closing alert is input like any other.
  */
 public final class HangUps extends BaseFilter {
     private static final Attribute<Boolean> ENDS_AT_INPUT =
@@ -38,6 +41,18 @@ public final class HangUps extends BaseFilter {
                             return true;
                         },
                         null);
+    }
+
+    /**
+     * Reads from the socket without blocking. Any input counts as a hang-up: it is TLS's closing alert, or a pipelined
+     * request that hides the end of the input. The read consumes that input, so the connection must end after the answer.
+     */
+    public static boolean hasHungUp(NIOConnection connection) {
+        try {
+            return ((SocketChannel) connection.getChannel()).read(ByteBuffer.allocate(1)) != 0;
+        } catch (IOException resetOrClosed) {
+            return true;
+        }
     }
 
     @Override
