@@ -286,7 +286,7 @@ public record RollcallProperties(
      * How the application leaves.
      *
      * @param drainTimeout longest time until all clients that watch know that it leaves; zero does not wait
-     * @param waitForPollers longest time to wait for clients that only poll
+     * @param waitForPollers longest time to wait for clients that poll or cache
      */
     public record Stop(@DefaultValue("10s") Duration drainTimeout, @DefaultValue("0s") Duration waitForPollers) {}
 

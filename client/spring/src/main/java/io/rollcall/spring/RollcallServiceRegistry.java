@@ -31,7 +31,7 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
 
     /** Metadata of an instance that this starter has taken out of service, and not an operator. */
     private static final String DRAIN_MARK = "rollcall.stopping";
-    /** How long Spring's load balancer keeps a list that the Netflix client has replaced. */
+    /** How long Spring's load balancer keeps a list that its registry client has replaced. */
     private static final Duration SPRINGS_CACHE = Duration.ofSeconds(35);
     /** Removes an override, as with Eureka's starter. */
     private static final String CANCEL_OVERRIDE = "CANCEL_OVERRIDE";
@@ -255,15 +255,15 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
         Duration limit = stop.drainTimeout().plus(stop.waitForPollers()).plusSeconds(1);
         CompletionStage<?> told = client.changeMetadataAsync(keepEntry ? Map.of() : Map.of(DRAIN_MARK, "true"))
                 .thenCompose(marked -> client.drainAsync(stop.drainTimeout()))
-                .thenCompose(drained -> after(untilPolled(drained, stop.waitForPollers())));
+                .thenCompose(drained -> after(untilCachesExpire(drained, stop.waitForPollers())));
         return atMost(limit, told);
     }
 
-    /** Returns how long clients that poll may still call this instance, but at most the limit. */
-    static Duration untilPolled(Drained drained, Duration limit) {
-        if (drained.slowestPoll().isZero()) {
-            return Duration.ZERO;
-        }
+    /**
+     * Returns how long callers may still use their old lists, but at most the limit. The cache also counts without a
+     * poller, because Spring Cloud Alibaba confirms a push while its load balancer keeps the old list.
+     */
+    static Duration untilCachesExpire(Drained drained, Duration limit) {
         Duration wait = drained.slowestPoll().plus(SPRINGS_CACHE);
         return wait.compareTo(limit) < 0 ? wait : limit;
     }
