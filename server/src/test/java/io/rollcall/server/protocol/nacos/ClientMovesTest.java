@@ -147,6 +147,25 @@ class ClientMovesTest {
     }
 
     @Test
+    void a_java_client_keeps_its_connection_until_it_can_move_and_its_instance_afterwards(@TempDir Path folder) {
+        try (VirtualCluster cluster =
+                        new VirtualCluster(folder, 3).set("nacos.port=0").start();
+                NacosNode a = new NacosNode(cluster.node("a"))) {
+            GrpcClient client = a.open().setUp("Nacos-Java-Client:v3.2.1");
+            client.register("orders", 1, "");
+            a.local.store.staleBecause("no leader");
+            awaitRequestToMove(a, client);
+
+            a.pass(60, client);
+            assertThat(a.ids("ORDERS")).hasSize(1);
+
+            a.disconnect(List.of(client));
+            a.pass(20);
+            assertThat(a.ids("ORDERS")).hasSize(1);
+        }
+    }
+
+    @Test
     void a_node_that_refuses_lists_closes_only_connections_without_instances() {
         try (NacosNode node = new NacosNode()) {
             GrpcClient provider = node.connect();

@@ -57,7 +57,11 @@ public final class GrpcClient implements AutoCloseable {
 
     /** Sets the connection up as clients from 2.3 on do. */
     GrpcClient setUp() {
-        send("ConnectionSetupRequest", "{'abilityTable':{}}");
+        return setUp("");
+    }
+
+    GrpcClient setUp(String clientVersion) {
+        send("ConnectionSetupRequest", "{'clientVersion':'" + clientVersion + "','abilityTable':{}}");
         assertThat(next("SetupAckRequest")
                         .at("/abilityTable/supportPersistentInstanceByGrpc")
                         .asBoolean())

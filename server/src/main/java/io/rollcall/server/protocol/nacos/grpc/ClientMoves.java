@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Asks clients of a running node to move: all of them while the node refuses lists, all of them once when it falls
  * behind, and some if it has more connections than its peers. A client then connects to the next address of its list.
- * The Go and Python clients ignore the request, so this class closes a connection that stays open. Thread-safe.
+ * The Go and Python clients ignore the request, so this class closes their connections. A Java client stays only if
+ * it cannot connect anywhere, as without DNS, so closing its connection would lose its instances. Thread-safe.
  */
 public final class ClientMoves {
     private static final Logger log = LoggerFactory.getLogger(ClientMoves.class);
@@ -38,7 +39,7 @@ public final class ClientMoves {
     private static final PeerQuestion<PeerQuestion.None, Integer> QUESTION =
             PeerQuestion.withoutParameters("nacos-connections", TextCodec.COUNT);
 
-    /** How long a client has to leave by itself. The Java client needs 3 s for each address that does not answer. */
+    /** How long a client has to leave by itself.  */
     private static final int LEAVE_TICKS = 8;
 
     private record Asked(GrpcSession session, long tick) {}
@@ -100,7 +101,9 @@ public final class ClientMoves {
 
     private void ask(GrpcSession session) {
         session.askToMove();
-        asked.add(new Asked(session, ticks.get()));
+        if (!session.obeysMoves) {
+            asked.add(new Asked(session, ticks.get()));
+        }
     }
 
     private void closeOverdue(long now) {

@@ -80,6 +80,11 @@ final class GrpcSession implements PushChannel {
     /** Whether the last request relied on a missing or invalid certificate. */
     volatile boolean needsNewCertificate;
 
+    /** Whether the client obeys a request to move. The Go client acknowledges the request, but ignores it. */
+    volatile boolean obeysMoves;
+
+    private volatile boolean wasAskedToMove;
+
     private final ChannelHandlerContext socket;
     private final InetAddress address;
 
@@ -167,6 +172,7 @@ final class GrpcSession implements PushChannel {
 
     /** The client connects to another node, closes this connection, and repeats its requests there. */
     void askToMove() {
+        wasAskedToMove = true;
         movingTicks.set(MOVE_TICKS);
         send(Messages.RESET);
     }
@@ -179,6 +185,11 @@ final class GrpcSession implements PushChannel {
 
     boolean isMoving() {
         return movingTicks.get() > 0;
+    }
+
+    /** Whether the client tries its addresses until one accepts it. It keeps this connection until then. */
+    boolean seeksAnotherNode() {
+        return obeysMoves && wasAskedToMove;
     }
 
     /** Completes on the thread of the connection, after a real time. */

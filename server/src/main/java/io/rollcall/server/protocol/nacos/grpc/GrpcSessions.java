@@ -209,7 +209,7 @@ public final class GrpcSessions {
         // A client that was asked to move is alive, and may need longer than a reconnection.
         if (isStopping) {
             session.instances.abandon();
-        } else if (session.isMoving()) {
+        } else if (session.isMoving() || session.seeksAnotherNode()) {
             session.instances.moved();
         } else {
             session.instances.close();

@@ -52,10 +52,11 @@ final class StreamCall extends ServerCall.Listener<InputStream> {
                 session.subscriber.acknowledged((long) answer.number("requestId", 0));
             }
         } else if (payload.type().equals("ConnectionSetupRequest") && !session.isSetUp()) {
-            // Clients without a table of abilities do not know the acknowledgement.
-            boolean negotiates = Fields.parse(payload.body()).has("abilityTable");
+            Fields setup = Fields.parse(payload.body());
+            session.obeysMoves = setup.text("clientVersion").startsWith("Nacos-Java-Client");
             sessions.setUp(session, call);
-            if (negotiates) {
+            // Clients without a table of abilities do not know the acknowledgement.
+            if (setup.has("abilityTable")) {
                 session.send(Messages.ABILITIES);
             }
         }
