@@ -94,6 +94,13 @@ public final class Expiry {
         }
     }
 
+    /** Like {@link #clientMoved}, for a request to all clients, of which only some follow it. */
+    public void askedClientsToMove() {
+        synchronized (replica) {
+            parts.silentHomes.askedClientsToMove();
+        }
+    }
+
     /** Releases the instances of all silent nodes, in every namespace. */
     public void releaseSilentHomes() {
         synchronized (replica) {

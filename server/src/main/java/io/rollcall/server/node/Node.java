@@ -118,7 +118,7 @@ public final class Node implements NodeContext, AutoCloseable {
                 this::mayBeRead);
         pauses = new Pauses(environment::nanos);
         clock = new NodeClock(clockLoop, core.replica().expiry(), pauses, this::check);
-        standing = new OwnStanding(core.watches()::announce);
+        standing = new OwnStanding(core::announce);
         receipts = new ReceiptRelay(core.watches().receipts(), this::peers, watchLoop);
         drainPeers = new DrainPeers(this::peers, environment::nanos);
         deliveries = new DeliveryTracker(

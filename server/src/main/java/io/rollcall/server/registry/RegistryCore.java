@@ -1,6 +1,7 @@
 package io.rollcall.server.registry;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.Standing;
 import io.rollcall.client.settings.Settings;
 import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.NodeId;
@@ -141,6 +142,14 @@ public record RegistryCore(
                 new Receipts(env.random));
         return new RegistryCore(
                 registry, replica, entries, publisher, views, reader, source, watches, verdicts, budget);
+    }
+
+    /** Sends a new standing to the watchers. Java clients leave a cut-off node, which must not evict them for that. */
+    public void announce(Standing standing) {
+        if (standing == Standing.CUT_OFF) {
+            replica.expiry().askedClientsToMove();
+        }
+        watches.announce(standing);
     }
 
     /** Without self-preservation, the instances of a silent node do not stay listed either. */

@@ -3,6 +3,7 @@ package io.rollcall.server.cluster;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Standing;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
@@ -55,6 +56,26 @@ class OwnStandingTest {
             cluster.heal();
             cluster.time.pass(ofSeconds(8));
             assertThat(behindWithin(3, cluster)).isEmpty();
+        }
+    }
+
+    @Test
+    void a_cut_off_node_keeps_the_instances_whose_clients_may_have_left_it() {
+        try (VirtualCluster cluster = new VirtualCluster(folder, 3).start()) {
+            LocalNode c = cluster.node("c");
+            c.register("SHOP", "left-or-died");
+            InstanceKey stayed = c.register("SHOP", "stayed-and-died");
+            cluster.time.pass(ofSeconds(2));
+            cluster.isolate(cluster.member("c"));
+
+            cluster.time.pass(ofSeconds(80));
+            c.renew(stayed);
+            cluster.time.pass(ofSeconds(100));
+            assertThat(c.json("/eureka/apps").findValuesAsText("instanceId")).containsExactly("left-or-died");
+
+            cluster.heal();
+            cluster.time.pass(ofSeconds(60));
+            assertThat(c.json("/eureka/apps").findValuesAsText("instanceId")).isEmpty();
         }
     }
 

@@ -5,6 +5,8 @@ import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.RenewalRoute;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.SilentHomes;
+import java.time.Duration;
+import java.util.OptionalLong;
 
 /**
  * Finds the expired leases that must not end, because their renewals may go to a silent node: the client waits for that
@@ -20,6 +22,9 @@ public record SilentRoutes(ReplicaState state, SilentHomes silentHomes) implemen
     /** A client that first came during the silence has moved here once it has renewed for this many leases. */
     private static final int MOVED_AFTER_LEASES = 2;
 
+    /** A client that still renews here this long after the request to move has stayed. */
+    private static final Duration MOVE_TIME = Duration.ofMinutes(1);
+
     @Override
     public boolean maySpareAny() {
         return silentHomes.hasRecentSilence();
@@ -29,7 +34,19 @@ public record SilentRoutes(ReplicaState state, SilentHomes silentHomes) implemen
     public boolean spares(Lease lease) {
         // A node that falls silent again and again must not keep a dead instance.
         return state.now() - lease.dueAt() < state.settings().silentHome().toNanos()
-                && lease.routes().stream().anyMatch(route -> spares(lease, route));
+                && (mayHaveMoved(lease) || lease.routes().stream().anyMatch(route -> spares(lease, route)));
+    }
+
+    /** Whether the renewals ended around this node's request to move. A client that moves does not report that. */
+    private boolean mayHaveMoved(Lease lease) {
+        OptionalLong askedAt = silentHomes.askedToMoveAt();
+        if (askedAt.isEmpty()) {
+            return false;
+        }
+        long renewedAfter = state.leases().lastRenewal(lease) - askedAt.getAsLong();
+        return renewedAfter >= -lease.duration().toNanos()
+                && renewedAfter < MOVE_TIME.toNanos()
+                && silentHomes.hasSilentPeer(lease.renewalWithinNanos());
     }
 
     private boolean spares(Lease lease, RenewalRoute route) {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -62,6 +63,9 @@ public final class SilentHomes {
     private final Map<NodeId, Long> stopped = new TreeMap<>();
 
     private LinkedNodes linked = LinkedNodes.NONE;
+
+    /** When this node last asked all its clients to move. */
+    private OptionalLong askedToMoveAt = OptionalLong.empty();
 
     /** Whether {@link #found} has changed since the last tick. */
     private boolean changed;
@@ -169,6 +173,19 @@ public final class SilentHomes {
     /** Records that the renewals of a lease may go to any peer from now on. */
     public void addRoutesToPeers(Lease lease) {
         linked.known().stream().sorted().forEach(peer -> lease.renewsThrough(peer, state.now()));
+    }
+
+    public void askedClientsToMove() {
+        askedToMoveAt = OptionalLong.of(state.now());
+    }
+
+    public OptionalLong askedToMoveAt() {
+        return askedToMoveAt;
+    }
+
+    /** Whether any peer is silent by {@link #silentSince}. */
+    public boolean hasSilentPeer(long graceNanos) {
+        return linked.known().stream().anyMatch(peer -> silentSince(peer, graceNanos) != NOT_SILENT);
     }
 
     /** Whether any node is silent or was silent recently. If not, callers can skip {@link #silentSince}. */

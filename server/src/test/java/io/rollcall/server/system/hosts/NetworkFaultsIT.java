@@ -214,9 +214,11 @@ class NetworkFaultsIT {
     @LongRun
     void links_that_drop_large_packets_hide_no_instance() {
         shop.assertNothingLostDuring(() -> {
-            List<RollcallProcess> majority = cluster.without(cluster.c);
-            majority.forEach(peer -> network.dropBothWays("c", peer.name(), "meta length > 1400"));
-            shop.allowSkipAt(cluster.c);
+            // The Java client will leave this node, which does not see its further renewals.
+            RollcallProcess faulty = shop.java.awaitNode();
+            List<RollcallProcess> majority = cluster.without(faulty);
+            majority.forEach(peer -> network.dropBothWays(faulty.name(), peer.name(), "meta length > 1400"));
+            shop.allowSkipAt(faulty);
             // Random text stays large if a message is compressed.
             String large = new BigInteger(20_000, new Random(1)).toString(Character.MAX_RADIX);
             List<String> ids = cluster.nodes.stream()
@@ -224,7 +226,7 @@ class NetworkFaultsIT {
                     .toList();
 
             Shop.forOneLease(() -> cluster.awaitPersistentWrites(majority));
-            cluster.awaitDoctorBlamesOnly(cluster.c, "the MTU");
+            cluster.awaitDoctorBlamesOnly(faulty, "the MTU");
 
             network.heal();
             ids.forEach(id -> shop.awaitCallable(id, cluster.nodes));
