@@ -73,6 +73,12 @@ class OwnStandingTest {
             cluster.time.pass(ofSeconds(100));
             assertThat(c.json("/eureka/apps").findValuesAsText("instanceId")).containsExactly("left-or-died");
 
+            c.node.core().announce(Standing.CUT_OFF);
+            cluster.time.pass(ofSeconds(5));
+            assertThat(c.json("/eureka/apps").findValuesAsText("instanceId"))
+                    .as("after a repeated report")
+                    .containsExactly("left-or-died");
+
             cluster.heal();
             cluster.time.pass(ofSeconds(60));
             assertThat(c.json("/eureka/apps").findValuesAsText("instanceId")).isEmpty();

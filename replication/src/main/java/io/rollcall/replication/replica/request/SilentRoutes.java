@@ -6,7 +6,6 @@ import io.rollcall.replication.lease.RenewalRoute;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.SilentHomes;
 import java.time.Duration;
-import java.util.OptionalLong;
 
 /**
  * Finds the expired leases that must not end, because their renewals may go to a silent node: the client waits for that
@@ -39,13 +38,11 @@ public record SilentRoutes(ReplicaState state, SilentHomes silentHomes) implemen
 
     /** Whether the renewals ended around this node's request to move. A client that moves does not report that. */
     private boolean mayHaveMoved(Lease lease) {
-        OptionalLong askedAt = silentHomes.askedToMoveAt();
-        if (askedAt.isEmpty()) {
-            return false;
-        }
-        long renewedAfter = state.leases().lastRenewal(lease) - askedAt.getAsLong();
-        return renewedAfter >= -lease.duration().toNanos()
-                && renewedAfter < MOVE_TIME.toNanos()
+        SilentHomes.MoveRequests asked = silentHomes.moveRequests();
+        long renewedAt = state.leases().lastRenewal(lease);
+        return asked != null
+                && asked.firstAt() - renewedAt <= lease.duration().toNanos()
+                && renewedAt - asked.lastAt() < MOVE_TIME.toNanos()
                 && silentHomes.hasSilentPeer(lease.renewalWithinNanos());
     }
 

@@ -14,11 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,8 +64,7 @@ public final class SilentHomes {
 
     private LinkedNodes linked = LinkedNodes.NONE;
 
-    /** When this node last asked all its clients to move. */
-    private OptionalLong askedToMoveAt = OptionalLong.empty();
+    private @Nullable MoveRequests moveRequests;
 
     /** Whether {@link #found} has changed since the last tick. */
     private boolean changed;
@@ -74,6 +73,9 @@ public final class SilentHomes {
     private record Found(Silence silence, long since, long asOf) {}
 
     private record Ended(long since, long at) {}
+
+    /** When this node asked all its clients to move. An unstable link repeats the request within one fault. */
+    public record MoveRequests(long firstAt, long lastAt) {}
 
     public SilentHomes(ReplicaState state) {
         this.state = state;
@@ -176,11 +178,13 @@ public final class SilentHomes {
     }
 
     public void askedClientsToMove() {
-        askedToMoveAt = OptionalLong.of(state.now());
+        long now = state.now();
+        long firstAt = moveRequests != null && now - moveRequests.lastAt <= limitNanos ? moveRequests.firstAt : now;
+        moveRequests = new MoveRequests(firstAt, now);
     }
 
-    public OptionalLong askedToMoveAt() {
-        return askedToMoveAt;
+    public @Nullable MoveRequests moveRequests() {
+        return moveRequests;
     }
 
     /** Whether any peer is silent by {@link #silentSince}. */

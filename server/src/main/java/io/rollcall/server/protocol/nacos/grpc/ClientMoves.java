@@ -39,7 +39,7 @@ public final class ClientMoves {
     private static final PeerQuestion<PeerQuestion.None, Integer> QUESTION =
             PeerQuestion.withoutParameters("nacos-connections", TextCodec.COUNT);
 
-    /** How long a client has to leave by itself.  */
+    /** How long a client has to leave by itself. */
     private static final int LEAVE_TICKS = 8;
 
     private record Asked(GrpcSession session, long tick) {}
