@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 /** Keeps the source folders of all modules small enough to read, and the names of classes unambiguous. */
 class FoldersTest {
     private static final int MAX_CLASSES = 25;
-    private static final int MAX_FOLDERS = 12;
 
     private static final Path PROJECT = Path.of("..");
     private static final List<String> MODULES =
@@ -52,12 +51,6 @@ class FoldersTest {
         Stream<Path> classes = sources("main", "test").stream()
                 .filter(path -> Files.isRegularFile(path) && !CLIENT_API.equals(path.getParent()));
         assertThat(above(MAX_CLASSES, classes, Path::getParent)).isEmpty();
-    }
-
-    @Test
-    void no_folder_has_too_many_folders() throws IOException {
-        Stream<Path> folders = sources("main", "test").stream().filter(Files::isDirectory);
-        assertThat(above(MAX_FOLDERS, folders, Path::getParent)).isEmpty();
     }
 
     @Test

@@ -4,8 +4,8 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;
-import io.rollcall.server.registry.restart.drains.LastingDrain;
-import io.rollcall.server.registry.restart.drains.LastingDrains;
+import io.rollcall.server.registry.drains.LastingDrain;
+import io.rollcall.server.registry.drains.LastingDrains;
 
 /** Exports the lasting drains of hosts. */
 record DrainMetrics(LastingDrains drains) implements MetricGroup {

@@ -2,7 +2,7 @@ package io.rollcall.server.protocol.v1.document;
 
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.registry.restart.drains.LastingDrain;
+import io.rollcall.server.registry.drains.LastingDrain;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

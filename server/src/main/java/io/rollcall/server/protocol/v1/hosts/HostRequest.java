@@ -10,7 +10,7 @@ import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.network.Placement;
 import io.rollcall.server.registry.Caller;
-import io.rollcall.server.registry.restart.drains.LastingDrain;
+import io.rollcall.server.registry.drains.LastingDrain;
 import java.time.Duration;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

@@ -12,7 +12,7 @@ import io.rollcall.server.platform.http.route.Scope;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.LastingDrainDocument;
-import io.rollcall.server.registry.restart.drains.LastingDrain;
+import io.rollcall.server.registry.drains.LastingDrain;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;

@@ -1,8 +1,8 @@
-package io.rollcall.server.registry.restart.drains;
+package io.rollcall.server.registry.drains;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.registry.restart.drains.LastingDrain.Target;
+import io.rollcall.server.registry.drains.LastingDrain.Target;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.restart.drains;
+package io.rollcall.server.registry.drains;
 
 import io.rollcall.server.platform.files.DataFolder;
 import java.io.IOException;

@@ -1,8 +1,8 @@
-package io.rollcall.server.registry.restart.drains;
+package io.rollcall.server.registry.drains;
 
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.status.DrainedHosts;
-import io.rollcall.server.registry.restart.drains.LastingDrain.Target;
+import io.rollcall.server.registry.drains.LastingDrain.Target;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

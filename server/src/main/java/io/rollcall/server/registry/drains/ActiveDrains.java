@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.restart.drains;
+package io.rollcall.server.registry.drains;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;

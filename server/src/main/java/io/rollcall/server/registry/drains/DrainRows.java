@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.restart.drains;
+package io.rollcall.server.registry.drains;
 
 import java.util.List;
 import java.util.Optional;

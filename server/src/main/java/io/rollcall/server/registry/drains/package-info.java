@@ -1,5 +1,5 @@
 /** The drains that outlast restarts of hosts and nodes. {@link LastingDrains} is the entry. */
 @NullMarked
-package io.rollcall.server.registry.restart.drains;
+package io.rollcall.server.registry.drains;
 
 import org.jspecify.annotations.NullMarked;
