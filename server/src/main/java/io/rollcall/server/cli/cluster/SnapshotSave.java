@@ -4,15 +4,13 @@ import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeCommand;
-import io.rollcall.server.platform.files.PrivateFile;
+import io.rollcall.server.platform.files.SyncedFile;
 import io.rollcall.server.protocol.v1.backup.BackupReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -69,21 +67,13 @@ final class SnapshotSave extends NodeCommand {
         }
     }
 
-    /** Writes another file first, so that no incomplete file ever has the final name. */
     private void write(byte[] content) {
-        Path part = file.resolveSibling(file.getFileName() + ".part");
         try {
-            Files.deleteIfExists(part);
-            try {
-                PrivateFile.create(part, content);
-                try (FileChannel channel = FileChannel.open(part, StandardOpenOption.WRITE)) {
-                    channel.force(true);
-                }
+            SyncedFile.replace(file, channel -> {
+                Channels.newOutputStream(channel).write(content);
+                // Another process may have created the file during the download.
                 requireTarget();
-                Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-            } finally {
-                Files.deleteIfExists(part);
-            }
+            });
         } catch (IOException failed) {
             throw new CommandFailedException("cannot write " + file + ": " + failed);
         }

@@ -2,7 +2,7 @@ package io.rollcall.server.cli.remote;
 
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.platform.config.CredentialsFile;
-import io.rollcall.server.platform.files.PrivateFile;
+import io.rollcall.server.platform.files.SyncedFile;
 import io.rollcall.server.platform.files.TextFile;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -49,13 +48,9 @@ public record SavedLogins(Path folder) {
 
     /** Replaces the node's file in one step, because a running command may read it. */
     public void save(RegistryAddress node, String token) {
-        Path file = file(node);
-        Path part = folder.resolve(file.getFileName() + ".part");
         try {
             Files.createDirectories(folder);
-            Files.deleteIfExists(part);
-            PrivateFile.create(part, token + "\n");
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+            SyncedFile.replace(file(node), SyncedFile.Content.of(token + "\n"));
         } catch (IOException failed) {
             throw new CommandFailedException("cannot save the login in " + folder + ": " + TextFile.reason(failed));
         }

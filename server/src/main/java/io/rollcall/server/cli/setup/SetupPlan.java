@@ -1,7 +1,7 @@
 package io.rollcall.server.cli.setup;
 
 import io.rollcall.server.cli.console.CommandFailedException;
-import io.rollcall.server.platform.files.PrivateFile;
+import io.rollcall.server.platform.files.SyncedFile;
 import io.rollcall.server.platform.files.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -85,7 +85,7 @@ public record SetupPlan(List<PlannedNode> nodes) {
 
     /** Replaces the nodes that {@link #read} returns. */
     void record(Path folder) throws IOException {
-        PrivateFile.replace(folder.resolve(FILE), text());
+        SyncedFile.update(folder.resolve(FILE), text());
     }
 
     /** The nodes, one a line, in the form that {@link #parse} reads. */

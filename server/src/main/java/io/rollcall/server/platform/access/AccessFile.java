@@ -3,7 +3,7 @@ package io.rollcall.server.platform.access;
 import io.rollcall.server.platform.access.proof.Condition;
 import io.rollcall.server.platform.access.proof.Proof;
 import io.rollcall.server.platform.config.InvalidConfigException;
-import io.rollcall.server.platform.files.PrivateFile;
+import io.rollcall.server.platform.files.SyncedFile;
 import io.rollcall.server.platform.files.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -280,7 +280,7 @@ public final class AccessFile {
             throw new InvalidConfigException(
                     file + ": a node would read the new line differently; remove its spaces and each #");
         }
-        PrivateFile.replace(file, text);
+        SyncedFile.update(file, text);
     }
 
     List<String> lines() {

@@ -5,7 +5,7 @@ import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.config.rules.Issuer;
 import io.rollcall.server.platform.files.DataFolder;
-import io.rollcall.server.platform.files.PrivateFile;
+import io.rollcall.server.platform.files.SyncedFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,13 +19,13 @@ import org.slf4j.LoggerFactory;
  * The last good keys of one {@link Issuer#keySource} in {@code data-dir}, for a restart while the provider is down.
  * Thread-safe.
  *
- * <p>Release 9d7bd99d names its file by the URL alone. That file is read after an upgrade, and kept current for a
- * rollback, unless the URL has several sources.
+ * <p>Release 6 names its file by the URL alone. This class reads that file unless the URL has several sources, and
+ * deletes it after the first save.
  */
 final class SavedKeys {
     private static final Logger log = LoggerFactory.getLogger(SavedKeys.class);
 
-    /** Begins a copy for a rollback, which may be from another source. Release 9d7bd99d ignores the field. */
+    /** Begins the copy that release 7 keeps under the name of release 6. Its keys may be from another source. */
     private static final String COPY = "{\"copy\":true,";
 
     private final Issuer issuer;
@@ -74,11 +74,9 @@ final class SavedKeys {
         try {
             if (!json.equals(saved) || !Files.exists(file)) {
                 DataFolder.createFor(file);
-                PrivateFile.replace(file, json);
-                if (isOnlySource) {
-                    PrivateFile.replace(fileOfUrl, COPY + json.substring(1));
-                } else {
-                    Files.deleteIfExists(fileOfUrl);
+                SyncedFile.update(file, json);
+                if (Files.deleteIfExists(fileOfUrl)) {
+                    SyncedFile.syncFolderOf(fileOfUrl);
                 }
                 saved = json;
             }

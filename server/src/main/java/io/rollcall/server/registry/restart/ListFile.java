@@ -3,7 +3,7 @@ package io.rollcall.server.registry.restart;
 import io.rollcall.replication.replica.state.SavedInstance;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.files.DataFolder;
-import io.rollcall.server.platform.files.PrivateFile;
+import io.rollcall.server.platform.files.SyncedFile;
 import io.rollcall.server.registry.restart.ListFormat.Header;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
@@ -15,7 +15,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -38,9 +37,6 @@ public final class ListFile {
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final Path path;
-
-    /** The next list, while it is written. */
-    private final Path part;
 
     /** An empty file that exists while the list is incomplete. The format of the list has no field for that. */
     private final Path incomplete;
@@ -70,7 +66,6 @@ public final class ListFile {
     /** @param kind the end of the file's name */
     ListFile(Config config, String kind, InstantSource wall) {
         this.path = config.nodeFile(kind);
-        this.part = config.nodeFile(kind + ".part");
         this.incomplete = config.nodeFile(kind + ".incomplete");
         this.wall = wall;
     }
@@ -132,6 +127,7 @@ public final class ListFile {
     void requireWritable() throws IOException {
         try {
             FileChannel.open(path, StandardOpenOption.WRITE).close();
+            Path part = SyncedFile.temporary(path);
             // A running node may be writing this file, if this process was started by mistake.
             if (!Files.isRegularFile(part)) {
                 Files.delete(Files.createFile(part));
@@ -162,6 +158,7 @@ public final class ListFile {
         if (isComplete()) {
             DataFolder.createFor(incomplete);
             Files.createFile(incomplete);
+            SyncedFile.syncFolderOf(incomplete);
         }
     }
 
@@ -180,19 +177,10 @@ public final class ListFile {
         length = 0;
         checksum.reset();
         DataFolder.createFor(path);
-        Files.deleteIfExists(part);
-        try {
-            // Metadata can contain what only some callers may read.
-            PrivateFile.create(part, new byte[0]);
-            try (FileChannel file = FileChannel.open(part, StandardOpenOption.WRITE)) {
-                writeEntries(file, content);
-                writeHeader(file, address);
-                file.force(false);
-            }
-            Files.move(part, path, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(part);
-        }
+        SyncedFile.replace(path, file -> {
+            writeEntries(file, content);
+            writeHeader(file, address);
+        });
         replacedLength = length;
     }
 

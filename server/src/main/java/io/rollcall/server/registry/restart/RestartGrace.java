@@ -3,10 +3,12 @@ package io.rollcall.server.registry.restart;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.files.DataFolder;
+import io.rollcall.server.platform.files.SyncedFile;
 import io.rollcall.server.platform.files.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -108,7 +110,9 @@ public final class RestartGrace {
         missingMarkers.forEach((marker, protocol) -> {
             try {
                 DataFolder.createFor(marker);
-                Files.writeString(marker, protocol + "\n");
+                // A marker has no secret, so it gets the default permissions.
+                Files.newOutputStream(marker, StandardOpenOption.CREATE).close();
+                SyncedFile.update(marker, protocol + "\n");
             } catch (IOException failed) {
                 log.warn(
                         "cannot write {} ({}), so proxies will drop their servers when this node restarts; set data-dir"

@@ -2,7 +2,7 @@ package io.rollcall.server.platform.issuers;
 
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
-import io.rollcall.server.platform.files.PrivateFile;
+import io.rollcall.server.platform.files.SyncedFile;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.Ports;
@@ -70,7 +70,7 @@ final class IssuerNode implements AutoCloseable {
     }
 
     void removeLine(String name) throws IOException {
-        PrivateFile.replace(access.path(), Files.readString(access.path()).replaceAll("(?m)^" + name + " .*", ""));
+        SyncedFile.update(access.path(), Files.readString(access.path()).replaceAll("(?m)^" + name + " .*", ""));
     }
 
     String token(Duration life) {

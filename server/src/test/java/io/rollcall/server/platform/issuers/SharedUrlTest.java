@@ -39,7 +39,7 @@ class SharedUrlTest {
         return kube.renew(signer.sign(kube.claims()));
     }
 
-    private Path fileOfLastRelease() throws IOException {
+    private Path fileOfRelease6() throws IOException {
         byte[] hash = Sha256.newDigest().digest(kube.issuer.url().getBytes(StandardCharsets.UTF_8));
         return Files.createDirectories(kube.folder.resolve("data"))
                 .resolve("steered+keys-" + HexFormat.of().formatHex(hash, 0, 16));
@@ -88,8 +88,8 @@ class SharedUrlTest {
     }
 
     @Test
-    void the_file_of_the_last_release_counts_only_while_its_url_has_one_source() throws IOException {
-        Files.writeString(fileOfLastRelease(), kube.issuer.keySet());
+    void the_file_of_release_6_counts_only_while_its_url_has_one_source() throws IOException {
+        Files.writeString(fileOfRelease6(), kube.issuer.keySet());
         kube.issuer.fail();
         other.fail();
 
@@ -100,13 +100,24 @@ class SharedUrlTest {
     }
 
     @Test
-    void the_file_of_the_last_release_stays_current_for_a_rollback() throws Exception {
-        Files.writeString(fileOfLastRelease(), other.keySet());
+    void the_first_save_deletes_the_file_of_release_6() throws IOException {
+        Files.writeString(fileOfRelease6(), other.keySet());
 
         kube.start("");
-        assertThat(SigningKeys.parse("", Files.readString(fileOfLastRelease())).toJson())
-                .isEqualTo(kube.issuer.keySet());
-        startBoth();
-        assertThat(fileOfLastRelease()).doesNotExist();
+        assertThat(fileOfRelease6()).doesNotExist();
+        kube.issuer.fail();
+        kube.start("");
+
+        renewWithKeyOf(kube.issuer).expect(200);
+    }
+
+    @Test
+    void a_node_ignores_the_rollback_copy_of_release_7() throws IOException {
+        kube.start("");
+        Files.writeString(fileOfRelease6(), "{\"copy\":true," + other.keySet().substring(1));
+        kube.issuer.fail();
+        kube.start("");
+
+        renewWithKeyOf(kube.issuer).expect(200);
     }
 }

@@ -6,6 +6,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cli.login.RunningLogin;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.files.PrivateFile;
+import io.rollcall.server.platform.files.SyncedFile;
 import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.server.process.NpmPackage;
 import io.rollcall.testkit.Eventually;
@@ -158,7 +159,7 @@ class SignInBrowserTest extends HeadlessBrowserTest {
             assertThat(audit.linesWith("with 403")).isEmpty();
         }
 
-        PrivateFile.replace(folder.resolve("access"), "admins admin company:groups=/admins\n");
+        SyncedFile.update(folder.resolve("access"), "admins admin company:groups=/admins\n");
 
         read("#login .failure", "its access was removed");
     }

@@ -2,7 +2,7 @@ package io.rollcall.server.protocol.v1.signin;
 
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
-import io.rollcall.server.platform.files.PrivateFile;
+import io.rollcall.server.platform.files.SyncedFile;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.platform.issuers.TestIssuer;
 import io.rollcall.testkit.Eventually;
@@ -30,7 +30,7 @@ public final class SignInNode implements AutoCloseable {
                 request -> new TestIssuer.Response(
                         200, Map.of("id_token", issuer.sign(claims), "access_token", "opaque")));
         accessFile = new AccessList(folder).add("ops", "admin").path();
-        PrivateFile.replace(
+        SyncedFile.update(
                 accessFile,
                 Files.readString(accessFile)
                         + """

@@ -3,7 +3,7 @@ package io.rollcall.server.protocol.v1.signin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
-import io.rollcall.server.platform.files.PrivateFile;
+import io.rollcall.server.platform.files.SyncedFile;
 import io.rollcall.server.platform.issuers.TestIssuer;
 import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.testkit.Eventually;
@@ -105,10 +105,10 @@ class SignInResourceTest {
     @Test
     void the_current_access_file_decides_the_rights() throws IOException {
         String token = token();
-        PrivateFile.replace(at.accessFile, "admins read company:groups=admins\n");
+        SyncedFile.update(at.accessFile, "admins read company:groups=admins\n");
         at.time.passUntil(() -> identity(token).json().path("role").asText().equals("read"));
 
-        PrivateFile.replace(at.accessFile, "others read company:groups=others\n");
+        SyncedFile.update(at.accessFile, "others read company:groups=others\n");
         at.time.passUntil(() -> identity(token).status() == 403);
     }
 
