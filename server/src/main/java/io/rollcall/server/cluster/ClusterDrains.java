@@ -14,10 +14,10 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -36,11 +36,7 @@ public final class ClusterDrains {
     private static final PeerQuestion<DrainRows, DrainRows> QUESTION = new PeerQuestion<>("host-drains", CODEC, CODEC);
 
     private static final int CHECKS_PER_COMPARISON = 5;
-    private static final Duration SYNC_POLL = Duration.ofMillis(50);
     private static final Duration RETRY = Duration.ofMillis(500);
-
-    /** How long a starting node keeps asking the peer whose registry it copied. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final LastingDrains table;
     private final Supplier<Peers> peers;
@@ -51,7 +47,6 @@ public final class ClusterDrains {
     private final @Nullable DrainFile file;
     private final AtomicBoolean isSaveQueued = new AtomicBoolean();
 
-    private volatile boolean isKnown;
     private volatile boolean isUnsaved;
     private volatile List<String> olderPeers = List.of();
 
@@ -73,7 +68,6 @@ public final class ClusterDrains {
         loop = environment.loop("host-drains");
         disk = environment.loop("host-drains-file");
         hasPeers = !config.get(Keys.PEERS).isEmpty();
-        isKnown = !hasPeers;
         file = config.get(Keys.REMEMBER).orElse(true) ? new DrainFile(config.nodeFile("hosts"), hasPeers) : null;
     }
 
@@ -89,36 +83,14 @@ public final class ClusterDrains {
         });
     }
 
-    /** Asks the peers for their drains once the node has copied the registry. */
-    public void start(BooleanSupplier isSynced) {
-        if (isKnown) {
-            return;
-        }
-        if (isSynced.getAsBoolean()) {
-            askFirst(loop.nanos() + PATIENCE.toNanos());
-        } else {
-            loop.after(SYNC_POLL, () -> start(isSynced));
-        }
-    }
-
-    private void askFirst(long deadline) {
-        exchange(List.of(), answers -> {
-            boolean isSourceSilent = peers.get()
-                    .copiedFrom()
-                    .filter(answers.missing()::contains)
-                    .filter(source -> !answers.withoutAnswer().contains(source))
-                    .isPresent();
-            if (isSourceSilent && answers.byNode().isEmpty() && loop.nanos() - deadline < 0) {
-                loop.after(RETRY, () -> askFirst(deadline));
-            } else {
-                isKnown = true;
-            }
-        });
-    }
-
-    /** False while a starting node could offer the instances of a host that was drained in its absence. */
-    public boolean mayBeRead() {
-        return isKnown;
+    /** Without this step, a starting node would offer the instances of a host that was drained in its absence. */
+    public void addTo(StartSequence start) {
+        start.beforeReads(new StartSequence.Step<>(
+                "which hosts are drained",
+                QUESTION,
+                () -> new DrainRows(table.checksum(), List.of()),
+                loop,
+                this::reconcile));
     }
 
     /** One thread must call this once a second. */
@@ -136,19 +108,21 @@ public final class ClusterDrains {
         }
     }
 
-    /** Merges the peers' rows, and sends them the rows that they lack. */
     private void exchange(List<LastingDrain> changed, Consumer<PeerAnswers<DrainRows>> whenAll) {
-        PeerQuestions questions = peers.get().questions();
-        long sent = table.checksum();
-        questions.ask(QUESTION, new DrainRows(sent, changed), loop::execute, answers -> {
+        peers.get().questions().ask(QUESTION, new DrainRows(table.checksum(), changed), loop::execute, answers -> {
             olderPeers = answers.withoutAnswer();
-            answers.byNode().values().forEach(this::merge);
-            DrainRows own = table.all();
-            if (answers.byNode().values().stream().anyMatch(theirs -> theirs.checksum() != own.checksum())) {
-                questions.ask(QUESTION, own, loop::execute, later -> {});
-            }
+            reconcile(answers.byNode());
             whenAll.accept(answers);
         });
+    }
+
+    /** Merges the peers' rows, and sends them the rows that they lack. */
+    private void reconcile(Map<String, DrainRows> answers) {
+        answers.values().forEach(this::merge);
+        DrainRows own = table.all();
+        if (answers.values().stream().anyMatch(theirs -> theirs.checksum() != own.checksum())) {
+            peers.get().questions().ask(QUESTION, own, loop::execute, later -> {});
+        }
     }
 
     private void merge(DrainRows theirs) {

@@ -5,7 +5,6 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.cluster.KnownNode;
-import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
@@ -14,6 +13,7 @@ import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.holds.Skipping;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,16 +27,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Passes the held instances of the whole cluster to the registry once a second, and then calls the followers. The loop
  * sleeps while no instance is held, nothing changes, and no follower has work. After {@link #start}, this class is confined
- * to that loop, except for {@link #mayBeRead} and {@link #wake}.
+ * to that loop, except for {@link #wake}.
  */
 public final class ClusterHolds {
     private static final Duration TICK = Duration.ofSeconds(1);
-    private static final Duration SYNC_POLL = Duration.ofMillis(50);
 
     /**
      * A starting node sends this question to learn which instances are held. A peer answers with the held instances of
      * all nodes, because the starting node may itself have held some before its restart.
-     * The answer's stamp is the peer's longest wait for a skip, in seconds. Releases up to 9d7bd99d leave it empty.
+     * The answer's stamp is the peer's longest wait for a skip, in seconds.
      */
     private static final PeerQuestion<PeerQuestion.None, HeldReport> QUESTION =
             PeerQuestion.withoutParameters("held-anywhere", HeldReport.CODEC);
@@ -46,8 +45,7 @@ public final class ClusterHolds {
     private final BooleanSupplier isCutOff;
     private final List<Consumer<Set<StoredName>>> followers = new ArrayList<>();
 
-    private volatile boolean isKnown;
-    private long peersWaitedSeconds;
+    private final boolean hasPeers;
     private final List<BooleanSupplier> followersHaveWork = new ArrayList<>();
 
     /** What {@link #wake} needs to resume the loop; null while the loop is running. */
@@ -59,7 +57,7 @@ public final class ClusterHolds {
         this.core = core;
         this.isCutOff = isCutOff;
         skipsHeld = config.get(Keys.SKIP_HELD);
-        isKnown = config.get(Keys.PEERS).isEmpty();
+        hasPeers = !config.get(Keys.PEERS).isEmpty();
     }
 
     /**
@@ -76,7 +74,7 @@ public final class ClusterHolds {
         Sleep current = sleep;
         if (current != null && (hasWork(current.tracker) || isAnyPreserved(view))) {
             sleep = null;
-            current.loop.execute(() -> tick(current.tracker, current.loop));
+            current.loop.execute(() -> tick(current.tracker, current.loop, Duration.ZERO));
         }
     }
 
@@ -100,8 +98,8 @@ public final class ClusterHolds {
         return false;
     }
 
-    public void start(Peers peers, Environment environment) {
-        Loop loop = environment.loop("held-instances");
+    /** A node with peers must first learn which instances are held, or it would treat them as living. */
+    public void start(Peers peers, StartSequence start, Loop loop) {
         HeldReports reports = new HeldReports(peers, loop);
         HoldTracker tracker = new HoldTracker(core, reports);
         // Both sources are needed: the replica reports when a lease moves to another node, and the feed reports changes
@@ -111,7 +109,14 @@ public final class ClusterHolds {
         peers.questions().answer(HeldReports.QUESTION, reports::answer);
         peers.questions().answer(QUESTION, none -> answer(tracker));
 
-        loop.execute(() -> askWhenSynced(peers, reports, tracker, loop));
+        if (hasPeers) {
+            start.beforeReads(StartSequence.Step.of("which instances are held", QUESTION, loop, answers -> {
+                assume(answers.values(), reports, tracker);
+                tick(tracker, loop, longestWait(answers.values()));
+            }));
+        } else {
+            loop.execute(() -> tick(tracker, loop, Duration.ZERO));
+        }
     }
 
     /** A report without instances still has the wait for those of silent homes. */
@@ -123,45 +128,29 @@ public final class ClusterHolds {
         return Optional.of(HeldReport.of(waited, tracker.heldByHomes(), any -> false));
     }
 
-    private void askWhenSynced(Peers peers, HeldReports reports, HoldTracker tracker, Loop loop) {
-        if (isKnown) {
-            tick(tracker, loop);
-        } else if (!core.replica().isSynced()) {
-            loop.after(SYNC_POLL, () -> askWhenSynced(peers, reports, tracker, loop));
-        } else {
-            peers.questions().ask(QUESTION, PeerQuestion.None.NONE, loop::execute, answers -> {
-                Map<NodeId, Set<InstanceKey>> byHome = new HashMap<>();
-                answers.byNode().values().stream()
-                        .flatMap(report -> report.keys().stream())
-                        .forEach(key -> tracker.home(key)
-                                .ifPresent(home -> byHome.computeIfAbsent(home, first -> new HashSet<>())
-                                        .add(key)));
-                byHome.forEach(reports::assume);
-                peersWaitedSeconds = answers.byNode().values().stream()
-                        .map(HeldReport::stamp)
-                        .filter(stamp -> stamp.matches("[0-9]{1,9}"))
-                        .mapToLong(Long::parseLong)
-                        .max()
-                        .orElse(0);
-                tick(tracker, loop);
-            });
-        }
+    private static void assume(Collection<HeldReport> answers, HeldReports reports, HoldTracker tracker) {
+        Map<NodeId, Set<InstanceKey>> byHome = new HashMap<>();
+        answers.stream().flatMap(report -> report.keys().stream()).forEach(key -> tracker.home(key)
+                .ifPresent(home ->
+                        byHome.computeIfAbsent(home, first -> new HashSet<>()).add(key)));
+        byHome.forEach(reports::assume);
     }
 
-    /**
-     * Whether clients may read this node's lists. A starting node must first learn which instances are
-     * held, or it would treat them as living.
-     */
-    public boolean mayBeRead() {
-        return isKnown;
+    private static Duration longestWait(Collection<HeldReport> answers) {
+        return Duration.ofSeconds(answers.stream()
+                .map(HeldReport::stamp)
+                .filter(stamp -> stamp.matches("[0-9]{1,9}"))
+                .mapToLong(Long::parseLong)
+                .max()
+                .orElse(0));
     }
 
-    private void tick(HoldTracker tracker, Loop loop) {
-        Loop.Timer next = loop.after(TICK, () -> tick(tracker, loop));
+    /** @param peersWaited how long the peers had waited for a skip when this node started; zero after the first tick */
+    private void tick(HoldTracker tracker, Loop loop, Duration peersWaited) {
+        Loop.Timer next = loop.after(TICK, () -> tick(tracker, loop, Duration.ZERO));
         Set<StoredName> changed = tracker.update(loop.nanos());
-        core.reader().updateHolds(tracker.evidence(), skipping());
+        core.reader().updateHolds(tracker.evidence(), skipping(peersWaited));
         followers.forEach(follower -> follower.accept(changed));
-        isKnown = true;
         if (!hasWork(tracker)) {
             next.cancel();
             sleep = new Sleep(tracker, loop);
@@ -169,10 +158,10 @@ public final class ClusterHolds {
     }
 
     /** A node that is cut off skips nothing, because the held instances probably renew at the other nodes. */
-    private Skipping skipping() {
+    private Skipping skipping(Duration peersWaited) {
         if (!skipsHeld || isCutOff.getAsBoolean()) {
             return Skipping.NEVER;
         }
-        return new Skipping(true, Duration.ofSeconds(isKnown ? 0 : peersWaitedSeconds));
+        return new Skipping(true, peersWaited);
     }
 }

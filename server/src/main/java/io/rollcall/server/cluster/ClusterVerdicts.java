@@ -1,5 +1,6 @@
 package io.rollcall.server.cluster;
 
+import io.rollcall.client.loop.Loop;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
@@ -14,7 +15,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Updates the verdicts on the loop of {@link ClusterHolds}, and exchanges {@link OutageNews} with the peers. A node
- * asks its peers for their outages only once, at its start. After that, each node pushes its own news. A stopped
+ * asks its peers for their outages only at its start. After that, each node pushes its own news. A stopped
  * application therefore causes no messages.
  */
 public final class ClusterVerdicts {
@@ -37,7 +38,6 @@ public final class ClusterVerdicts {
     private final PeerQuestions questions;
     private final Queue<OutageNews> answers = new ConcurrentLinkedQueue<>();
     private final boolean hasPeers;
-    private boolean hasAsked;
 
     public ClusterVerdicts(VerdictUpdates updates, PeerQuestions questions, Config config) {
         this.updates = updates;
@@ -48,13 +48,14 @@ public final class ClusterVerdicts {
     /**
      * Subscribes to the held instances, and begins to answer the peers. Call this before {@link ClusterHolds#start}.
      */
-    public void follow(ClusterHolds holds) {
+    public void follow(ClusterHolds holds, StartSequence start, Loop loop) {
         questions.answer(KNOWN, none -> Optional.of(updates.known()));
         questions.answer(NEWS, news -> {
             updates.hear(news);
             return Optional.empty();
         });
         holds.follow(this::update, () -> updates.isDue() || !answers.isEmpty());
+        start.afterReads(StartSequence.Step.of("for their outages", KNOWN, loop, all -> answers.addAll(all.values())));
     }
 
     private void update(Set<StoredName> changed) {
@@ -62,14 +63,6 @@ public final class ClusterVerdicts {
             updates.hear(answer);
         }
         OutageNews news = updates.update(changed);
-        if (hasPeers && !hasAsked && updates.isReady()) {
-            hasAsked = true;
-            questions.ask(
-                    KNOWN,
-                    PeerQuestion.None.NONE,
-                    Runnable::run,
-                    all -> answers.addAll(all.byNode().values()));
-        }
         if (hasPeers && !news.equals(OutageNews.NONE)) {
             questions.ask(NEWS, news, Runnable::run, none -> {});
         }

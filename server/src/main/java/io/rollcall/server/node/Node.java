@@ -11,6 +11,7 @@ import io.rollcall.server.cluster.DrainPeers;
 import io.rollcall.server.cluster.OwnStanding;
 import io.rollcall.server.cluster.Peers;
 import io.rollcall.server.cluster.ReceiptRelay;
+import io.rollcall.server.cluster.StartSequence;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.feature.http.ProblemMapper;
@@ -84,6 +85,7 @@ public final class Node implements NodeContext, AutoCloseable {
     private final ClusterHolds holds;
     private final ClusterDrains drains;
 
+    private final StartSequence sequence;
     private final Restart restart;
     private final Referral referral;
     private final Readiness readiness;
@@ -176,17 +178,12 @@ public final class Node implements NodeContext, AutoCloseable {
         drainPeers.answerWith(deliveries);
         receipts.answerPeers();
         drains.load();
-        restart = new Restart(this, parts, this::hasCopiedAll);
+        Loop listLoop = environment.loop("last-list");
+        sequence = new StartSequence(peers, !config.get(Keys.PEERS).isEmpty(), listLoop);
+        restart = new Restart(this, parts, listLoop);
         restart.loadSoon();
         referral = new Referral(this, persistence, clockLoop);
-        readiness = new Readiness(
-                parts,
-                persistence,
-                restart,
-                referral,
-                () -> holds.mayBeRead() && drains.mayBeRead(),
-                shortage,
-                environment.wall());
+        readiness = new Readiness(parts, persistence, restart, referral, sequence, shortage, environment.wall());
         core.registry().lateWrites().refuseWhile(this::mayLackRegistrations);
         List<Object> endpoints = new ArrayList<>(List.of(new ProblemMapper()));
         parts.forEach(part -> endpoints.addAll(part.routes()));
@@ -213,10 +210,7 @@ public final class Node implements NodeContext, AutoCloseable {
             }
             persistence.start(peers, port());
             clock.start();
-            startVerdicts();
-            holds.start(peers(), environment);
-            drains.start(core.replica()::isSynced);
-            restart.start();
+            runStartSequence();
             // Only now: if another process has this address, a second node must not speak to peers under the same name.
             for (int i = 0; i < parts.size(); i++) {
                 start(features.get(i), parts.get(i));
@@ -233,13 +227,18 @@ public final class Node implements NodeContext, AutoCloseable {
         readiness.started();
     }
 
-    private void startVerdicts() {
+    private void runStartSequence() {
         VerdictUpdates updates = core.verdicts()
                 .start(
                         this::isSynchronized,
                         standing::mayBeCutOff,
                         () -> !core.replica().expiry().silences().isEmpty());
-        new ClusterVerdicts(updates, peers.questions(), config).follow(holds);
+        Loop holdLoop = environment.loop("held-instances");
+        new ClusterVerdicts(updates, peers.questions(), config).follow(holds, sequence, holdLoop);
+        holds.start(peers, sequence, holdLoop);
+        drains.addTo(sequence);
+        restart.addTo(sequence);
+        sequence.run(core.replica()::isSynced, this::hasCopiedAll, restart::beginReads);
     }
 
     private void listen() throws IOException {
@@ -371,10 +370,7 @@ public final class Node implements NodeContext, AutoCloseable {
                 return false;
             }
         }
-        return !core.replica().shortfall().isSinceFirstSync()
-                && persistence.mayBeRead()
-                && holds.mayBeRead()
-                && drains.mayBeRead();
+        return !core.replica().shortfall().isSinceFirstSync() && persistence.mayBeRead() && sequence.hasAnswers();
     }
 
     /** Returns the part of a feature that is on, for example to ask for its port. */

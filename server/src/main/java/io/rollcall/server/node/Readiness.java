@@ -1,5 +1,6 @@
 package io.rollcall.server.node;
 
+import io.rollcall.server.cluster.StartSequence;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.http.NotReadyReason.Cause;
@@ -11,7 +12,6 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,7 +26,7 @@ final class Readiness {
 
     private final Restart restart;
     private final Referral referral;
-    private final BooleanSupplier hasAskedPeers;
+    private final StartSequence start;
     private final HeapShortage shortage;
     private final InstantSource wall;
     /** When each current cause was noticed. Guarded by this. */
@@ -46,14 +46,14 @@ final class Readiness {
             Persistence persistence,
             Restart restart,
             Referral referral,
-            BooleanSupplier hasAskedPeers,
+            StartSequence start,
             HeapShortage shortage,
             InstantSource wall) {
         this.parts = parts;
         this.persistence = persistence;
         this.restart = restart;
         this.referral = referral;
-        this.hasAskedPeers = hasAskedPeers;
+        this.start = start;
         this.shortage = shortage;
         this.wall = wall;
     }
@@ -110,19 +110,8 @@ final class Readiness {
         add(reasons, Cause.HEAP, shortage.notReadyBecause(), "-Xmx of this node and of its peers");
         add(reasons, Cause.PERSISTENT_ENTRIES, lackOfEntries(entries), "GET /api/v1/raft: do most members run?");
         parts.forEach(part -> reasons.addAll(part.notReadyBecause()));
-        if (reasons.isEmpty() && !hasAskedPeers.getAsBoolean()) {
-            add(
-                    reasons,
-                    Cause.STARTING,
-                    "this node asks its peers which instances are held or drained",
-                    "its log, if that lasts");
-        }
-        if (reasons.isEmpty() && !restart.isSettled()) {
-            add(
-                    reasons,
-                    Cause.STARTING,
-                    "this node asks its peers whether their registry is complete",
-                    "its log, if that lasts");
+        if (reasons.isEmpty() && !(start.hasAnswers() && restart.isSettled())) {
+            add(reasons, Cause.STARTING, start.openStep().orElse("this node is starting"), "its log, if that lasts");
         }
         if (reasons.isEmpty()) {
             noticed.clear();

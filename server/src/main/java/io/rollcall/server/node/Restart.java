@@ -4,6 +4,7 @@ import io.rollcall.client.loop.Loop;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.LastList;
 import io.rollcall.server.cluster.PeerQuestion;
+import io.rollcall.server.cluster.StartSequence;
 import io.rollcall.server.cluster.TextCodec;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
@@ -20,24 +21,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the start of a node's registry: it loads the last list, and waits for the first sync. If neither has brought a complete
- * registry, it starts the {@link RestartGrace}. The node answers no read before. Thread-safe.
+ * Restores the registry of a starting node from its last list, and judges whether the result is complete. If neither the list
+ * nor a peer has brought a complete registry, it starts the {@link RestartGrace}. The node answers no read before. Thread-safe.
  */
 final class Restart {
     private static final Logger log = LoggerFactory.getLogger(Restart.class);
 
-    private static final Duration POLL = Duration.ofMillis(50);
-
-    /** How long a node keeps asking the peer whose registry it copied. Nodes that start together often answer late. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-
-    private static final Duration RETRY = Duration.ofMillis(500);
     private static final PeerQuestion<PeerQuestion.None, Knowledge> QUESTION =
             PeerQuestion.withoutParameters("knows-registry", TextCodec.ofNames(Knowledge.class));
 
@@ -56,7 +50,6 @@ final class Restart {
     private final LastList list;
     private final Loop loop;
     private final List<Feature.Part> parts;
-    private final BooleanSupplier hasAllElse;
 
     /** Null on a node that keeps no list. */
     private final @Nullable ListFile file;
@@ -66,19 +59,20 @@ final class Restart {
     private volatile Knowledge knowledge;
     private volatile boolean settled;
 
+    /** Whether the peer that supplied the records has not answered. Even a new node must then expect earlier clients. */
+    private volatile boolean isSourceSilent;
+
     /** When all clients have had the time to register again. Valid once settled. */
     private volatile long knowsAtNanos;
 
-    /** @param hasAllElse whether only this class keeps the node from answering reads */
-    Restart(NodeContext node, List<Feature.Part> parts, BooleanSupplier hasAllElse) {
+    Restart(NodeContext node, List<Feature.Part> parts, Loop loop) {
         Config config = node.config();
         this.node = node;
         this.grace = node.grace();
         this.graceTime = config.get(Keys.RESTART_GRACE);
         this.list = node.core().replica().lastList();
-        this.loop = node.environment().loop("last-list");
+        this.loop = loop;
         this.parts = parts;
-        this.hasAllElse = hasAllElse;
         this.file = grace.keepsList() ? new ListFile(config, node.environment().wall()) : null;
         if (grace.hasMarker() || (file != null && Files.exists(file.path()))) {
             knowledge = Knowledge.RESTARTED;
@@ -117,17 +111,24 @@ final class Restart {
         return new ListFile.Address(port, node.config().needsTls());
     }
 
-    /** A node that waits for no other server has settled when this method returns. */
-    void start() {
+    void addTo(StartSequence start) {
         if (file != null) {
             keeper = new ListKeeper(file, address(node.port()), node.config(), list, grace, loop);
         }
         if (!settled) {
-            when(node.core().replica()::isSynced, () -> askPeers(loop.nanos() + PATIENCE.toNanos()));
+            start.beforeReads(StartSequence.Step.of("whether their registry is complete", QUESTION, loop, this::judge));
         } else if (grace.isInNetwork()) {
             // Without files, any start may be a restart. The time begins again once the node answers reads.
             assumeEarlierClients();
-            when(hasAllElse, this::assumeEarlierClients);
+        }
+    }
+
+    /** Ends the start. Call it once, when the node has all else that its reads need. */
+    void beginReads() {
+        if (!settled) {
+            settle();
+        } else if (grace.isInNetwork()) {
+            assumeEarlierClients();
         }
     }
 
@@ -138,63 +139,21 @@ final class Restart {
         watches.callers().restarted(watches.pollers().answerLifetime());
     }
 
-    private void when(BooleanSupplier condition, Runnable task) {
-        if (condition.getAsBoolean()) {
-            task.run();
-        } else {
-            loop.after(POLL, () -> when(condition, task));
-        }
-    }
-
-    private void askPeers(long deadlineNanos) {
-        if (node.config().get(Keys.PEERS).isEmpty()) {
-            when(hasAllElse, this::settle);
-            return;
-        }
-        node.peers().questions().ask(QUESTION, PeerQuestion.None.NONE, loop::execute, answers -> {
-            Map<String, Knowledge> said = answers.byNode();
-            if (isCopyInDoubt(said)) {
-                if (loop.nanos() - deadlineNanos < 0) {
-                    loop.after(RETRY, () -> askPeers(deadlineNanos));
-                    return;
-                }
-                // The peer whose registry this node copied has not answered in time. So even a node with a new disk
-                // must assume that the cluster had clients.
-                when(hasAllElse, this::assumeEarlierClients);
-            }
-            knowledge = judge(said);
-            when(hasAllElse, this::settle);
-        });
-    }
-
-    /**
-     * Whether the copied registry may be incomplete. That is the case if the peer that supplied the copy has not
-     * answered, and no other peer answers KNOWS. The supplier may have restarted too, without a last list.
-     */
-    private boolean isCopyInDoubt(Map<String, Knowledge> said) {
-        return !said.containsValue(Knowledge.KNOWS)
-                && node.peers()
-                        .copiedFrom()
-                        .filter(source -> !said.containsKey(source))
-                        .isPresent();
-    }
-
     /**
      * Decides whether the copied registry is complete. It is if the peer that supplied the copy answers KNOWS. If that
      * peer has not answered, a KNOWS from any other peer is enough.
      */
-    private Knowledge judge(Map<String, Knowledge> said) {
-        boolean sourceKnows = node.peers()
-                .copiedFrom()
-                .filter(source -> said.containsKey(source)
-                        ? said.get(source) == Knowledge.KNOWS
-                        : said.containsValue(Knowledge.KNOWS))
-                .isPresent();
-        if (sourceKnows) {
-            return Knowledge.KNOWS;
+    private void judge(Map<String, Knowledge> said) {
+        Optional<String> source = node.peers().copiedFrom();
+        isSourceSilent = source.isPresent() && !said.containsKey(source.get());
+        if (isSourceSilent
+                ? said.containsValue(Knowledge.KNOWS)
+                : source.map(said::get).equals(Optional.of(Knowledge.KNOWS))) {
+            knowledge = Knowledge.KNOWS;
+        } else if (said.containsValue(Knowledge.RESTARTED)) {
+            // A node with a new disk learns from its peers that the cluster had clients.
+            knowledge = Knowledge.RESTARTED;
         }
-        // A node with a new disk learns from its peers that the cluster had clients.
-        return said.containsValue(Knowledge.RESTARTED) ? Knowledge.RESTARTED : knowledge;
     }
 
     private void settle() {
@@ -206,7 +165,7 @@ final class Restart {
             grace.start();
         }
         // A node with a new disk in a running cluster may replace one that had clients.
-        if (knowledge != Knowledge.NEW) {
+        if (knowledge != Knowledge.NEW || isSourceSilent) {
             assumeEarlierClients();
         }
         list.settle(

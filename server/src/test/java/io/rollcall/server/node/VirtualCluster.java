@@ -6,6 +6,7 @@ import io.rollcall.raft.entry.Batch;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.peer.PeerTransport;
 import io.rollcall.replication.wire.PeerRequest;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -115,6 +116,16 @@ public final class VirtualCluster implements AutoCloseable {
     public void isolate(VirtualNode member) {
         note(member + " is cut off from its peers");
         isolated.add(member);
+    }
+
+    /** Isolates a node when any node next sends this question. It replaces the {@link #observeRequests observer}. */
+    public void isolateAtQuestion(VirtualNode member, String name) {
+        observeRequests((kind, request) -> {
+            if (kind == PeerRequest.Kind.INQUIRY && new String(request, StandardCharsets.ISO_8859_1).contains(name)) {
+                observeRequests((anyKind, anyRequest) -> {});
+                isolate(member);
+            }
+        });
     }
 
     public void rejoin(VirtualNode member) {

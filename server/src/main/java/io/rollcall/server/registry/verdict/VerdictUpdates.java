@@ -170,9 +170,4 @@ public final class VerdictUpdates {
         news.retirements().forEach(verdicts::retire);
         news.cancels().forEach(key -> incidents.ifOpen(StoredName.of(key), incident -> incident.excuse(key.id(), now)));
     }
-
-    /** Whether the node has loaded the registry, so that {@link #hear} can process the news of its peers. */
-    public boolean isReady() {
-        return verdicts.isReady();
-    }
 }

@@ -248,6 +248,21 @@ class DeadHostsTest {
     }
 
     @Test
+    void a_restarted_node_skips_from_its_first_list_although_its_peers_answer_late() {
+        startWithHalfAtC(90);
+        fleet.kill(atA);
+        fleet.pass(140);
+        node("b").stop();
+        fleet.cluster.isolateAtQuestion(node("b"), "held-anywhere");
+        LocalNode b = node("b").start();
+        fleet.pass(3);
+        fleet.cluster.heal();
+        fleet.cluster.time.passUntil(b.node::mayBeRead);
+
+        fleet.assertOperatorsSee(SKIPPED, atA, "b");
+    }
+
+    @Test
     void a_restarted_node_has_one_metric_for_itself_and_its_silent_earlier_run() {
         start(LEASE);
         fleet.kill(atA);

@@ -28,7 +28,6 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.PortUnreachableException;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -170,14 +169,9 @@ class ClusterRestartTest {
 
     /** Starts node b. As soon as b has copied the registry of node a, its calls to a time out. */
     private LocalNode beginAndLoseTheSource() {
-        cluster.observeRequests((kind, request) -> {
-            if (new String(request, StandardCharsets.ISO_8859_1).contains("knows-registry")) {
-                cluster.blockCalls(cluster.member("b"), cluster.member("a"));
-            }
-        });
+        cluster.isolateAtQuestion(cluster.member("b"), "knows-registry");
         LocalNode b = begin("b");
         time.passUntil(() -> !cluster.callEachOther(cluster.member("a"), cluster.member("b")));
-        cluster.observeRequests((kind, request) -> {});
         return b;
     }
 
@@ -192,6 +186,30 @@ class ClusterRestartTest {
         time.passUntil(b.node::mayBeRead);
 
         assertThat(listed(b)).containsExactly("one OUT_OF_SERVICE", "two UP");
+    }
+
+    @Test
+    void a_starting_node_names_its_open_question_and_gives_up_after_ten_seconds() {
+        start("a");
+        LocalNode b = beginAndLoseTheSource();
+
+        time.pass(ofSeconds(4));
+        assertThat(b.get("/health/ready").expect(503).text()).contains("this node asks its peers wh");
+        time.pass(ofSeconds(5));
+        assertThat(b.node.mayBeRead()).isFalse();
+        time.pass(ofSeconds(2));
+        assertThat(b.node.mayBeRead()).isTrue();
+    }
+
+    @Test
+    void a_starting_node_does_not_wait_for_the_answers_of_a_peer_that_has_stopped() {
+        start("a");
+        LocalNode b = beginAndLoseTheSource();
+        cluster.member("a").kill();
+        cluster.heal();
+        time.pass(ofSeconds(5));
+
+        assertThat(b.node.mayBeRead()).isTrue();
     }
 
     @Test

@@ -126,6 +126,21 @@ class VerdictsInClusterTest {
     }
 
     @Test
+    void a_restarted_node_asks_again_for_the_outages_if_no_peer_answers() {
+        at("a").crash("1");
+        at("a").pass(120);
+        cluster.member("c").stop();
+        cluster.isolateAtQuestion(cluster.member("c"), "outages");
+        cluster.member("c").start();
+        at("a").pass(4);
+        assertThat(at("c").verdict()).isEqualTo(Scene.NONE);
+        cluster.heal();
+        at("a").pass(10);
+
+        assertEverywhere("UNAVAILABLE");
+    }
+
+    @Test
     void all_nodes_see_a_crash_loop() {
         at("b").run("steady", UP);
         IntStream.range(0, 4).forEach(run -> at("a").crash("1"));
