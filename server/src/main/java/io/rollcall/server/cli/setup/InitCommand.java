@@ -10,6 +10,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -44,7 +45,7 @@ public final class InitCommand implements Subcommand {
             names = "--renew",
             description =
                     "Writes new keys and certificates, signed by the CA in DIR, for all of its nodes or for those that"
-                            + " are named. No file of a node is overwritten.")
+                            + " are named. An unknown NODE=HOST is added, as by --add. No file of a node is overwritten.")
     private boolean renews;
 
     @Override
@@ -56,7 +57,7 @@ public final class InitCommand implements Subcommand {
         }
         try {
             if (renews) {
-                renew(CertificateRenewal.plan(folder, nodes), console);
+                renew(CertificateRenewal.plan(folder, nodes), instructions, console);
             } else if (adds) {
                 add(Addition.plan(folder, nodes), instructions, console);
             } else {
@@ -84,7 +85,13 @@ public final class InitCommand implements Subcommand {
         instructions.afterAddition(addition).forEach(console.out()::println);
     }
 
-    private static void renew(CertificateRenewal renewal, Console console) throws IOException {
+    private static void renew(CertificateRenewal renewal, Instructions instructions, Console console)
+            throws IOException {
+        Optional<Addition> addition = renewal.addition();
+        // The addition comes first, so that its failure records no node without a directory.
+        if (addition.isPresent()) {
+            addition.get().write(new Setup(new SecureRandom()), InitCommand::newFolder);
+        }
         RenewalFolders renewals = new RenewalFolders(renewal.folder());
         Path target = renewals.next(LocalDate.ofInstant(console.wall().instant(), ZoneId.systemDefault()));
         try (NewFolder made = newFolder(target)) {
@@ -95,6 +102,15 @@ public final class InitCommand implements Subcommand {
             console.out()
                     .println("Copy the files of each node in " + target
                             + " over those in its directory. A running node reads them within 10 s.");
+        }
+        for (String name : renewal.newNames()) {
+            console.err()
+                    .println("rollcall: added " + name + " as a new node. If the name is a mistake, delete its line in "
+                            + renewal.folder().resolve(SetupPlan.FILE));
+        }
+        if (addition.isPresent()) {
+            console.out().println("A new node has a complete directory of its own, and joins in these steps.");
+            instructions.afterAddition(addition.get()).forEach(console.out()::println);
         }
     }
 

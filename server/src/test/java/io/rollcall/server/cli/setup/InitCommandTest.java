@@ -183,18 +183,43 @@ class InitCommandTest {
     }
 
     @Test
-    void a_renewal_refuses_an_unknown_name_and_writes_nothing() throws Exception {
+    void a_renewal_refuses_a_bare_unknown_name_and_writes_nothing() throws Exception {
         Path own = copyOfCluster();
-        assertThat(init(own, "--renew", "d=10.0.0.8").expect(2).err())
-                .contains("has no node d; check the name, or add a node with --add");
+        init(own, "--renew", "d").expectFailure(2, "'d' does not have the form NAME=HOST");
         assertThat(in(own)).hasSameSizeAs(in(cluster));
     }
 
     @Test
-    void a_new_node_gets_a_complete_folder_and_the_others_stay_as_they_are() throws Exception {
+    void a_renewal_moves_a_single_node_and_names_the_node_that_it_adds() throws Exception {
+        Path own = folder.resolve("secured");
+        init(own, "a=10.0.0.5").expect(0);
+
+        assertThat(init(own, "--renew", "b=10.0.0.6", "a=10.0.0.9").expect(0).err())
+                .hasLineCount(1)
+                .contains("added b as a new node");
+
+        assertThat(hosts(own.resolve("a+cluster/raft-certificate.pem"))).containsExactly("10.0.0.9");
+        assertThat(own.resolve("b/cluster-secret")).hasSameTextualContentAs(own.resolve("a+cluster/cluster-secret"));
+        assertThat(in(own)).anyMatch(file -> file.toString().matches(".*/renewed-[0-9-]+/b/certificate.pem"));
+    }
+
+    @Test
+    void a_renewal_writes_only_certificates_for_a_new_node_that_has_a_folder() throws IOException {
+        Path own = copyOfCluster();
+        Files.createDirectory(own.resolve("d"));
+
+        init(own, "--renew", "d=10.0.0.8").expect(0);
+
+        assertThat(own.resolve("d")).isEmptyDirectory();
+        assertThat(in(own)).anyMatch(file -> file.toString().matches(".*/renewed-[0-9-]+/d/raft-certificate.pem"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--add", "--renew"})
+    void a_new_node_gets_a_complete_folder_and_the_others_stay_as_they_are(String option) throws Exception {
         Path own = copyOfCluster();
 
-        CommandRun added = init(own, "--add", "d=[2001:db8::8]").expect(0);
+        CommandRun added = init(own, option, "d=[2001:db8::8]").expect(0);
 
         assertThat(in(own.resolve("d"))).hasSameSizeAs(in(own.resolve("a")));
         assertThat(own.resolve("d/cluster-secret")).hasSameTextualContentAs(own.resolve("a/cluster-secret"));
