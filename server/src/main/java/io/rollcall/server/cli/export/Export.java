@@ -6,10 +6,12 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.replication.replica.values.Marks;
 import io.rollcall.server.cli.migration.Listing;
+import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.protocol.nacos.mapping.CopyMark;
 import io.rollcall.server.protocol.nacos.mapping.InstanceMapping;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.mapping.ServiceName;
+import io.rollcall.server.protocol.nacos.servers.NacosHttp;
 import io.rollcall.server.registry.compose.Origin;
 import io.rollcall.server.registry.view.Endpoint;
 import java.util.List;
@@ -41,6 +43,20 @@ record Export(InstanceKey key, ServiceName service, NacosInstance copy, boolean 
         return ServiceName.of(instance.app(), instance.vips().plain())
                 .flatMap(service -> InstanceMapping.toNacos(endpoint)
                         .map(seen -> new Export(instance.key(), service, CopyMark.copyOf(seen), isImported)));
+    }
+
+    Export asEphemeral() {
+        return new Export(key, service, copy.asEphemeral(), isImported);
+    }
+
+    /** Whether the login lacks a right for persistent copies, and the mode of the service allows ephemeral ones. */
+    static boolean needsEphemeralCopies(ServerReader.RefusedException refusal, List<NacosInstance> listed) {
+        return NacosHttp.isDenial(refusal.status()) && listed.stream().allMatch(NacosInstance::ephemeral);
+    }
+
+    boolean hasCopyIn(List<NacosInstance> listed) {
+        return listed.stream()
+                .anyMatch(other -> other.address().equals(copy.address()) && CopyMark.isIn(other.metadata()));
     }
 
     /** Compares a persistent copy without its marks. It also ignores the health, which Nacos checks itself. */

@@ -17,10 +17,12 @@ import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.serve.NodeProcess;
 import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.platform.SystemEnvironment;
+import io.rollcall.server.protocol.nacos.mapping.ServiceName;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -66,12 +68,16 @@ public final class ExportCommand implements Subcommand {
     @Option(names = "--to-credentials-file", paramLabel = "FILE", description = "Replaces --credentials-file for --to.")
     private @Nullable Path targetCredentials;
 
-    @Option(names = "--follow", description = "Runs until it is stopped. Nacos then removes its ephemeral copies.")
+    @Option(
+            names = "--follow",
+            description = "Runs until it is stopped. Nacos then removes its ephemeral copies."
+                    + " All copies are ephemeral if the login may not write persistent ones.")
     private boolean follows;
 
     @Option(
             names = "--imported",
-            description = "Also copies instances that were imported from Nacos, and have left it since.")
+            description = "Also copies instances that were imported from Nacos, and have left it since."
+                    + " Without --follow, an empty namespace gets them anyway.")
     private boolean takesImported;
 
     @Option(names = "--dry-run", description = "Lists what would be copied, and changes nothing.")
@@ -175,14 +181,17 @@ public final class ExportCommand implements Subcommand {
         // A persistent write waits for a majority of Nacos, and must not delay the ephemeral copies.
         ExecutorService writer = new SystemEnvironment().threadPerTask("export-persistent");
         try (WantedCopies wanted = new WantedCopies(nodes, target::takes, takesImported, console);
-                NacosCopies ephemeral =
-                        new NacosCopies(GrpcCopyConnection.to(target, console), wanted.ephemeral(), console.nanos())) {
+                NacosCopies ephemeral = new NacosCopies(
+                        GrpcCopyConnection.to(target, console), wanted.ephemeral(Set.of()), console.nanos())) {
             persistent.want(wanted.persistent());
             CompletableFuture<Void> writing = CompletableFuture.completedFuture(null);
+            Set<ServiceName> denied = Set.of();
             while (true) {
                 ExportStatus.Source source = wanted.status();
-                if (wanted.update()) {
-                    ephemeral.want(wanted.ephemeral());
+                if (wanted.update() || !denied.equals(persistent.denied())) {
+                    denied = persistent.denied();
+                    printer.warnOfEphemeralCopies(denied);
+                    ephemeral.want(wanted.ephemeral(denied));
                     persistent.want(wanted.persistent());
                 }
                 persistent.pauseIf(!source.current());
@@ -209,11 +218,22 @@ public final class ExportCommand implements Subcommand {
         List<RegisteredInstance> instances = listing.instances().stream()
                 .filter(listed -> Export.isOwn(listed.instance()) && (follows || Listing.isPersistent(listed)))
                 .toList();
+        List<Export> imported = instances.stream()
+                .flatMap(listed -> Export.of(listed).stream())
+                .filter(Export::isImported)
+                .toList();
+        boolean fillsNewNamespace =
+                !follows && !takesImported && imported.stream().anyMatch(target::takes) && target.isNew(imported);
+        if (fillsNewNamespace) {
+            console.err()
+                    .println("rollcall: including imported instances, because namespace " + target.namespace()
+                            + " has no instances of its own at Nacos");
+        }
         // After a failure, the export restarts at the next server. That is safe, because it skips existing copies.
         return target.atAnyServer(0, server -> {
             ExportReport report = new ExportReport(console, json.isWanted());
-            new SingleExport(target.openApiOf(server), dryRun, takesImported, console)
-                    .run(instances, follows, target::takes, report::add);
+            new SingleExport(target.openApiOf(server), dryRun, follows, takesImported || fillsNewNamespace, console)
+                    .run(instances, target::takes, report::add);
             return report.finish(follows);
         });
     }

@@ -8,6 +8,9 @@ import io.rollcall.server.cli.remote.RegistryHttp;
 import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.nacos.NacosFeature;
+import io.rollcall.server.protocol.nacos.mapping.CopyMark;
+import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
+import io.rollcall.server.protocol.nacos.mapping.ServiceName;
 import io.rollcall.server.protocol.nacos.servers.NacosChannel;
 import io.rollcall.server.protocol.nacos.servers.NacosHttp;
 import io.rollcall.server.protocol.nacos.servers.NacosOpenApi;
@@ -18,11 +21,14 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -55,6 +61,40 @@ record NacosTarget(
                         .toList(),
                 () -> atAnyServer(0, server -> new NacosReader(source(server), limited(server)).serviceNames()),
                 nanos);
+    }
+
+    /**
+     * Whether the namespace is empty, or an earlier export has begun to fill it with these imported instances. Other copies
+     * do not show that, because the namespace from which all services have moved has only copies too.
+     */
+    boolean isNew(List<Export> imported) {
+        return atAnyServer(0, server -> {
+            NacosOpenApi nacos = openApiOf(server);
+            var allGroups = new ServerReader.Source(server.typed(), server.credentials(), namespace, List.of());
+            try {
+                return isNew(nacos, new NacosReader(allGroups, limited(server)).serviceNames(), imported);
+            } catch (ServerReader.RefusedException unreadable) {
+                // A login for some services only can still export these.
+                return false;
+            }
+        });
+    }
+
+    private static boolean isNew(NacosOpenApi nacos, List<ServiceName> atNacos, List<Export> imported) {
+        Map<ServiceName, List<Export>> services = imported.stream()
+                .collect(Collectors.groupingBy(Export::service, LinkedHashMap::new, Collectors.toList()));
+        atNacos.forEach(name -> services.putIfAbsent(name, List.of()));
+        boolean isEmpty = true;
+        boolean hasImported = false;
+        for (Map.Entry<ServiceName, List<Export>> service : services.entrySet()) {
+            List<NacosInstance> listed = nacos.list(service.getKey());
+            if (listed.stream().anyMatch(instance -> !CopyMark.isIn(instance.metadata()))) {
+                return false;
+            }
+            isEmpty &= listed.isEmpty();
+            hasImported |= service.getValue().stream().anyMatch(export -> export.hasCopyIn(listed));
+        }
+        return isEmpty || hasImported;
     }
 
     private ServerReader.Http limited(RegistryAddress server) {

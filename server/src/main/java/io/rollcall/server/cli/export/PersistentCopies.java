@@ -12,9 +12,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +53,7 @@ final class PersistentCopies {
     private final AtomicReference<@Nullable Map<ServiceName, List<NacosInstance>>> update = new AtomicReference<>();
 
     private volatile boolean isPaused;
+    private volatile Set<ServiceName> denied = Set.of();
     private volatile ExportStatus.Target status = ExportStatus.Target.sum(List.of());
 
     /** The number of requests without an answer. After each, all services use the next server. */
@@ -85,6 +88,11 @@ final class PersistentCopies {
         return status;
     }
 
+    /** Returns the services whose entries need ephemeral copies. The {@link #status} omits them. */
+    Set<ServiceName> denied() {
+        return denied;
+    }
+
     /** Compares services with Nacos until none is due. */
     void work() {
         boolean wasDue = true;
@@ -107,7 +115,12 @@ final class PersistentCopies {
                         .thenComparingLong(service -> service.dueNanos - now));
         due.ifPresent(this::compare);
         if (entries != null || due.isPresent()) {
+            denied = services.values().stream()
+                    .filter(service -> service.copies.isDenied())
+                    .map(service -> service.name)
+                    .collect(Collectors.toUnmodifiableSet());
             status = ExportStatus.Target.sum(services.values().stream()
+                    .filter(service -> !service.copies.isDenied())
                     .map(service -> service.copies.status(service.failure))
                     .toList());
         }

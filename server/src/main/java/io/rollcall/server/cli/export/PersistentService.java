@@ -55,6 +55,7 @@ final class PersistentService {
     private final UnwantedCopies leftovers = new UnwantedCopies();
     private int copied;
     private int replaced;
+    private boolean isDenied;
 
     PersistentService(ServiceName name) {
         this.name = name;
@@ -83,15 +84,47 @@ final class PersistentService {
     /** Compares the service with Nacos, and repairs it. Returns the time until the next comparison. */
     Duration compare(NacosOpenApi nacos, long nowNanos) {
         List<NacosInstance> listed = nacos.list(name);
+        // Keep working ephemeral copies, because a change of the mode leaves the service empty for up to two minutes.
+        if (!isDenied || listed.stream().noneMatch(NacosInstance::ephemeral)) {
+            try {
+                Duration pause = repair(nacos, listed, nowNanos);
+                isDenied &= hasRefusedWrite();
+                return pause;
+            } catch (ServerReader.RefusedException refusal) {
+                if (!Export.needsEphemeralCopies(refusal, listed)) {
+                    throw refusal;
+                }
+                // Nacos also answers a wrong password with 403. In that case, this call throws.
+                nacos.http().token();
+                isDenied = true;
+            }
+        }
+        removals.clear();
+        leftovers.listed(Stream.empty(), nowNanos);
+        return ConnectionCopies.PERIOD;
+    }
+
+    /** Whether the entries need ephemeral copies, because the login may not write persistent ones. */
+    boolean isDenied() {
+        return isDenied;
+    }
+
+    private Duration repair(NacosOpenApi nacos, List<NacosInstance> listed, long nowNanos) {
+        // Ignore another export's ephemeral copies of these entries. Only a request shows whether this login is denied
+        // too.
+        List<NacosInstance> relevant = listed.stream()
+                .filter(other ->
+                        !(other.ephemeral() && CopyMark.isIn(other.metadata()) && wanted.containsKey(other.address())))
+                .toList();
         List<NacosInstance> known = new ArrayList<>(wanted.values());
         removals.values().forEach(removal -> known.add(removal.copy));
         Map<String, NacosInstance> there = new TreeMap<>();
+        nacos.findUnlisted(name, known, relevant).forEach(instance -> there.put(instance.address(), instance));
         listed.forEach(instance -> there.put(instance.address(), instance));
-        nacos.findUnlisted(name, known, listed).forEach(instance -> there.put(instance.address(), instance));
 
         listed.forEach(instance -> withdrawIfEnabled(instance, nowNanos));
         boolean hasWritten = removeUnwanted(nacos, there.values(), nowNanos);
-        for (NacosInstance copy : outdated(there, listed, nowNanos)) {
+        for (NacosInstance copy : outdated(there, relevant, nowNanos)) {
             hasWritten = true;
             NacosInstance old = there.get(copy.address());
             boolean failsCheck = old != null && old.enabled() && !old.healthy() && CopyMark.isFollowed(old);

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Copies persistent entries to Nacos once. A dry run only lists what would be copied, also for {@code --follow}. */
-record SingleExport(NacosOpenApi nacos, boolean isDryRun, boolean takesImported, Console console) {
+record SingleExport(NacosOpenApi nacos, boolean isDryRun, boolean follows, boolean takesImported, Console console) {
     enum Result {
         COPIED("copied"),
         WOULD_COPY("would be copied"),
@@ -38,7 +38,7 @@ record SingleExport(NacosOpenApi nacos, boolean isDryRun, boolean takesImported,
     record Row(String service, String id, Result result, String reason) {}
 
     /** Reports each instance. Throws {@link ServerReader.RefusedException} if Nacos cannot be read. */
-    void run(List<RegisteredInstance> instances, boolean follows, Predicate<Export> isSelected, Consumer<Row> report) {
+    void run(List<RegisteredInstance> instances, Predicate<Export> isSelected, Consumer<Row> report) {
         Map<ServiceName, List<Export>> services = new LinkedHashMap<>();
         for (RegisteredInstance instance : instances) {
             Export export = Export.of(instance).orElse(null);
@@ -69,13 +69,29 @@ record SingleExport(NacosOpenApi nacos, boolean isDryRun, boolean takesImported,
         }
         try {
             List<NacosInstance> all = new ArrayList<>(listed);
-            all.addAll(nacos.findUnlisted(
-                    service, copies.stream().filter(copy -> !copy.ephemeral()).toList(), listed));
+            // An ephemeral copy must not hide that Nacos denies the look-up to this login.
+            List<NacosInstance> relevant = listed.stream()
+                    .filter(other -> !(follows && other.ephemeral() && CopyMark.isIn(other.metadata())))
+                    .toList();
+            nacos
+                    .findUnlisted(
+                            service,
+                            copies.stream().filter(copy -> !copy.ephemeral()).toList(),
+                            relevant)
+                    .stream()
+                    .filter(found ->
+                            listed.stream().noneMatch(other -> other.address().equals(found.address())))
+                    .forEach(all::add);
             return withdrawIfEnabled(
                     service,
                     copies,
                     exports.stream().map(export -> export(export, all)).toList());
         } catch (ServerReader.RefusedException refusal) {
+            if (follows && Export.needsEphemeralCopies(refusal, listed)) {
+                return exports.stream()
+                        .map(export -> export(export.asEphemeral(), listed))
+                        .toList();
+            }
             return refused(service, copies, NacosTarget.explain("Nacos", refusal));
         }
     }
@@ -115,7 +131,8 @@ record SingleExport(NacosOpenApi nacos, boolean isDryRun, boolean takesImported,
         NacosInstance copy = export.copy();
         Result result = compare(copy, atNacos);
         if (result == Result.WOULD_COPY) {
-            Optional<String> obstacle = export.isImported() && !takesImported
+            boolean updatesCopy = !follows && export.hasCopyIn(atNacos);
+            Optional<String> obstacle = export.isImported() && !takesImported && !updatesCopy
                     ? Optional.of("it was imported, and has left Nacos since. If it still runs, add --imported")
                     : Export.modeConflict(copy, atNacos);
             if (obstacle.isPresent()) {

@@ -2,10 +2,12 @@ package io.rollcall.server.cli.export;
 
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.protocol.nacos.mapping.ServiceName;
 import io.rollcall.server.protocol.v1.document.Documents;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.Collections;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +26,23 @@ final class StatusPrinter {
     private final boolean json;
     private @Nullable ExportStatus printed;
     private long printedNanos;
+    private boolean hasWarned;
 
     StatusPrinter(Console console, boolean json) {
         this.console = console;
         this.json = json;
+    }
+
+    /** Warns only once, because a missing right usually concerns all services. */
+    void warnOfEphemeralCopies(Set<ServiceName> denied) {
+        if (!hasWarned && !denied.isEmpty()) {
+            hasWarned = true;
+            String first = Collections.min(denied.stream().map(ServiceName::vip).toList());
+            console.err()
+                    .println("rollcall: this Nacos login may not write persistent copies, so services such as "
+                            + Words.printable(first) + " get ephemeral ones, which end with this command."
+                            + " For persistent copies, log in as an administrator");
+        }
     }
 
     void update(ExportStatus status) {

@@ -137,13 +137,22 @@ final class WantedCopies implements AutoCloseable {
         return !changes.isEmpty();
     }
 
-    Map<ServiceName, List<NacosInstance>> ephemeral() {
-        return byService(copy -> copy.ephemeral() && copy.enabled(), NacosInstance::id);
+    /** Includes the persistent entries of the services in which the login may not write persistent copies. */
+    Map<ServiceName, List<NacosInstance>> ephemeral(Set<ServiceName> denied) {
+        return byService(
+                all().map(export -> denied.contains(export.service()) ? export.asEphemeral() : export)
+                        .filter(export ->
+                                export.copy().ephemeral() && export.copy().enabled()),
+                NacosInstance::id);
     }
 
     /** Includes drained entries, as disabled copies. Nacos stores one persistent instance for an address, in any cluster. */
     Map<ServiceName, List<NacosInstance>> persistent() {
-        return byService(copy -> !copy.ephemeral(), NacosInstance::address);
+        return byService(all().filter(export -> !export.copy().ephemeral()), NacosInstance::address);
+    }
+
+    private Stream<Export> all() {
+        return Stream.concat(listed.values().stream(), retained.values().stream());
     }
 
     /**
@@ -151,16 +160,14 @@ final class WantedCopies implements AutoCloseable {
      * smallest id.
      */
     private Map<ServiceName, List<NacosInstance>> byService(
-            Predicate<NacosInstance> isWanted, Function<NacosInstance, String> address) {
+            Stream<Export> wanted, Function<NacosInstance, String> address) {
         Map<ServiceName, Map<String, Export>> services = new HashMap<>();
         BinaryOperator<Export> preferred = BinaryOperator.minBy(
                 Comparator.comparing((Export each) -> !each.copy().enabled())
                         .thenComparing(each -> isHeld(each) || !each.copy().healthy())
                         .thenComparing(export -> export.key().id()));
-        Stream.concat(listed.values().stream(), retained.values().stream())
-                .filter(export -> isWanted.test(export.copy()))
-                .forEach(export -> services.computeIfAbsent(export.service(), first -> new TreeMap<>())
-                        .merge(address.apply(export.copy()), export, preferred));
+        wanted.forEach(export -> services.computeIfAbsent(export.service(), first -> new TreeMap<>())
+                .merge(address.apply(export.copy()), export, preferred));
         Map<ServiceName, List<NacosInstance>> copies = new HashMap<>();
         services.forEach((name, exports) -> copies.put(
                 name,

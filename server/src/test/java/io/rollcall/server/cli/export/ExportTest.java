@@ -327,6 +327,39 @@ class ExportTest {
         assertThat(once("--imported").expect(0).out()).contains("1 copied, 1 up to date");
     }
 
+    private void importEntries(String... services) {
+        try (LocalNode earlier = new LocalNode("nacos.port=0")) {
+            for (String service : services) {
+                register(earlier, service + "&ephemeral=false&port=1");
+            }
+            CommandRun.of("import", "--from", nacosUrl(earlier), "--to", source.url(), "--group", "DEFAULT_GROUP,PAY")
+                    .expect(0);
+        }
+    }
+
+    @Test
+    void single_runs_fill_an_empty_namespace_with_imported_entries_and_update_them() {
+        importEntries("db", "PAY@@ledger");
+
+        assertThat(once("--dry-run").expect(0).out()).contains("2 would be copied");
+        assertThat(once("--group", "PAY").expect(0).err()).contains("including imported instances");
+        assertThat(once().expect(0).out()).contains("1 copied, 1 up to date");
+
+        register(target, "shop&port=2");
+        CommandRun.at(source, "set", "db", "10.0.0.1:1", "--weight", "9").expect(0);
+        once().expect(0);
+        assertThat(list(target, "db")).extracting(NacosInstance::weight).containsExactly(9.0);
+    }
+
+    @Test
+    void a_namespace_with_an_instance_in_another_group_gets_no_imported_entry() {
+        importEntries("PAY@@ledger");
+        register(target, "shop&port=2");
+
+        assertThat(once("--group", "PAY").expect(1).out()).contains("add --imported");
+        assertThat(ports("PAY@@ledger")).isEmpty();
+    }
+
     @Test
     void a_registration_that_equals_the_imported_instance_is_exported() {
         String longLease = "shop&port=1&metadata=preserved.heart.beat.timeout%3D600000";

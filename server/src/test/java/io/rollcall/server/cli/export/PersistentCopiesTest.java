@@ -42,6 +42,7 @@ class PersistentCopiesTest {
     private final Set<String> silentServers = new HashSet<>();
     private final Set<String> leaderlessServers = new HashSet<>();
     private int refusedPort;
+    private boolean deniesWrites;
     private long nanos;
     private final PersistentCopies export =
             new PersistentCopies(List.of(server("a"), server("b")), () -> List.of(DB), () -> nanos);
@@ -87,6 +88,9 @@ class PersistentCopiesTest {
                 .collect(Collectors.toMap(
                         pair -> pair[0], pair -> URLDecoder.decode(pair[1], StandardCharsets.UTF_8)))));
         writes.add(request.method() + " " + instance.port());
+        if (deniesWrites) {
+            return answer(403, "authorization failed!");
+        }
         if (instance.port() == refusedPort || leaderlessServers.contains(server)) {
             return answer(500, "no");
         }
@@ -290,5 +294,38 @@ class PersistentCopiesTest {
         pass(7);
 
         assertThat(export.status().line()).isEqualTo("1 instance of 1 service: 1 copied");
+    }
+
+    @Test
+    void a_denied_service_keeps_its_ephemeral_copies_and_gets_persistent_ones_if_nacos_lists_none() {
+        deniesWrites = true;
+        want(entry(1));
+        atNacos(entry(1).asEphemeral());
+        deniesWrites = false;
+        pass(90);
+        assertThat(export.denied()).containsExactly(DB);
+        assertThat(writes).containsExactly("POST 1");
+
+        stored.clear();
+        pass(30);
+
+        assertThat(export.denied()).isEmpty();
+        assertThat(stored.values()).containsExactly(copy(1));
+    }
+
+    @Test
+    void a_service_with_persistent_copies_keeps_its_mode_and_its_removals_during_a_denial() {
+        want(entry(1));
+        pass(2);
+        deniesWrites = true;
+        want(entry(2));
+        pass(10);
+        assertThat(export.denied()).isEmpty();
+        assertThat(export.status().problems()).singleElement().asString().contains("403");
+
+        deniesWrites = false;
+        pass(10);
+
+        assertThat(stored.values()).containsExactly(copy(2));
     }
 }

@@ -53,6 +53,11 @@ class RecordedExportTest {
     }
 
     private CommandRun once(String serviceAtNacos, String instanceAtNacos) {
+        persistForNacos3(serviceAtNacos, instanceAtNacos);
+        return CommandRun.of("export", "--from", node.url(), "--to", nacos.url());
+    }
+
+    private void persistForNacos3(String serviceAtNacos, String instanceAtNacos) {
         node.persist(SHOP);
         answer(CATALOG, "http-moved");
         nacos.http.stubFor(get(urlPathEqualTo(INSTANCE + "/list")).willReturn(nacos.response("http-empty-service")));
@@ -60,7 +65,6 @@ class RecordedExportTest {
         nacos.http.stubFor(any(urlPathEqualTo("/nacos/v1/ns/service")).willReturn(nacos.response("http-moved")));
         nacos.http.stubFor(get(urlPathEqualTo(SERVICE)).willReturn(nacos.response(serviceAtNacos)));
         nacos.http.stubFor(get(urlPathEqualTo(ADMIN_INSTANCE)).willReturn(nacos.response(instanceAtNacos)));
-        return CommandRun.of("export", "--from", node.url(), "--to", nacos.url());
     }
 
     @Test
@@ -286,6 +290,61 @@ class RecordedExportTest {
             export.await(() -> assertThat(nacos.received(BATCH))
                     .extracting(batch -> batch.at("/instances/0/metadata").size())
                     .containsExactly(3, 1));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "http-denied, http-empty-service",
+        "http-denied, http-service-with-copy",
+        "http-no-instance, http-empty-service",
+        "http-no-instance, http-service-with-copy"
+    })
+    void a_login_that_may_not_write_persistent_copies_writes_ephemeral_ones(String lookUp, String list)
+            throws IOException {
+        persistForNacos3("http-no-service", lookUp);
+        nacos.http.stubFor(post(urlPathEqualTo(INSTANCE)).willReturn(nacos.response("http-denied")));
+        nacos.load("2.5.1");
+        answer(INSTANCE + "/list", list);
+
+        try (RunningExport export = new RunningExport(node.url(), nacos.url())) {
+            export.awaitStatus("1 instance of 1 service: 1 copied");
+            assertThat(nacos.received(BATCH).get(0).at("/instances/0/ephemeral").asBoolean())
+                    .isTrue();
+
+            node.persist(SHOP.withStatus(InstanceStatus.OUT_OF_SERVICE));
+            export.await(() -> assertThat(nacos.received("InstanceRequest")).hasSize(1));
+            assertThat(export.err.toString()).containsOnlyOnce("such as shop get ephemeral ones");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"http-empty-service", "http-service-with-copy"})
+    void a_dry_run_of_follow_needs_no_administrator(String list) throws IOException {
+        persistForNacos3("http-denied", "http-denied");
+        nacos.load("2.5.1");
+        answer(INSTANCE + "/list", list);
+
+        CommandRun.of("export", "--follow", "--dry-run", "--from", node.url(), "--to", nacos.url())
+                .expect(0);
+    }
+
+    @Test
+    void a_refused_password_causes_no_ephemeral_copy() {
+        persistForNacos3("http-denied", "http-denied");
+        nacos.http.stubFor(get(urlPathEqualTo(SERVICE))
+                .inScenario("password")
+                .willSetStateTo("changed")
+                .willReturn(nacos.response("http-denied")));
+        nacos.http.stubFor(post(anyUrl())
+                .inScenario("password")
+                .whenScenarioStateIs("changed")
+                .willReturn(nacos.response("http-denied")));
+
+        try (RunningExport export = new RunningExport(node.url(), nacos.url())) {
+            export.awaitStatus("0 copied; problems in 1 service");
+
+            assertThat(export.err.toString()).contains("name and password").doesNotContain("ephemeral");
         }
     }
 }

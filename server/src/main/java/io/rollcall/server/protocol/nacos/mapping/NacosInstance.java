@@ -68,6 +68,10 @@ public record NacosInstance(
         return new NacosInstance(ip, port, cluster, weight, false, enabled, ephemeral, metadata);
     }
 
+    public NacosInstance asEphemeral() {
+        return new NacosInstance(ip, port, cluster, weight, healthy, enabled, true, metadata);
+    }
+
     public NacosInstance disabled() {
         return new NacosInstance(ip, port, cluster, weight, healthy, false, ephemeral, metadata);
     }
