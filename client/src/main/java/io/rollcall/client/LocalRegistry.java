@@ -131,6 +131,11 @@ final class LocalRegistry {
         return failover.causes();
     }
 
+    List<String> failures() {
+        // A watch can resume without a successful poll, which would clear the failures.
+        return isWatching() ? List.of() : failover.failures();
+    }
+
     void serverAnswers(ServerAddress server) {
         loop.execute(() -> following.serverAnswers(server));
     }

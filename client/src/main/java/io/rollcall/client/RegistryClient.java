@@ -461,6 +461,14 @@ public final class RegistryClient implements AutoCloseable {
         });
     }
 
+    /**
+     * Tells why the client cannot read the registry: one line for each server that has failed since the last successful
+     * read. The list is empty while a server is watched. The wording may change.
+     */
+    public List<String> readFailures() {
+        return registry.failures();
+    }
+
     /** Counters since the start. */
     public ClientCounts counts() {
         return events.counts();

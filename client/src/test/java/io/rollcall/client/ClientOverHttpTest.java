@@ -149,6 +149,7 @@ class ClientOverHttpTest {
             Eventually.until(() -> rig.client.freshness().stale());
             assertThat(rig.client.application("ORDERS")).containsExactly(ONE, TWO);
             assertThatThrownBy(() -> rig.client.refresh(PATIENCE)).isInstanceOf(RegistryUnavailableException.class);
+            assertThat(rig.client.readFailures()).isNotEmpty().allMatch(line -> line.startsWith("server http://"));
         }
     }
 

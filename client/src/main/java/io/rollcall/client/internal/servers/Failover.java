@@ -115,6 +115,11 @@ public final class Failover {
         return causes.of(servers.all());
     }
 
+    /** Returns a line for each server that has failed since the last success. Thread-safe. */
+    public List<String> failures() {
+        return causes.ofFailed(servers.all());
+    }
+
     /** One request on its way through the servers. */
     private final class Call {
         private final RegistryRequest request;

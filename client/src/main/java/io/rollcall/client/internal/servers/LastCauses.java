@@ -4,6 +4,7 @@ import io.rollcall.client.RegistryReply;
 import io.rollcall.client.RegistryRequest;
 import io.rollcall.client.RegistryTransport.Answer;
 import io.rollcall.client.ServerAddress;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,6 +29,15 @@ final class LastCauses {
         } else {
             causes.put(server, describe(server, request, answer));
         }
+    }
+
+    /** Returns a line for each server that has failed. */
+    List<String> ofFailed(List<ServerAddress> servers) {
+        Map<ServerAddress, String> known = new HashMap<>(causes);
+        return servers.stream()
+                .filter(known::containsKey)
+                .map(server -> of(List.of(server), known))
+                .toList();
     }
 
     /** Names each server with its cause. */

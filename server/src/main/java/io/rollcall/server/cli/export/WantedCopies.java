@@ -41,14 +41,12 @@ final class WantedCopies implements AutoCloseable {
     private final boolean takesImported;
     private final ClientEnvironment environment;
     private final RegistryClient client;
-    private final UnhealthyPoll poll;
 
     private Reading last;
     private final Map<InstanceKey, Export> listed = new HashMap<>();
     private final Map<InstanceKey, Export> retained = new HashMap<>();
     private final TreeSet<InstanceKey> skippedImports = new TreeSet<>();
     private long retainedNanos;
-    private Set<InstanceKey> unhealthy = Set.of();
 
     /** @param fullLists how often the client has loaded the whole namespace */
     private record Reading(Directory directory, long fullLists) {}
@@ -58,8 +56,6 @@ final class WantedCopies implements AutoCloseable {
         this.takesImported = takesImported;
         this.console = console;
         this.isSelected = isSelected;
-        poll = new UnhealthyPoll(nodes, console);
-        poll.latest();
         // Turn off the client's guard against a sudden loss of instances. The guard would count borrowed instances too,
         // and would delay the cancels of a large deployment.
         ClientSettings settings =
@@ -77,7 +73,6 @@ final class WantedCopies implements AutoCloseable {
         first.applicationNames().stream()
                 .flatMap(name -> first.application(name).stream())
                 .forEach(instance -> first.instance(instance.key()).ifPresent(this::add));
-        unhealthy = poll.latest();
     }
 
     /**
@@ -111,9 +106,7 @@ final class WantedCopies implements AutoCloseable {
             retained.clear();
             differs = true;
         }
-        Set<InstanceKey> before = unhealthy;
-        unhealthy = poll.latest();
-        return differs || !unhealthy.equals(before);
+        return differs;
     }
 
     private boolean apply(Reading next) {
@@ -164,26 +157,19 @@ final class WantedCopies implements AutoCloseable {
         Map<ServiceName, Map<String, Export>> services = new HashMap<>();
         BinaryOperator<Export> preferred = BinaryOperator.minBy(
                 Comparator.comparing((Export each) -> !each.copy().enabled())
-                        .thenComparing(each -> isHeld(each) || !each.copy().healthy())
+                        .thenComparing(each -> !each.copy().healthy())
                         .thenComparing(export -> export.key().id()));
         wanted.forEach(export -> services.computeIfAbsent(export.service(), first -> new TreeMap<>())
                 .merge(address.apply(export.copy()), export, preferred));
         Map<ServiceName, List<NacosInstance>> copies = new HashMap<>();
-        services.forEach((name, exports) -> copies.put(
-                name,
-                exports.values().stream()
-                        .map(export -> isHeld(export) ? export.copy().unhealthy() : export.copy())
-                        .toList()));
+        services.forEach((name, exports) ->
+                copies.put(name, exports.values().stream().map(Export::copy).toList()));
         return copies;
-    }
-
-    private boolean isHeld(Export export) {
-        return unhealthy.contains(export.key());
     }
 
     ExportStatus.Source status() {
         boolean isCurrent = client.isWatching() && !client.freshness().stale();
-        List<String> problems = new ArrayList<>(poll.failures());
+        List<String> problems = new ArrayList<>(client.readFailures());
         if (!skippedImports.isEmpty()) {
             problems.add(
                     "skipping " + Words.counted(skippedImports.size(), "instance") + " imported from Nacos, such as "

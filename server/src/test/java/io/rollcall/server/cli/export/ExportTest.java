@@ -428,4 +428,20 @@ class ExportTest {
                         "http://127.0.0.1:" + (Ports.refusing() - 1_000) + "/nacos")
                 .expectFailure(2, "gRPC port", "Nacos 2.1.1");
     }
+
+    @Test
+    void the_status_names_a_failed_node_only_until_the_watch_resumes() {
+        try (TcpProxy link = new TcpProxy(source.port());
+                RunningExport export =
+                        new RunningExport("http://127.0.0.1:" + link.port(), nacosUrl(target), "--json")) {
+            export.awaitStatus("\"current\":true");
+            link.cut();
+            export.awaitStatus("\"problems\":[\"server http://127.0.0.1:" + link.port());
+
+            link.heal();
+            source.register(instance("shop", 1));
+
+            export.awaitStatus("\"current\":true,\"retained\":0,\"problems\":[]},\"nacos\":{\"instances\":1");
+        }
+    }
 }

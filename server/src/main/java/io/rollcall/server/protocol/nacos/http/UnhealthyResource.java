@@ -14,11 +14,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Lists the skipped instances, for {@code rollcall export}. This route is on the main port. */
-@Path("/" + UnhealthyResource.PATH)
+/** Lists the skipped instances, for {@code rollcall export} up to release 7. This route is on the main port. */
+@Path("/api/v1/nacos/unhealthy")
 public record UnhealthyResource(RegistryReader reader) {
-    public static final String PATH = "api/v1/nacos/unhealthy";
-
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
     public Response idsByApplication(@Context Namespace namespace) {
