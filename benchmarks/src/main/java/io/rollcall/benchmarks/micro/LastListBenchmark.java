@@ -127,7 +127,7 @@ public class LastListBenchmark extends MicroBenchmark {
         LastList list = restarted.replica().lastList();
         list.expect();
         new ListRestorer(file(), ADDRESS, config(), list).load();
-        list.settle(Set.of(), Duration.ZERO);
+        list.settle(Set.of());
         if (list.rememberedCount() != instances) {
             throw new IllegalStateException("the list was not restored");
         }

@@ -44,6 +44,11 @@ public record InstanceRecord(
         return reason == TombstoneReason.EVICT || reason == TombstoneReason.ORPHAN;
     }
 
+    /** Whether this is a cancel that came after a write at the given time, in milliseconds by the nodes' clocks. */
+    public boolean cancelsWriteAt(long millis) {
+        return version.cancelled() && millis < version.life();
+    }
+
     /** The version decides, then the dot: of two simultaneous tombstones, all nodes must keep the same one. */
     @Override
     public boolean isNewerThan(RegistryRecord other) {

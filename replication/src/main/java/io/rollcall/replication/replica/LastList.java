@@ -113,7 +113,7 @@ public final class LastList {
         return new RememberedHome(home, beat, Duration.ZERO, Duration.ZERO, Duration.ZERO);
     }
 
-    /** Adds the present lease and values to the records of a key. Takes no lock. */
+    /** Adds the present lease and values to the records of a key. Takes no lock after the start. */
     public SavedKey saved(KeyRecords records) {
         InstanceKey key = records.key();
         InstanceRecord record = records.instance();
@@ -121,7 +121,7 @@ public final class LastList {
             return new SavedKey(records, null, false);
         }
         OverrideRecord override = records.override();
-        LiveInstance listed = state.live().listed(key);
+        LiveInstance listed = listedOrWaiting(record);
         SavedInstance instance = new SavedInstance(
                 key,
                 record.requireEncoded(),
@@ -129,10 +129,19 @@ public final class LastList {
                 override == null ? 0 : override.stamp(),
                 listed == null ? record.version().life() : listed.lease().registeredAtMillis(),
                 listed == null ? 0 : listed.lease().serviceUpAtMillis(),
-                listed == null ? null : longLeaseLeft(listed.lease()),
+                listed == null || state.stays().isWaiting(record.version().home())
+                        ? null
+                        : longLeaseLeft(listed.lease()),
                 state.values().inForce(key),
                 state.values().removals(key));
         return new SavedKey(records, instance, listed != null);
+    }
+
+    /** An instance that is hidden only until the start ends counts as listed, because an import takes no others. */
+    private @Nullable LiveInstance listedOrWaiting(InstanceRecord record) {
+        return state.stays().isWaiting(record.version().home())
+                ? replica.present(record.key())
+                : state.live().listed(record.key());
     }
 
     /** Only the home knows when an instance has renewed. */
@@ -195,6 +204,9 @@ public final class LastList {
         AtomicInteger leftOut = new AtomicInteger();
         instances.forEach(
                 saved -> withoutEvents(() -> leftOut.addAndGet(parts.loader.importInstance(author, saved) ? 0 : 1)));
+        if (leftOut.get() > 0) {
+            locked(() -> parts.lifetimes.awaitLeftOut(leastStay));
+        }
         return leftOut.get();
     }
 
@@ -216,12 +228,11 @@ public final class LastList {
      * Ends the start, and lists the remembered instances.
      *
      * @param provided the namespaces in which the copy of a Eureka server replaces the remembered instances
-     * @param peersRemember how long peers of earlier releases may remember instances without records
      */
-    public void settle(Set<Namespace> provided, Duration peersRemember) {
+    public void settle(Set<Namespace> provided) {
         List<InstanceKey> hidden;
         synchronized (replica) {
-            parts.lifetimes.started(peersRemember);
+            parts.lifetimes.started();
             provided.forEach(parts.stayEnds::evictReplaced);
             state.stays().begin();
             hidden = List.copyOf(state.live().allHidden().keySet());

@@ -125,9 +125,16 @@ public final class Peering {
         }
     }
 
+    /** Whether something shows that this node may lack writes of its peers. */
+    public boolean seemsBehind() {
+        synchronized (replica) {
+            return parts.cluster.seemsBehind();
+        }
+    }
+
     public void linked(LinkedNodes nodes) {
         synchronized (replica) {
-            parts.silentHomes.linked(nodes);
+            parts.cluster.linked(nodes);
         }
     }
 

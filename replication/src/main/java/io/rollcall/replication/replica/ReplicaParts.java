@@ -143,7 +143,7 @@ public final class ReplicaParts {
         coverage = new Coverage(state, writer);
         identity = new NodeIdentity(state, publisher, writer, coverage);
         cluster = new ClusterStatus(state, silentHomes, coverage, identity);
-        values = new ValueOperations(state, writer, publisher, cluster);
+        values = new ValueOperations(state, writer, publisher);
         loader = new ListLoader(state, publisher, writer, coverage, shortfall);
         stayEnds = new StayEnds(state, writer, cluster);
         SilentRoutes routes = new SilentRoutes(state, silentHomes);

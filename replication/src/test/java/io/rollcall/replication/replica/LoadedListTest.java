@@ -11,11 +11,15 @@ import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.InstanceFixtures;
 import io.rollcall.replication.replica.request.EurekaReconciliation;
+import io.rollcall.replication.replica.state.GrowthLimits;
 import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.replication.replica.state.SavedInstance;
 import io.rollcall.replication.sim.ListCopy;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +47,7 @@ class LoadedListTest {
 
         node.pass(Duration.ofMinutes(40));
         assertThat(node.changes).isEmpty();
-        list.settle(Set.of(), Duration.ZERO);
+        list.settle(Set.of());
 
         assertThat(node.shown("a").isRemembered()).isTrue();
     }
@@ -60,7 +64,7 @@ class LoadedListTest {
             assertThat(node.replica.peering().compare(theirs)).isEqualTo(EurekaReconciliation.Result.LACKED_HERE);
             node.replica.register(theirs, RequestOrigin.EUREKA_PEER);
         }
-        list.settle(Set.of(Namespace.PUBLIC), Duration.ZERO);
+        list.settle(Set.of(Namespace.PUBLIC));
 
         assertThat(node.status("undrained")).isEqualTo(InstanceStatus.UP);
         assertThat(node.status("drained")).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
@@ -78,6 +82,28 @@ class LoadedListTest {
         node.register(nacos);
 
         assertThat(node.status("a")).isEqualTo(InstanceStatus.UP);
+    }
+
+    @Test
+    void an_instance_for_which_an_import_has_no_room_keeps_its_drain_when_it_registers() throws IOException {
+        before.register(up("a").withMetadata(Map.of("data", "x".repeat(50_000))));
+        before.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
+        LastList old = before.replica.lastList();
+        SavedInstance saved = Objects.requireNonNull(
+                old.saved(old.takeAll().iterator().next()).instance());
+        node.replica.limitBy(new GrowthLimits() {
+            @Override
+            public boolean admitsFromPeer(long bytes) {
+                return bytes < 10_000;
+            }
+        });
+        assertThat(list.importAll(action -> action.accept(saved), Duration.ZERO, Duration.ofSeconds(90)))
+                .isOne();
+
+        node.passSeconds(30);
+        node.register(up("a"));
+
+        assertThat(node.status("a")).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
     }
 
     @Test

@@ -88,7 +88,7 @@ public final class TestNode {
         LastList list = replica.lastList();
         list.expect();
         ListCopy.of(other.replica, other.time.millis()).loadInto(list, time.millis(), Duration.ZERO);
-        list.settle(Set.of(), Duration.ZERO);
+        list.settle(Set.of());
     }
 
     /** Merges records as if they came from a peer. */

@@ -92,7 +92,7 @@ public final class Disk {
             file.importInto(list, machine.millis(), LEAST_STAY);
         }
         isTooLarge = false;
-        list.settle(Set.of(), Duration.ZERO);
+        list.settle(Set.of());
         life.settled();
         replace(life, list.takeAll().iterator(), new TreeMap<>());
     }

@@ -168,9 +168,7 @@ final class Restart {
         if (knowledge != Knowledge.NEW || isSourceSilent) {
             assumeEarlierClients();
         }
-        list.settle(
-                isProvided(Namespace.PUBLIC) ? Set.of(Namespace.PUBLIC) : Set.of(),
-                knowledge == Knowledge.RESTARTED ? graceTime : Duration.ZERO);
+        list.settle(isProvided(Namespace.PUBLIC) ? Set.of(Namespace.PUBLIC) : Set.of());
         if (list.rememberedCount() > 0) {
             log.info(
                     "this node lists {} remembered instances until their clients return or their leases end",

@@ -267,6 +267,11 @@ public final class Registry {
         return replica.size() + entries.size();
     }
 
+    /** Whether something shows that this node may lack ephemeral writes of its peers. */
+    public boolean seemsBehind() {
+        return replica.peering().seemsBehind();
+    }
+
     public LeaseReport leases() {
         return replica.leases();
     }

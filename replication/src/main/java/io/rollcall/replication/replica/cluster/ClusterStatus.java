@@ -4,6 +4,7 @@ import io.rollcall.replication.lease.Vouches;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RecordTable;
 import io.rollcall.replication.record.Vector;
+import io.rollcall.replication.replica.state.LinkedNodes;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.SilentHomes;
 import io.rollcall.replication.wire.HomeReport;
@@ -36,6 +37,7 @@ public final class ClusterStatus {
     private final RecordTable table;
     private final Map<NodeId, List<NodeId>> preservedBy = new HashMap<>();
     private final TreeMap<NodeId, Long> knownSeq = new TreeMap<>();
+    private boolean hasReachedAllPeers = true;
 
     public ClusterStatus(ReplicaState state, SilentHomes silentHomes, Coverage coverage, NodeIdentity identity) {
         this.state = state;
@@ -178,6 +180,24 @@ public final class ClusterStatus {
      */
     public boolean mayBeSplit() {
         return current().stream().anyMatch(node -> !node.equals(table.self()) && !isAlive(node) && !hasStopped(node));
+    }
+
+    /**
+     * Whether something shows that this node may lack writes of its peers. Even without such a sign, it lacks the writes
+     * that are on their way.
+     */
+    public boolean seemsBehind() {
+        for (Map.Entry<NodeId, Long> known : knownSeq.entrySet()) {
+            if (known.getValue() > table.reached(known.getKey())) {
+                return true;
+            }
+        }
+        return !identity.isSynced() || !hasReachedAllPeers || mayBeSplit();
+    }
+
+    public void linked(LinkedNodes nodes) {
+        hasReachedAllPeers = nodes.complete();
+        silentHomes.linked(nodes);
     }
 
     public boolean areAllAlive() {

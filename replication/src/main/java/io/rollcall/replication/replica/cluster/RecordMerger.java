@@ -51,6 +51,11 @@ public record RecordMerger(
         InstanceRecord former = state.table().instance(key);
         // The first sync also brings instances that registered long ago.
         boolean first = before == null && identity.isSynced() && former == null;
+        if (former != null
+                && arriving instanceof InstanceRecord other
+                && (repeatsCancel(former, other) || repeatsCancel(other, former))) {
+            return;
+        }
         if (!state.table().merge(arriving)) {
             return;
         }
@@ -86,6 +91,20 @@ public record RecordMerger(
                 writer.takeOver(instance, lease, ReplicationCounter.TAKEOVER_DEAD);
             }
         }
+    }
+
+    /**
+     * Repeats a cancel whose node had missed an earlier registration, and returns whether it did. The version of such a
+     * cancel has an outdated timestamp, and would lose.
+     */
+    private boolean repeatsCancel(InstanceRecord cancel, InstanceRecord registration) {
+        boolean hasMissed = registration.isLive()
+                && cancel.cancelsWriteAt(registration.version().life())
+                && registration.isNewerThan(cancel);
+        if (hasMissed) {
+            writer.repeatCancel(cancel, registration);
+        }
+        return hasMissed;
     }
 
     private void removed(InstanceRecord tombstone, @Nullable LiveInstance before) {

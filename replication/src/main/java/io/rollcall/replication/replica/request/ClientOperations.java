@@ -190,13 +190,13 @@ public record ClientOperations(
                     origin == RequestOrigin.EUREKA_PEER && state.longLease(key).isZero();
             Cause cause = refutable ? Cause.CANCELLED_BY_EUREKA : Cause.CANCELLED;
             writer.remove(stored, refutable ? TombstoneReason.EVICT : TombstoneReason.CANCEL, cause);
-        } else if (state.hasOverrideOrValues(key)) {
-            writer.removeUnknown(key, origin == RequestOrigin.CLIENT ? TombstoneReason.CANCEL : TombstoneReason.EVICT);
+        } else if (origin == RequestOrigin.CLIENT && state.hasOverrideOrValues(key)) {
+            writer.cancelAbsent(key);
         }
         // The instance is removed first. Other nodes may receive the second write much later. In the other order, they
         // would meanwhile show an instance as UP that an operator has taken out of service.
-        if (stored != null) {
-            lifetimes.endUnseenOverride(key, origin);
+        if (stored != null && origin == RequestOrigin.CLIENT) {
+            lifetimes.endUnseen(key);
         }
         lifetimes.cancelled(key);
         if (before == null) {

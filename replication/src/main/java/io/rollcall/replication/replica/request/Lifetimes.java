@@ -14,7 +14,6 @@ import io.rollcall.replication.replica.state.LiveInstances;
 import io.rollcall.replication.replica.state.RecordWriter;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.ReplicationCounter;
-import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.replica.values.Marks;
 import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.Piece;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,8 +49,8 @@ public final class Lifetimes {
     /** The decisions that wait for the end of the start. Only a loaded instance with an override or values has one. */
     private final Map<InstanceKey, Runnable> postponed = new LinkedHashMap<>();
 
-    /** Until when an override without any record of its instance may belong to an instance that an older peer remembers. */
-    private long peersRememberUntil;
+    /** Until when an override without any record of its instance may belong to an instance that an import has left out. */
+    private long leftOutUntil;
 
     /** Since when an instance has been gone. Another tombstone means that it was back in between. */
     private record Absence(@Nullable InstanceRecord tombstone, long since) {
@@ -84,22 +84,15 @@ public final class Lifetimes {
     }
 
     /**
-     * Writes a tombstone for an override that this node does not have, if the cluster may be partitioned. A client may
-     * have drained on the other side and then moved here. When the partition heals, the tombstone ends that drain.
+     * Lets a cancel end the override and the values that this node lacks. The next process may register here, and replace
+     * the cancel's tombstone before the peers see it. Cancels are frequent, so only a node that seems behind pays for this.
      */
-    void endUnseenOverride(InstanceKey key, RequestOrigin origin) {
-        if (origin == RequestOrigin.CLIENT && state.table().overrideStatus(key) == null && cluster.mayBeSplit()) {
-            writer.writeOverride(key, null);
-        }
-    }
-
-    /**
-     * Gives a repeated override a new stamp if the cluster may be partitioned. Otherwise an earlier removal that this node
-     * has missed would end it.
-     */
-    void confirmOverride(InstanceKey key, RequestOrigin origin) {
-        if (origin == RequestOrigin.CLIENT && hasOverride(key, false) && cluster.mayBeSplit()) {
-            writer.writeOverride(key, state.table().overrideStatus(key));
+    void endUnseen(InstanceKey key) {
+        if (cluster.seemsBehind()) {
+            if (state.table().overrideStatus(key) == null) {
+                writer.writeOverride(key, null);
+            }
+            values.endUnseen(key);
         }
     }
 
@@ -130,10 +123,12 @@ public final class Lifetimes {
             return false;
         }
         InstanceRecord stored = state.table().instance(key);
-        // A cancel has ended what it had to. An override beside its tombstone was set later, beyond a partition.
-        boolean wasCancelled = stored != null && !stored.isLive() && !stored.isRefutable();
         if (state.hasOverrideOrValues(key)) {
-            returns(key, goneNanos, statement, wasCancelled);
+            returns(
+                    key,
+                    goneNanos,
+                    statement,
+                    stored != null && !stored.isLive() && !stored.isRefutable() ? stored : null);
         }
         return true;
     }
@@ -156,7 +151,7 @@ public final class Lifetimes {
         postpone(key, () -> {
             long goneNanos = registeredAt - state.stays().leaseEndWithDowntime(home, lease);
             if (goneNanos >= 0 && kind != RegistrationKind.CONNECTION) {
-                returns(key, goneNanos, statement, false);
+                returns(key, goneNanos, statement, null);
             }
         });
         return state.stays().isWaiting(home);
@@ -185,11 +180,15 @@ public final class Lifetimes {
         });
     }
 
-    /** Ends the start, before the stays begin. Older peers may remember instances without records for the given time. */
-    public void started(Duration peersRemember) {
+    /** Ends the start, before the stays begin. */
+    public void started() {
         postponed.values().forEach(Runnable::run);
         postponed.clear();
-        peersRememberUntil = state.now() + peersRemember.toNanos();
+    }
+
+    /** Keeps the overrides and values of the instances for which an import had no room, if they register in this time. */
+    public void awaitLeftOut(Duration time) {
+        leftOutUntil = state.now() + time.toNanos();
     }
 
     /**
@@ -207,26 +206,28 @@ public final class Lifetimes {
         }
     }
 
-    private void returns(InstanceKey key, long goneNanos, EncodedInstance statement, boolean wasCancelled) {
+    /** @param cancel the tombstone, if the instance was cancelled or became persistent. What was set later stays */
+    private void returns(InstanceKey key, long goneNanos, EncodedInstance statement, @Nullable InstanceRecord cancel) {
         boolean isLate = goneNanos >= LINGER_NANOS;
         // A Nacos instance goes with its connection, or after a lease of seconds, also while its process runs.
-        boolean isNewProcess = !wasCancelled && (isLate || !Marks.isOfNacos(statement));
-        if ((isNewProcess && hasOverride(key, false)) || (isLate && hasOverride(key, true))) {
+        LongPredicate isOfEarlierProcess = setAtMillis ->
+                cancel == null ? isLate || !Marks.isOfNacos(statement) : cancel.cancelsWriteAt(setAtMillis);
+        OverrideRecord override = state.table().override(key);
+        if (override != null
+                && override.isLive()
+                && (values.statusLingers(key) ? isLate : isOfEarlierProcess.test(override.stamp()))) {
             state.count(ReplicationCounter.OVERRIDE_ENDED, key);
-            if (state.stays()
-                    .has(Objects.requireNonNull(state.table().override(key))
-                            .dot()
-                            .writer())) {
+            if (state.stays().has(override.dot().writer())) {
                 // The override is from a last list. A node that is still down may have a later drain, which must stay.
                 writer.withdrawOverride(key);
             } else {
                 writer.writeOverride(key, null);
             }
         }
-        values.remove(key, value -> value.lingers() ? isLate : isNewProcess);
+        values.remove(key, value -> value.lingers() ? isLate : isOfEarlierProcess.test(value.setAtMillis()));
     }
 
-    private boolean hasOverride(InstanceKey key, boolean lingering) {
+    boolean hasOverride(InstanceKey key, boolean lingering) {
         return state.table().overrideStatus(key) != null && values.statusLingers(key) == lingering;
     }
 
@@ -235,7 +236,7 @@ public final class Lifetimes {
         LiveInstance present = state.live().get(key);
         if (present == null) {
             InstanceRecord tombstone = state.table().instance(key);
-            if (tombstone == null && (state.stays().arePostponed() || state.now() < peersRememberUntil)) {
+            if (tombstone == null && (state.stays().arePostponed() || state.now() < leftOutUntil)) {
                 return NOT_GONE;
             }
             Absence known = absences.get(key);

@@ -41,9 +41,7 @@ public record ModeChanges(
         if (stored != null) {
             state.count(ReplicationCounter.SUPERSEDED);
             writer.remove(stored, TombstoneReason.MOVED);
-        } else if (hasLeftovers(key)) {
-            writer.removeUnknown(key, TombstoneReason.MOVED);
-        } else {
+        } else if (!hasLeftovers(key)) {
             return false;
         }
         lifetimes.superseded(key);

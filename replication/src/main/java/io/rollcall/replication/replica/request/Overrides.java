@@ -14,7 +14,10 @@ import io.rollcall.replication.replica.status.StatusState;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Stores the {@link StatusState} that a request for an override leads to. */
+/**
+ * Stores the {@link StatusState} that a request for an override leads to. A client's request gets a record even if it changes
+ * nothing here, because no node can know that it has all earlier requests.
+ */
 public record Overrides(
         ReplicaState state, RecordWriter writer, InstancePublisher publisher, ClientOperations clients) {
 
@@ -39,7 +42,7 @@ public record Overrides(
         return clients.change(ClientChange.Kind.STATUS_SET, key, origin, stored -> statusOf(stored)
                 .overriddenAsAtEureka(value, stored.status())
                 .ifPresentOrElse(
-                        after -> storeNew(stored, after, dirty, origin), () -> confirm(stored, value, origin)));
+                        after -> storeNew(stored, after, dirty, origin), () -> confirmShown(stored, value, origin)));
     }
 
     public RequestOutcome clearAsAtEureka(
@@ -61,24 +64,31 @@ public record Overrides(
             // The status may stay the same, but the last list must learn the new lifetime.
             publisher.valuesChanged(stored.key());
         }
-        confirm(stored, after.override(), origin);
         store(stored, after, dirty, origin);
     }
 
-    /** A lost report needs the old stamp, because {@link Reports} would trust a statement that is older than the override. */
+    /** Eureka's request for the status UP also serves as an undrain. */
+    private void confirmShown(LiveInstance stored, InstanceStatus shown, RequestOrigin origin) {
+        boolean isUndrain = shown == InstanceStatus.UP && state.table().overrideStatus(stored.key()) == null;
+        confirm(stored, isUndrain ? null : shown, origin);
+    }
+
+    /** Gives the override or its absence a new stamp, if a client asks for what this node already has. */
     private void confirm(LiveInstance stored, @Nullable InstanceStatus wanted, RequestOrigin origin) {
         StatusState present = statusOf(stored);
-        if (present.override() == wanted && present.reported() != InstanceStatus.UNKNOWN) {
-            clients.lifetimes().confirmOverride(stored.key(), origin);
+        // With a new stamp, Reports would trust the statement of a lost report, and an override would stop lingering.
+        boolean needsOldStamp = wanted != null
+                && (present.reported() == InstanceStatus.UNKNOWN
+                        || clients.lifetimes().hasOverride(stored.key(), true));
+        if (origin == RequestOrigin.CLIENT && present.override() == wanted && !needsOldStamp) {
+            writer.writeOverride(stored.key(), wanted);
         }
     }
 
     private void store(LiveInstance stored, StatusState after, OptionalLong dirty, RequestOrigin origin) {
         InstanceKey key = stored.key();
         StatusState before = statusOf(stored);
-        if (after.override() == null) {
-            clients.lifetimes().endUnseenOverride(key, origin);
-        }
+        confirm(stored, after.override(), origin);
         if (after.equals(before)) {
             return;
         }

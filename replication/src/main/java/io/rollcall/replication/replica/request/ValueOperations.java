@@ -6,7 +6,6 @@ import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.Footprint;
 import io.rollcall.replication.record.OverrideRecord;
-import io.rollcall.replication.replica.cluster.ClusterStatus;
 import io.rollcall.replication.replica.state.GrowthLimits;
 import io.rollcall.replication.replica.state.InstancePublisher;
 import io.rollcall.replication.replica.state.LiveInstance;
@@ -31,13 +30,10 @@ public final class ValueOperations {
     private final ReplicaState state;
     private final RecordWriter writer;
     private final InstancePublisher publisher;
-    private final ClusterStatus cluster;
     private final ValueTable table;
     private Map<ValueTable.Assembly, Long> fragmentsSince = Map.of();
 
-    public ValueOperations(
-            ReplicaState state, RecordWriter writer, InstancePublisher publisher, ClusterStatus cluster) {
-        this.cluster = cluster;
+    public ValueOperations(ReplicaState state, RecordWriter writer, InstancePublisher publisher) {
         this.state = state;
         this.writer = writer;
         this.publisher = publisher;
@@ -54,11 +50,9 @@ public final class ValueOperations {
         if (instance == null) {
             return false;
         }
-        // In a partition, a repeated value needs a new time. Otherwise an earlier change that this node has missed
-        // would win.
-        boolean mayBeSplit = cluster.mayBeSplit();
+        // A repeated value needs a new time. Otherwise an earlier change that this node has missed would win.
         List<OperatorValue> before = current(key).stream()
-                .filter(value -> !(mayBeSplit && edit.set().containsKey(value.name())))
+                .filter(value -> !edit.set().containsKey(value.name()))
                 .toList();
         String by = author.substring(0, Math.min(author.length(), MAX_AUTHOR));
         List<OperatorValue> after = edit.applyTo(before, by, nextTime(key));
@@ -70,8 +64,18 @@ public final class ValueOperations {
         // The new values come first, so that no node shows the registered weight in between.
         added.forEach(value -> write(key, value, Piece.LIVE));
         remove(key, value -> !after.contains(value));
+        List<OperatorValue> removals = edit.removals(nextTime(key));
+        // A full registry must still accept a removal, so it only ends the values that it has.
+        if (!removals.isEmpty() && limits.admitsFromPeer(bytes(key, removals))) {
+            removals.forEach(removal -> write(key, removal, null));
+        }
         publisher.valuesChanged(key);
         return true;
+    }
+
+    /** Ends the earlier values that this node lacks, as a cancel does. The caller publishes the instance. */
+    void endUnseen(InstanceKey key) {
+        write(key, OperatorValue.removal(OperatorValue.ALL, nextTime(key)), null);
     }
 
     private long nextTime(InstanceKey key) {
@@ -80,14 +84,17 @@ public final class ValueOperations {
 
     private void admit(LiveInstance instance, List<OperatorValue> added, GrowthLimits limits) {
         InstanceKey key = instance.key();
+        long copy = table.all(key).isEmpty() ? ShownInstances.footprint(instance) : 0;
+        limits.admit(key, bytes(key, added) + copy, false, RequestOrigin.CLIENT);
+    }
+
+    private long bytes(InstanceKey key, List<OperatorValue> values) {
         Dot any = new Dot(state.table().self(), 1);
-        long pieces = added.stream()
+        return values.stream()
                 .flatMap(value -> Piece.keys(key, value).stream())
                 .mapToLong(
                         piece -> Footprint.of(new OverrideRecord(piece, Piece.LIVE, 0, any)) + Piece.addedBytes(piece))
                 .sum();
-        long copy = table.all(key).isEmpty() ? ShownInstances.footprint(instance) : 0;
-        limits.admit(key, pieces + copy, false, RequestOrigin.CLIENT);
     }
 
     /** Makes these the only values of a key. The caller publishes the instance. */

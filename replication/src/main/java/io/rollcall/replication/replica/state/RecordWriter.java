@@ -136,15 +136,28 @@ public final class RecordWriter {
     }
 
     /**
-     * Writes a tombstone unless the key has a record. It must precede the end of an override or a value, because a node
-     * of release 9d7bd99d may remember the instance without a record, and would list it as UP.
-     * The tombstone loses against each registration.
+     * Cancels an instance that this node does not have. It must precede the end of an override or a value, because a peer
+     * may still have the instance, and would list it as UP.
      */
-    public void removeUnknown(InstanceKey key, TombstoneReason reason) {
-        if (table.instance(key) == null) {
-            Version lowest = new Version(0, 0, reason == TombstoneReason.CANCEL, 0, true, 0, table.self());
-            write(new InstanceRecord(key, lowest, null, reason, table.nextDot()));
-        }
+    public void cancelAbsent(InstanceKey key) {
+        InstanceRecord stored = table.instance(key);
+        Version old = stored == null ? new Version(0, 0, false, 0, true, 0, table.self()) : stored.version();
+        writeCancel(key, old, Math.max(state.wallMillis(), old.life() + 1), old.leaseEndMillis());
+    }
+
+    /** Writes a cancel again with the timestamp of a registration that it had missed, so that its version wins. */
+    public void repeatCancel(InstanceRecord cancel, InstanceRecord missed) {
+        writeCancel(
+                cancel.key(),
+                missed.version(),
+                cancel.version().life(),
+                cancel.version().leaseEndMillis());
+        publisher.remove(cancel.key(), Cause.CANCELLED);
+    }
+
+    private void writeCancel(InstanceKey key, Version old, long life, long leaseEnd) {
+        Version version = new Version(old.dirty(), life, true, old.epoch(), true, leaseEnd, old.home());
+        write(new InstanceRecord(key, version, null, TombstoneReason.CANCEL, table.nextDot()));
     }
 
     // Overrides and notes

@@ -13,6 +13,14 @@ public record OperatorValue(String name, String text, String author, long setAtM
     /** Readers never see this value. It says that the override of the status lingers, unless that was set later. */
     static final String LINGERING_STATUS = "rollcall.lingering-status";
 
+    /** A {@link #removal} with this name ends all earlier values, except those that linger. */
+    public static final String ALL = "rollcall.all";
+
+    /** A value that is written only as a tombstone. It ends the earlier values of its name, also those that arrive later. */
+    public static OperatorValue removal(String name, long atMillis) {
+        return new OperatorValue(name, "", "", atMillis, false);
+    }
+
     /** Whether a value can have this name. The other names that begin with {@code rollcall.} are marks of the registry. */
     public static boolean isName(String name) {
         return !name.startsWith("rollcall.")

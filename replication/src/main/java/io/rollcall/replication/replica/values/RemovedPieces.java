@@ -11,19 +11,19 @@ import org.jspecify.annotations.Nullable;
  * their age alone would not limit their heap. Guarded by the replica's lock.
  */
 final class RemovedPieces {
-    /** Of values that a later one has replaced. These go first, because the later value hides an old copy anyway. */
-    private final Set<RegistryRecord> replaced = new LinkedHashSet<>();
+    /** Of cancels, and of replaced values. The cancel's own record or the later value usually ends an old copy anyway. */
+    private final Set<RegistryRecord> first = new LinkedHashSet<>();
 
     private final Set<RegistryRecord> others = new LinkedHashSet<>();
     private long bytes;
 
-    void add(RegistryRecord tombstone, boolean isReplaced) {
-        (isReplaced ? replaced : others).add(tombstone);
+    void add(RegistryRecord tombstone, boolean goesFirst) {
+        (goesFirst ? first : others).add(tombstone);
         bytes += bytes(tombstone);
     }
 
     void remove(RegistryRecord record) {
-        if (replaced.remove(record) || others.remove(record)) {
+        if (first.remove(record) || others.remove(record)) {
             bytes -= bytes(record);
         }
     }
@@ -34,8 +34,6 @@ final class RemovedPieces {
 
     @Nullable
     RegistryRecord firstBeyond(long mostBytes) {
-        return bytes > mostBytes
-                ? (replaced.isEmpty() ? others : replaced).iterator().next()
-                : null;
+        return bytes > mostBytes ? (first.isEmpty() ? others : first).iterator().next() : null;
     }
 }

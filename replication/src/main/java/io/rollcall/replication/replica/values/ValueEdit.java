@@ -2,6 +2,7 @@ package io.rollcall.replication.replica.values;
 
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.InvalidInstanceException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The values that one request sets and removes. The weight has the name {@link Destination#OPERATOR_WEIGHT}.
@@ -44,6 +46,22 @@ public record ValueEdit(Map<String, String> set, Set<String> removed, boolean li
         Set<String> more = new HashSet<>(removed);
         more.addAll(names);
         return new ValueEdit(fewer, more, lingers);
+    }
+
+    /** Returns a {@link OperatorValue#removal} for each removed name, as far as one instance can have them all. */
+    public List<OperatorValue> removals(long nowMillis) {
+        List<OperatorValue> removals = new ArrayList<>();
+        int room = MAX_CHARACTERS;
+        for (String name : new TreeSet<>(removed)) {
+            if (OperatorValue.isName(name)
+                    && !set.containsKey(name)
+                    && name.length() <= room
+                    && removals.size() < MAX_VALUES) {
+                removals.add(OperatorValue.removal(name, nowMillis));
+                room -= name.length();
+            }
+        }
+        return removals;
     }
 
     /**

@@ -99,7 +99,7 @@ public final class ValueTable implements RecordTable.Observer {
         if (isWhole && assembly.content == null) {
             assembly.content = assembly.join();
         }
-        boolean isReplaced = assembly.content != null && index(assembly, assembly.content, isWhole, changed);
+        boolean goesFirst = assembly.content != null && index(assembly, assembly.content, isWhole, changed);
         if (before != null) {
             bytes.addAndGet(-Piece.addedBytes(before.key()));
             tombstones.remove(before);
@@ -107,12 +107,12 @@ public final class ValueTable implements RecordTable.Observer {
         if (now != null) {
             bytes.addAndGet(Piece.addedBytes(now.key()));
             if (!now.isLive()) {
-                tombstones.add(now, isReplaced);
+                tombstones.add(now, goesFirst);
             }
         }
     }
 
-    /** Files a value as live or removed, and returns whether its name has a value in force. */
+    /** Files a value as live or removed, and returns whether its tombstones may be among the first to go. */
     private boolean index(Assembly assembly, Piece.Content content, boolean isWhole, RegistryRecord write) {
         InstanceKey instance = new InstanceKey(write.key().app(), content.id());
         OperatorValue value = content.value();
@@ -132,10 +132,11 @@ public final class ValueTable implements RecordTable.Observer {
             });
         }
         Optional<OperatorValue> after = inForce(instance, value.name());
-        if (value.isShown() && !after.equals(before)) {
+        if (value.isShown() && !after.map(OperatorValue::text).equals(before.map(OperatorValue::text))) {
             events.valueChanged(instance, after.orElse(value), after.isPresent(), write);
         }
-        return after.isPresent();
+        // Many cancels must not displace the removals of operators.
+        return after.isPresent() || value.name().equals(OperatorValue.ALL);
     }
 
     private void update(InstanceKey instance, OperatorValue value, boolean counts) {
@@ -171,7 +172,8 @@ public final class ValueTable implements RecordTable.Observer {
         Map<String, OperatorValue> gone = removed.getOrDefault(instance, Map.of());
         Map<String, OperatorValue> latest = new TreeMap<>();
         for (OperatorValue value : all) {
-            if (ORDER.compare(value, gone.getOrDefault(value.name(), value)) >= 0) {
+            if (ORDER.compare(value, gone.getOrDefault(value.name(), value)) >= 0
+                    && (value.lingers() || ORDER.compare(value, gone.getOrDefault(OperatorValue.ALL, value)) >= 0)) {
                 latest.put(value.name(), value);
             }
         }

@@ -87,6 +87,29 @@ class CancelTest {
     }
 
     @Test
+    void the_cancel_of_an_evicted_drained_instance_also_removes_it_at_a_peer_that_still_has_it() {
+        TestNode peer = new TestNode("b");
+        node.register(up("a"));
+        node.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
+        peer.merge(node.replica.records());
+        peer.register(up("a").withLastDirtyTimestamp(START + 1));
+        node.passSeconds(91);
+
+        node.cancel("a");
+        peer.merge(node.replica.records());
+
+        assertThat(peer.has("a")).isFalse();
+    }
+
+    @Test
+    void a_cancel_at_a_node_that_is_not_behind_writes_one_record() {
+        node.register(up("a"));
+        node.cancel("a");
+
+        assertThat(node.replica.records()).hasSize(1);
+    }
+
+    @Test
     void a_tombstone_is_remembered_for_its_time_and_no_longer() {
         node.register(up("a"));
         node.cancel("a");

@@ -22,9 +22,11 @@ import io.rollcall.replication.replica.values.ValueEdit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +69,16 @@ class ValueOperationsTest {
         node.replica.editValues(key("a"), new ValueEdit(Map.of(), Set.of("version"), false));
 
         assertThat(shown(node)).isEqualTo(Map.of("version", "2", "zone", "east"));
+    }
+
+    @Test
+    void a_removal_writes_no_more_tombstones_than_an_instance_can_have_values() {
+        Set<String> names = new HashSet<>(Set.of("a".repeat(70_000)));
+        IntStream.range(0, 1_000).forEach(number -> names.add("name" + number));
+
+        node.replica.editValues(key("a"), new ValueEdit(Map.of(), names, false));
+
+        assertThat(pieces(node)).hasSize(ValueEdit.MAX_VALUES).noneMatch(RegistryRecord::isLive);
     }
 
     @Test

@@ -270,7 +270,7 @@ public final class ReplicaHistory implements InstanceEventListener {
 
     private void replaced(@Nullable OverrideRecord before, OverrideRecord now, @Nullable ReplicationCounter why) {
         InstanceStatus status = now.status();
-        if (before != null && before.status() == status) {
+        if ((before == null ? null : before.status()) == status) {
             return;
         }
         if (entries.apply(now.key()) != null) {

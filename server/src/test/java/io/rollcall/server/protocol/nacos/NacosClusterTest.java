@@ -125,6 +125,24 @@ class NacosClusterTest {
         assertThat(b.ids("ORDERS")).isEmpty();
     }
 
+    @Test
+    void an_update_to_the_registered_metadata_ends_a_value_that_its_node_has_missed() {
+        String path = "/ns/instance?serviceName=orders&ip=10.0.0.1&port=1&metadata=version%3D";
+        GrpcClient client = a.connect();
+        client.register("orders", 1, "'metadata':{'version':'1'}");
+        a.pass(2, client);
+        cluster.isolate(cluster.member("b"));
+        a.send("PUT", path + 2, "").expect(200);
+        a.pass(10, client);
+        b.send("PUT", path + 1, "").expect(200);
+        assertThat(a.local.registry.values(key("orders", 1))).hasSize(1);
+
+        cluster.heal();
+        a.pass(10, client);
+
+        assertThat(a.local.registry.values(key("orders", 1))).isEmpty();
+    }
+
     /** Registers instances that send beats. Each port has one. */
     private static void register(NacosNode node, int from, int to) {
         for (int port = from; port <= to; port++) {

@@ -15,17 +15,16 @@ import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.WritableText;
 import io.rollcall.replication.replica.status.StatusRules;
 import io.rollcall.replication.replica.values.Marks;
-import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.server.registry.ReservedMetadata;
 import io.rollcall.server.registry.ValueRules;
 import io.rollcall.server.registry.view.Endpoint;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Translates instances between Nacos and the registry. docs/nacos.md lists what is lost. */
 public final class InstanceMapping {
@@ -197,19 +196,19 @@ public final class InstanceMapping {
      * The weight and metadata of an update, as values of an operator. Consoles send all metadata with each update. An entry
      * that repeats the registered one becomes no value, because it would hide the next registration.
      *
-     * @param present the values that the instance has
+     * @param mayHaveValue whether the instance may have a value of this name
      */
-    public static ValueEdit values(NacosUpdate update, NacosInstance stated, List<OperatorValue> present) {
+    public static ValueEdit values(NacosUpdate update, NacosInstance stated, Predicate<String> mayHaveValue) {
         Map<String, String> set = unreserved(update.added());
         Set<String> removed = new HashSet<>(update.removed());
         removed.removeAll(ReservedMetadata.HIDDEN_FROM_NACOS);
+        Set<String> restored = new HashSet<>();
         stated.metadata().forEach((name, text) -> {
-            if (set.remove(name, text)
-                    && present.stream().anyMatch(value -> value.name().equals(name))) {
-                removed.add(name);
+            if (set.remove(name, text) && mayHaveValue.test(name)) {
+                restored.add(name);
             }
         });
-        ValueEdit edit = ValueRules.metadata(set, removed, true);
+        ValueEdit edit = ValueRules.metadata(set, removed, true).removing(restored);
         return update.weight() == null ? edit : ValueRules.withWeight(edit, update.weight());
     }
 

@@ -11,6 +11,7 @@ import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.replication.replica.request.RegistrationKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.status.StatusState;
+import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.server.platform.config.checks.CheckSpec;
 import io.rollcall.server.platform.memory.Grant;
@@ -207,8 +208,10 @@ public final class InstanceUpdates {
                 !found.stated.ephemeral() && update.added().keySet().stream().anyMatch(CheckSpec::isSetting);
         boolean enablesReport =
                 Boolean.TRUE.equals(update.enabled()) && !found.stated.enabled() && (setsCheck || isChecked(key));
-        ValueEdit edit =
-                InstanceMapping.values(update, found.stated, naming.registry().values(key));
+        boolean mayLackValues = found.stated.ephemeral() && naming.registry().seemsBehind();
+        List<String> valued =
+                naming.registry().values(key).stream().map(OperatorValue::name).toList();
+        ValueEdit edit = InstanceMapping.values(update, found.stated, name -> mayLackValues || valued.contains(name));
         var result =
                 naming.apply(new Change.SetValues(key, edit), caller).settled().thenApply(found::after);
         // A drain comes before a change of health, and its end comes after, so that the instance is never UP in
