@@ -3,6 +3,7 @@ package io.rollcall.server.node;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.LastList;
+import io.rollcall.replication.replica.Peering;
 import io.rollcall.server.cluster.PeerQuestion;
 import io.rollcall.server.cluster.StartSequence;
 import io.rollcall.server.cluster.TextCodec;
@@ -117,9 +118,32 @@ final class Restart {
         }
         if (!settled) {
             start.beforeReads(StartSequence.Step.of("whether their registry is complete", QUESTION, loop, this::judge));
+            watchEarlyWrites();
         } else if (grace.isInNetwork()) {
             // Without files, any start may be a restart. The time begins again once the node answers reads.
             assumeEarlierClients();
+        }
+    }
+
+    private void watchEarlyWrites() {
+        if (!settled) {
+            saveEarlyWrites();
+            loop.after(ListKeeper.DELAY, this::watchEarlyWrites);
+        }
+    }
+
+    /**
+     * Begins to save before the start ends, if the node has accepted a write that no peer can get. A list that is not loaded
+     * whole must stay as it is.
+     */
+    private void saveEarlyWrites() {
+        Peering peering = node.core().replica().peering();
+        if (peering.lastSeq() > 0
+                && peering.livingPeers().isEmpty()
+                && Optional.ofNullable(restorer)
+                        .filter(ListRestorer::isComplete)
+                        .isPresent()) {
+            Optional.ofNullable(keeper).ifPresent(ListKeeper::start);
         }
     }
 
@@ -192,6 +216,7 @@ final class Restart {
     }
 
     void close() {
+        saveEarlyWrites();
         Optional.ofNullable(keeper).ifPresent(ListKeeper::close);
     }
 }

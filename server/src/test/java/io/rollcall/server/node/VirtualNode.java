@@ -75,6 +75,11 @@ public final class VirtualNode {
         return this;
     }
 
+    /** Gives the next starts other URLs of the same nodes, so that the last list seems to be from another cluster. */
+    public void useOtherPeerUrls() {
+        set("peers=" + ofAll(member -> member.url() + "/other"));
+    }
+
     /** Returns to the cluster's value of a setting at the next start. */
     public void unset(String key) {
         ownSettings.remove(key);

@@ -23,7 +23,7 @@ public final class ListKeeper {
     static final Duration HEARTBEAT = Duration.ofMinutes(1);
 
     /** Changes within this time are written together. */
-    static final Duration DELAY = Duration.ofMillis(500);
+    public static final Duration DELAY = Duration.ofMillis(500);
 
     private static final Logger log = LoggerFactory.getLogger(ListKeeper.class);
 
@@ -61,9 +61,9 @@ public final class ListKeeper {
         this.loop = loop;
     }
 
-    /** Replaces the file by the present list, and follows its changes from now on. */
+    /** Replaces the file by the present list, and follows its changes from now on. Further calls do nothing. */
     public synchronized void start() {
-        if (!isClosed) {
+        if (!isClosed && !isStarted) {
             isStarted = true;
             pausedUntilNanos = loop.nanos();
             list.onChange(() -> loop.after(delay(), this::writeChanges));

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Brings the {@link ListFile} of the last run into the replica. It <i>loads</i> the records if it can. It <i>imports</i> the
  * listed instances instead if an earlier release wrote the file, if the node had other peers, or if the heap is too small.
- * One thread at a time may use it.
+ * One thread at a time may use it, but any thread may call {@link #isComplete}.
  */
 public final class ListRestorer {
     private static final Logger log = LoggerFactory.getLogger(ListRestorer.class);
@@ -29,7 +29,8 @@ public final class ListRestorer {
     private final LastList list;
 
     private boolean needsImport;
-    private boolean hasAll;
+    private boolean wasComplete;
+    private volatile boolean hasAll;
 
     public ListRestorer(ListFile file, ListFile.Address address, Config config, LastList list) {
         this.file = file;
@@ -47,6 +48,10 @@ public final class ListRestorer {
     public void load() {
         try (SavedList saved = file.open(address)) {
             file.requireWritable();
+            wasComplete = file.isComplete();
+            if (!wasComplete) {
+                log.info("the last list may lack instances, because the last run ended within proxies.restart-grace");
+            }
             RecordFormat.Commit commit = saved.commit().orElse(null);
             hasAll = commit != null
                     && isOfThisCluster(commit)
@@ -87,11 +92,12 @@ public final class ListRestorer {
             return;
         }
         try (SavedList saved = file.open(address)) {
+            boolean isOfThisCluster = saved.commit().map(this::isOfThisCluster).orElse(true);
             if (!peerKnows
-                    || (saved.commit().map(this::isOfThisCluster).orElse(true)
-                            && list.mayCompletePeers(saved.downtime()))) {
+                    || saved.commit().filter(ListRestorer::ranAlone).isPresent()
+                    || (isOfThisCluster && list.mayCompletePeers(saved.downtime()))) {
                 importAll(saved, isProvided);
-            } else if (!saved.commit().map(this::isOfThisCluster).orElse(true)) {
+            } else if (!isOfThisCluster) {
                 log.warn(
                         "this node skips its last list {}, because the node had other peers then, and its new peers already have a registry; clients register again, but you must repeat drains and status overrides",
                         file.path());
@@ -99,6 +105,16 @@ public final class ListRestorer {
         } catch (IOException unusable) {
             ignore(unusable);
         }
+    }
+
+    /** No peer has the list of a single node, however long it has run. */
+    private static boolean ranAlone(RecordFormat.Commit commit) {
+        return commit.checkpoint().homes().stream()
+                                .map(each -> each.home().name())
+                                .distinct()
+                                .count()
+                        == 1
+                || commit.peers().isEmpty();
     }
 
     private void importAll(SavedList saved, Predicate<Namespace> isProvided) throws IOException {
@@ -134,10 +150,6 @@ public final class ListRestorer {
 
     /** Whether the replica has got a complete list. */
     public boolean isComplete() {
-        if (hasAll && !file.isComplete()) {
-            log.info("the last list may lack instances, because the last run ended within proxies.restart-grace");
-            return false;
-        }
-        return hasAll;
+        return hasAll && wasComplete;
     }
 }

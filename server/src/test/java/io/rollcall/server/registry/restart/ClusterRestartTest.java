@@ -146,20 +146,35 @@ class ClusterRestartTest {
         assertThat(a.replica.peering().vector().of(formerPeer)).isZero();
     }
 
-    @Test
-    void a_single_node_that_joins_a_running_cluster_logs_why_it_skips_its_list() {
+    @ParameterizedTest(name = "the new peer starts {0} s earlier")
+    @ValueSource(ints = {0, 20, 1_200})
+    void a_single_node_keeps_its_instances_and_drains_when_it_joins_a_new_peer(int seconds) {
         LocalNode single = start("a", "peers=");
-        single.register("SHOP", "one");
-        time.pass(ofSeconds(3));
+        single.override(single.register("SHOP", "one"), OUT_OF_SERVICE);
         stop(single);
-        start("b", "proxies.restart-grace=1s").register("SHOP", "two");
+        LocalNode b = begin("b");
+        time.pass(ofSeconds(seconds));
+        b.register("SHOP", "two");
+
+        cluster.member("a").unset("peers");
+        LocalNode a = start("a");
+        time.pass(ofSeconds(3));
+
+        assertThat(listed(a)).isEqualTo(listed(b)).containsExactly("one OUT_OF_SERVICE", "two UP");
+    }
+
+    @Test
+    void a_node_from_another_cluster_logs_why_it_skips_its_list() {
+        cluster.member("a").useOtherPeerUrls();
+        startAndStopBoth();
+        cluster.member("b").replaceDisk();
+        start("b", "proxies.restart-grace=1s").register("SHOP", "three");
         time.pass(ofSeconds(3));
 
         try (CapturedLog log = new CapturedLog(ListRestorer.class.getName())) {
             cluster.member("a").unset("peers");
-            LocalNode a = start("a");
 
-            assertThat(listed(a)).containsExactly("two UP");
+            assertThat(listed(start("a"))).containsExactly("three UP");
             assertThat(log.linesWith("skips its last list " + folder))
                     .singleElement()
                     .asString()
@@ -322,6 +337,23 @@ class ClusterRestartTest {
         LocalNode b = start("b");
 
         assertThat(listed(a)).isEqualTo(listed(b)).containsExactly("one OUT_OF_SERVICE");
+    }
+
+    @ParameterizedTest(name = "it is killed: {0}")
+    @ValueSource(booleans = {false, true})
+    void an_undrain_survives_although_its_node_ends_while_it_waits_for_its_peers(boolean isKilled) {
+        startAndStopBoth();
+        LocalNode early = begin("a");
+        early.delete("/api/v1/instances/SHOP/one/override").expect(204);
+        if (isKilled) {
+            time.pass(ofSeconds(1));
+            cluster.member("a").kill();
+        } else {
+            stop(early);
+        }
+
+        // With other peers, the node imports the list instead of loading it.
+        assertThat(listed(isKilled ? start("a") : start("a", "peers="))).containsExactly("one UP", "two UP");
     }
 
     @Test
