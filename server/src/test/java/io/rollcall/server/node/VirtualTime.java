@@ -50,6 +50,7 @@ public final class VirtualTime implements InstantSource {
 
     private final Instant start;
     private volatile long nanos;
+    private volatile boolean keepsTasks;
     private volatile Predicate<String> unanswered = url -> false;
 
     public VirtualTime() {
@@ -58,6 +59,15 @@ public final class VirtualTime implements InstantSource {
 
     public VirtualTime(Instant start) {
         this.start = start;
+    }
+
+    /**
+     * Lets the thread that moves the clock also run all tasks that follow from a timer. That is faster, and their order is
+     * the same in each run. No task may then wait for another loop.
+     */
+    public VirtualTime withoutThreadSwitches() {
+        keepsTasks = true;
+        return this;
     }
 
     /** The time that has passed since the start. */
@@ -244,7 +254,9 @@ public final class VirtualTime implements InstantSource {
         @Override
         public void execute(Runnable task) {
             add(task);
-            thread.execute(this::runTasks);
+            if (!(keepsTasks && Thread.holdsLock(VirtualTime.this))) {
+                thread.execute(this::runTasks);
+            }
         }
 
         private void add(Runnable task) {

@@ -200,6 +200,10 @@ public final class NacosPart implements Feature.Part {
         });
     }
 
+    public GrpcSessions sessions() {
+        return sessions;
+    }
+
     /** The HTTP port. Valid after {@link #start}. */
     public int port() {
         return Objects.requireNonNull(http).port();

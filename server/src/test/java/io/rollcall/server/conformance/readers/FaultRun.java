@@ -67,7 +67,7 @@ final class FaultRun implements AutoCloseable {
 
     /** Creates three nodes with all protocols. */
     static VirtualCluster newCluster(Path folder, long seed, Consumer<String> events) {
-        VirtualCluster cluster = new VirtualCluster(folder, 3, new VirtualTime(), seed, events);
+        VirtualCluster cluster = new VirtualCluster(folder, 3, new VirtualTime().withoutThreadSwitches(), seed, events);
         cluster.members().forEach(VirtualNode::serveAllProtocols);
         return cluster.set("proxies.restart-grace=" + RESTART_GRACE_SECONDS + "s");
     }

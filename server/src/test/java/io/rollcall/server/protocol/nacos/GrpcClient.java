@@ -144,11 +144,13 @@ public final class GrpcClient implements AutoCloseable {
         }
     }
 
-    /** Takes all requests that the node has sent so far. */
+    /** The number of requests that have arrived and are not taken. */
+    public int waiting() {
+        return received.size();
+    }
+
+    /** Takes all requests that have arrived. */
     public List<Payload> takeAll() {
-        // HTTP/2 may reorder the streams within one write, so a request can arrive just after the first answer.
-        roundTrip();
-        roundTrip();
         List<Payload> all = new ArrayList<>();
         received.drainTo(all);
         return all;

@@ -66,6 +66,9 @@ final class GrpcSession implements PushChannel {
     /** The ticks for which the client still counts as moving. */
     final AtomicInteger movingTicks = new AtomicInteger();
 
+    /** Counts the messages that the node has sent on the stream. Each attempt to end the stream counts as one more. */
+    final AtomicInteger sent = new AtomicInteger();
+
     final AtomicBoolean hasStream = new AtomicBoolean();
 
     /** The bytes that this connection's certificates and logins have taken from the heap budget. */
@@ -157,12 +160,14 @@ final class GrpcSession implements PushChannel {
         if (call.equals(stream)) {
             stream = null;
         }
+        sent.incrementAndGet();
         call.close(status, new Metadata());
     }
 
     synchronized void send(byte[] message) {
         ServerCall<?, byte[]> call = stream;
         if (call != null) {
+            sent.incrementAndGet();
             call.sendMessage(message);
             if (!call.isReady()) {
                 reader.watch();
@@ -236,6 +241,7 @@ final class GrpcSession implements PushChannel {
     /** Closes the socket directly: gRPC would wait for the client to end its calls. The end follows as a new task. */
     @Override
     public void disconnect() {
+        sent.incrementAndGet();
         ChannelFuture unused = socket.close();
     }
 }

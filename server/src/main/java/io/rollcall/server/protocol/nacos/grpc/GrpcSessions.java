@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -299,5 +300,16 @@ public final class GrpcSessions {
 
     public int count() {
         return count.get();
+    }
+
+    /**
+     * Returns how many messages the node has sent on a connection's stream, including its end. A test in virtual time waits
+     * for them before it moves the clock. Empty if the connection is closed.
+     */
+    public OptionalInt sentOn(String connectionId) {
+        return open.values().stream()
+                .filter(session -> session.id().equals(connectionId))
+                .mapToInt(session -> session.sent.get())
+                .findAny();
     }
 }

@@ -15,6 +15,9 @@ final class LongPolls {
     private final String namespace;
     private @Nullable Poll open;
 
+    /** The last poll, if its connection can take another request. */
+    private @Nullable Poll answered;
+
     /** @param answer null unless the node has answered at once */
     private record Poll(VirtualNode node, int starts, HttpConnection connection, @Nullable HttpAnswer answer) {}
 
@@ -31,16 +34,14 @@ final class LongPolls {
     }
 
     void start(String route) {
-        disconnect();
+        close(open);
         open = nodes.ask(node -> begin(node, route)).orElse(null);
     }
 
     /** Returns when the node has answered, or has started the timer of the poll. Empty if the node refuses. */
     private Optional<Poll> begin(VirtualNode node, String route) {
         try {
-            HttpConnection connection = new HttpConnection(node.port);
-            // Thousands of polls would otherwise leave as many ports in TIME_WAIT.
-            connection.socket().setSoLinger(true, 0);
+            HttpConnection connection = connect(node);
             int others = node.local().watches.polls();
             connection.send(VirtualNode.request("GET " + PollingReader.prefix(namespace) + route + "&wait=1s", ""));
             SocketBarrier.until(
@@ -57,6 +58,19 @@ final class LongPolls {
         }
     }
 
+    private HttpConnection connect(VirtualNode node) throws IOException {
+        Poll last = answered;
+        answered = null;
+        if (last != null && last.node.equals(node) && last.starts == node.starts()) {
+            return last.connection;
+        }
+        close(last);
+        HttpConnection connection = new HttpConnection(node.port);
+        // Thousands of polls would otherwise leave as many ports in TIME_WAIT.
+        connection.socket().setSoLinger(true, 0);
+        return connection;
+    }
+
     /** The answer to the last poll; empty if its node has stopped. */
     Optional<Polled> answer() {
         Poll poll = open;
@@ -65,6 +79,10 @@ final class LongPolls {
         }
         try {
             HttpAnswer answer = poll.answer == null ? poll.connection.read() : poll.answer;
+            if (!answer.header("Connection").equals("close")) {
+                answered = poll;
+                open = null;
+            }
             return Optional.of(new Polled(poll.node, answer.expect(200).json()));
         } catch (IOException ended) {
             return Optional.empty();
@@ -72,11 +90,17 @@ final class LongPolls {
     }
 
     void disconnect() {
+        close(open);
+        close(answered);
+        open = null;
+        answered = null;
+    }
+
+    private static void close(@Nullable Poll poll) {
         try {
-            if (open != null) {
-                open.connection.close();
+            if (poll != null) {
+                poll.connection.close();
             }
-            open = null;
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

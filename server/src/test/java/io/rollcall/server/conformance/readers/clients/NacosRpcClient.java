@@ -1,11 +1,10 @@
 package io.rollcall.server.conformance.readers.clients;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.rollcall.server.node.VirtualNode;
-import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.protocol.nacos.GrpcClient;
 import io.rollcall.server.protocol.nacos.NacosPart;
+import io.rollcall.server.protocol.nacos.grpc.GrpcSessions;
 import io.rollcall.server.protocol.nacos.grpc.Payload;
 import io.rollcall.testkit.JsonText;
 import java.util.List;
@@ -33,6 +32,8 @@ final class NacosRpcClient {
     private @Nullable Link link;
     private boolean needsRedo;
     private boolean readsRarely;
+    private String connectionId = "";
+    private int takenRequests;
     private int seconds;
     private int unansweredSeconds;
     private long sentAwayAt = Integer.MIN_VALUE;
@@ -112,7 +113,7 @@ final class NacosRpcClient {
 
     /** Answers the node's requests, also those that follow from the answers. Returns false if the client must move. */
     private boolean answerRequests(Link open) {
-        for (List<Payload> requests = open.client.takeAll(); !requests.isEmpty(); requests = open.client.takeAll()) {
+        for (List<Payload> requests = takeRequests(open); !requests.isEmpty(); requests = takeRequests(open)) {
             for (Payload payload : requests) {
                 JsonNode request = JsonText.read(payload.body());
                 switch (payload.type()) {
@@ -135,6 +136,15 @@ final class NacosRpcClient {
         return !open.client.ended.isDone();
     }
 
+    /** Waits for all requests that the node has sent. Its count saves two round trips in each second. */
+    private List<Payload> takeRequests(Link open) {
+        int sent = sessions(open.node).sentOn(connectionId).orElse(Integer.MAX_VALUE);
+        SocketBarrier.until(() -> takenRequests + open.client.waiting() >= sent || open.client.ended.isDone());
+        List<Payload> requests = open.client.takeAll();
+        takenRequests += requests.size();
+        return requests;
+    }
+
     /** Opens the next connection before it closes the last. */
     void move() {
         Link last = link;
@@ -151,10 +161,13 @@ final class NacosRpcClient {
 
     private Optional<Link> connect(VirtualNode node) {
         Link next = new Link(node, node.starts(), new GrpcClient(node.nacosPort, null));
-        if (!succeeds(ask(next, "ServerCheckRequest", "{}"))) {
+        JsonNode check = ask(next, "ServerCheckRequest", "{}");
+        if (!succeeds(check)) {
             close(next);
             return Optional.empty();
         }
+        connectionId = check.required("connectionId").asText();
+        takenRequests = 0;
         next.client.send("ConnectionSetupRequest", "{}");
         next.client.roundTrip();
         return Optional.of(next);
@@ -206,18 +219,14 @@ final class NacosRpcClient {
         }
         open.node.whenAwake(() -> {
             boolean isOpen = open.client.roundTrip();
-            int before = connections(open.node);
+            int before = sessions(open.node).count();
             open.client.close();
-            SocketBarrier.until(() -> !isOpen || connections(open.node) < before);
+            SocketBarrier.until(() -> !isOpen || sessions(open.node).count() < before);
             nodes.cluster.settle();
         });
     }
 
-    private static int connections(VirtualNode node) {
-        MetricPage page = new MetricPage();
-        node.local().node.part(NacosPart.class).metrics(page);
-        return (int) ((GaugeDataPointSnapshot)
-                        page.declared("registry_nacos_connections").samples().get(0))
-                .getValue();
+    private static GrpcSessions sessions(VirtualNode node) {
+        return node.local().node.part(NacosPart.class).sessions();
     }
 }

@@ -3,6 +3,8 @@ package io.rollcall.server.conformance.readers.clients;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.testkit.HttpAnswer;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +15,11 @@ import java.util.stream.StreamSupport;
 abstract class PollingReader implements ListReader {
     private final NodeChoice nodes;
     final String namespace;
+
+    /** The last answer of each node. Most answers repeat it, and parsing them again would be the test's largest cost. */
+    private final Map<VirtualNode, Parsed> lastAnswers = new HashMap<>();
+
+    private record Parsed(HttpAnswer answer, JsonNode json) {}
 
     PollingReader(NodeChoice nodes, String namespace) {
         this.nodes = nodes;
@@ -29,11 +36,18 @@ abstract class PollingReader implements ListReader {
     }
 
     /** Returns the JSON of an answer; empty if the node refuses with 503. */
-    static Optional<JsonNode> get(VirtualNode node, int port, String path) {
+    Optional<JsonNode> get(VirtualNode node, int port, String path) {
         HttpAnswer answer = node.send(port, VirtualNode.request("GET " + path, ""));
-        return answer.status() == 503
-                ? Optional.empty()
-                : Optional.of(answer.expect(200).json());
+        if (answer.status() == 503) {
+            return Optional.empty();
+        }
+        answer.expect(200);
+        Parsed last = lastAnswers.get(node);
+        if (last == null || !Arrays.equals(last.answer.body(), answer.body())) {
+            last = new Parsed(answer, answer.json());
+            lastAnswers.put(node, last);
+        }
+        return Optional.of(last.json);
     }
 
     static String prefix(String namespace) {
