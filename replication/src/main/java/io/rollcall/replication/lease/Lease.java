@@ -230,6 +230,17 @@ public final class Lease {
         routes = RenewalRoute.used(routes, node, now);
     }
 
+    /**
+     * Prepares a takeover. Only the home knows all routes, so a client that has used both nodes may use any other too.
+     *
+     * @param requestAt the time of the request that causes the takeover. That request alone shows only a move
+     */
+    public void inheritRoutes(NodeId formerHome, long requestAt) {
+        routes.stream()
+                .filter(route -> route.node().equals(formerHome) && route.firstAt() < requestAt)
+                .forEach(RenewalRoute::standForAllPeers);
+    }
+
     public List<RenewalRoute> routes() {
         return routes;
     }

@@ -16,6 +16,7 @@ public final class RenewalRoute {
     private final NodeId node;
     private final long firstAt;
     private long lastAt;
+    private boolean standsForAllPeers;
 
     private RenewalRoute(NodeId node, long now) {
         this.node = node;
@@ -37,6 +38,15 @@ public final class RenewalRoute {
         return List.copyOf(Stream.concat(Stream.of(new RenewalRoute(node, now)), others)
                 .limit(MOST)
                 .toList());
+    }
+
+    /** Whether the node was the home, and so may have known routes through any other node. */
+    public boolean standsForAllPeers() {
+        return standsForAllPeers;
+    }
+
+    void standForAllPeers() {
+        standsForAllPeers = true;
     }
 
     public NodeId node() {

@@ -3,6 +3,7 @@ package io.rollcall.replication.replica.request;
 import io.rollcall.replication.lease.Evictor;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.RenewalRoute;
+import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.SilentHomes;
 import java.time.Duration;
@@ -47,8 +48,13 @@ public record SilentRoutes(ReplicaState state, SilentHomes silentHomes) implemen
     }
 
     private boolean spares(Lease lease, RenewalRoute route) {
+        return spares(lease, route, route.node())
+                || (route.standsForAllPeers() && silentHomes.peers().anyMatch(peer -> spares(lease, route, peer)));
+    }
+
+    private boolean spares(Lease lease, RenewalRoute route, NodeId through) {
         // After a split, the next renewal must arrive first: the other side does not report those that it received.
-        long silentSince = silentHomes.silentSince(route.node(), lease.renewalWithinNanos());
+        long silentSince = silentHomes.silentSince(through, lease.renewalWithinNanos());
         if (silentSince == SilentHomes.NOT_SILENT) {
             return false;
         }

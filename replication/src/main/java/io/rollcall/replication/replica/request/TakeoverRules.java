@@ -60,9 +60,9 @@ public final class TakeoverRules {
             lease.renewsThrough(home, state.now());
         }
         if (cluster.isFormerIncarnation(home)) {
-            writer.takeOver(record, lease, ReplicationCounter.TAKEOVER_FORMER_LIFE);
+            replaceHome(record, lease, ReplicationCounter.TAKEOVER_FORMER_LIFE);
         } else if (!cluster.isAlive(home) || state.stays().has(home)) {
-            writer.takeOver(record, lease, ReplicationCounter.TAKEOVER_DEAD);
+            replaceHome(record, lease, ReplicationCounter.TAKEOVER_DEAD);
         } else if (fromClient && migration.renewed(lease, state.now())) {
             writer.takeOver(record, lease, ReplicationCounter.TAKEOVER_SETTLED);
         } else {
@@ -90,8 +90,14 @@ public final class TakeoverRules {
                 && !state.table().isHome(record)
                 && instance.lease().isHeard(state.now())
                 && identity.fenced() == null) {
-            writer.takeOver(record, instance.lease(), why);
+            replaceHome(record, instance.lease(), why);
         }
+    }
+
+    /** Takes an instance over whose client may not have settled here. */
+    private void replaceHome(InstanceRecord record, Lease lease, ReplicationCounter why) {
+        lease.inheritRoutes(record.version().home(), state.leases().lastRenewal(lease));
+        writer.takeOver(record, lease, why);
     }
 
     // At the home

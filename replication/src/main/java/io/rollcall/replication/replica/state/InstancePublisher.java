@@ -174,6 +174,7 @@ public record InstancePublisher(
             lease.setArrival(before.lease().arrival());
             if (!before.lease().isHome()) {
                 setOwned(lease, cannotHaveCounted(before.lease(), stored));
+                before.lease().inheritRoutes(stored.version().home(), now);
             }
         }
         return lease;

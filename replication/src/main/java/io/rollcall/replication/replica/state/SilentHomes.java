@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -172,9 +173,13 @@ public final class SilentHomes {
         return last != null && now - last.at <= graceNanos ? last.since : NOT_SILENT;
     }
 
+    public Stream<NodeId> peers() {
+        return linked.known().stream();
+    }
+
     /** Records that the renewals of a lease may go to any peer from now on. */
     public void addRoutesToPeers(Lease lease) {
-        linked.known().stream().sorted().forEach(peer -> lease.renewsThrough(peer, state.now()));
+        peers().sorted().forEach(peer -> lease.renewsThrough(peer, state.now()));
     }
 
     public void askedClientsToMove() {
@@ -189,7 +194,7 @@ public final class SilentHomes {
 
     /** Whether any peer is silent by {@link #silentSince}. */
     public boolean hasSilentPeer(long graceNanos) {
-        return linked.known().stream().anyMatch(peer -> silentSince(peer, graceNanos) != NOT_SILENT);
+        return peers().anyMatch(peer -> silentSince(peer, graceNanos) != NOT_SILENT);
     }
 
     /** Whether any node is silent or was silent recently. If not, callers can skip {@link #silentSince}. */

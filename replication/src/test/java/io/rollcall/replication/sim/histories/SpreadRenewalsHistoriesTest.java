@@ -9,6 +9,7 @@ import io.rollcall.replication.sim.SimSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Splits in which a client reaches both sides. A digit names the node that gets a renewal; node 0 is the first home. */
 class SpreadRenewalsHistoriesTest {
@@ -55,6 +56,22 @@ class SpreadRenewalsHistoriesTest {
 
         renewAt("012012", 5);
         story.allAgree();
+    }
+
+    @ParameterizedTest(name = "the first home has crashed: {0}")
+    @ValueSource(booleans = {false, true})
+    void a_new_home_keeps_an_instance_although_only_the_first_home_knew_its_route(boolean hasCrashed) {
+        register(5);
+        renewAt("1020", 5);
+        story.cutOff(story.machine(2));
+        if (hasCrashed) {
+            story.machine(0).crash();
+            renewAt("1", 5);
+        } else {
+            story.register(story.machine(1), up("k").withLease(new LeaseTerms(5, 15)));
+        }
+
+        renewAt("22222", 5);
     }
 
     @Test
