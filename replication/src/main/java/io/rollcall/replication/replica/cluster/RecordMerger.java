@@ -57,6 +57,11 @@ public record RecordMerger(
             return;
         }
         if (!state.table().merge(arriving)) {
+            if (former != null
+                    && arriving instanceof InstanceRecord loser
+                    && state.stays().awaitTakeover(former, loser)) {
+                publisher.republish(key);
+            }
             return;
         }
         if (!(arriving instanceof InstanceRecord instance)) {
@@ -76,6 +81,9 @@ public record RecordMerger(
                     && before.lease().isHome()
                     && !state.table().isHome(instance)) {
                 takenOver.accept(former, instance);
+            }
+            if (former != null) {
+                state.stays().awaitTakeover(instance, former);
             }
             Lease lease = publisher.continueLease(instance, instance.requireEncoded(), before);
             if (first) {

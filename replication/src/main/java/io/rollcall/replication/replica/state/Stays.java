@@ -5,6 +5,7 @@ import io.rollcall.replication.lease.ActiveClock;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.LeaseBook;
 import io.rollcall.replication.lease.Vouches;
+import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.wire.HomeReport;
@@ -35,6 +36,9 @@ public final class Stays {
     /** Dates the vouches of a remembered home back, so that it counts neither as alive nor as just stopped. */
     private static final long NOT_ALIVE_NANOS = Duration.ofSeconds(15).toNanos();
 
+    /** Enough for a peer to pull the records of a returning node, and to push its answer. */
+    private static final long TAKEOVER_NANOS = Duration.ofSeconds(10).toNanos();
+
     private final ReplicaSettings settings;
     private final ActiveClock clock;
     private final LeaseBook leases;
@@ -47,6 +51,9 @@ public final class Stays {
 
     /** When the long leases of this node's earlier runs end. Other nodes do not know their last renewals. */
     private final Map<NodeId, Map<InstanceKey, Long>> longLeaseEnds = new ConcurrentHashMap<>();
+
+    /** Until when the instances of {@link #awaitTakeover} stay listed. */
+    private final Map<InstanceKey, Long> awaitedTakeovers = new ConcurrentHashMap<>();
 
     /** When this node began to answer reads. */
     private long readyAt;
@@ -175,6 +182,7 @@ public final class Stays {
         stays.keySet().removeIf(isUnused);
         heardByPeers.keySet().removeIf(isUnused);
         longLeaseEnds.keySet().removeIf(isUnused);
+        awaitedTakeovers.values().removeIf(until -> until < clock.now());
     }
 
     public HomeReport report(NodeId self, long ownBeat) {
@@ -225,6 +233,24 @@ public final class Stays {
         longLeaseEnds.computeIfAbsent(home, first -> new ConcurrentHashMap<>()).put(key, clock.now() + left.toNanos());
     }
 
+    /**
+     * Keeps an instance listed for some seconds if its record from a last list has won against that of a running home. That
+     * home takes the instance over again when it gets the winner, but the stay may already be over.
+     *
+     * @return whether the records are such a pair
+     */
+    public boolean awaitTakeover(InstanceRecord winner, InstanceRecord loser) {
+        NodeId running = loser.version().home();
+        // A push can arrive before the first beat of its sender.
+        boolean mayRun = vouches.vouchedAt(running) == 0 || vouches.aliveUntil(running) > clock.now();
+        boolean isAwaited =
+                winner.isLive() && loser.isLive() && has(winner.version().home()) && !has(running) && mayRun;
+        if (isAwaited) {
+            awaitedTakeovers.put(winner.key(), clock.now() + TAKEOVER_NANOS);
+        }
+        return isAwaited;
+    }
+
     /** Returns until when an instance of another home counts as alive: by its stay if it has one, else by vouches. */
     public long aliveUntil(NodeId home, Lease lease) {
         Stay stay = stays.get(home);
@@ -232,7 +258,8 @@ public final class Stays {
             return vouches.aliveUntil(home, lease);
         }
         boolean isListed = stay.beganAt != NOT_YET && leases.lifetime(lease).toNanos() >= stay.endedLeases;
-        return Math.max(lease.dueAt(), isListed ? end(home, stay, stay.beganAt, lease) : 0);
+        long confirmedUntil = Math.max(lease.dueAt(), awaitedTakeovers.getOrDefault(lease.key(), 0L));
+        return Math.max(confirmedUntil, isListed ? end(home, stay, stay.beganAt, lease) : 0);
     }
 
     /**

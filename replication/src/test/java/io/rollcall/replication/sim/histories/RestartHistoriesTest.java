@@ -91,6 +91,27 @@ class RestartHistoriesTest {
     }
 
     @Test
+    void a_node_that_returns_after_the_stay_lists_an_instance_that_renews_at_its_peer() {
+        story.register(a, up("x"));
+        crash(a);
+        story.passRenewing(MINUTE, b, "x");
+        crash(b);
+        start(ALONE_SECONDS, a);
+        for (int renewal = 0; renewal < 4; renewal++) {
+            story.renew(a, "x", Story.START);
+            story.pass(30);
+        }
+
+        start(0, b);
+
+        for (int step = 0; step < 2_000; step++) {
+            story.pass(0.01);
+            assertThat(story.shows(b, "x") || !b.replica().isSynced()).isTrue();
+        }
+        assertThat(story.home(b, "x")).isEqualTo("n0");
+    }
+
+    @Test
     void a_hidden_instance_stays_hidden_through_a_restart() {
         story.register(a, up("dead"));
         story.register(a, longLease("long"));
