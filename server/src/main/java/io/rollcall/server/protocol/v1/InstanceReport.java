@@ -43,6 +43,7 @@ public final class InstanceReport {
         var leases = registry.leases();
         boolean persistent = shown.kind().isPersistent();
         InstanceStatus health = persistent ? registry.health(shown.key()) : null;
+        boolean isHeld = holds.contains(shown.key()) || shown.isSkipped();
         return new ListedInstance(
                 shown.key().id(),
                 shown.status().name(),
@@ -63,9 +64,10 @@ public final class InstanceReport {
                                 .map(CheckState::says)
                                 .orElse(null)
                         : null,
-                holds.contains(shown.key()) || shown.isSkipped(),
+                isHeld,
                 holds.liveness(shown) == Liveness.SKIPPED,
-                shown.isRemembered(),
+                // A hold begins only after the stay.
+                shown.isRemembered() && !isHeld,
                 leases.isRenewedOnlyByEurekaPeers(lease),
                 instance.metadata(),
                 registry.values(shown.key()).stream()

@@ -109,9 +109,10 @@ final class SkipRule {
             return;
         }
         long group = group(instance.encoded());
-        boolean isCertain = !instance.isRemembered() && !evidence.uncertain().contains(id);
+        boolean isCertain = !evidence.uncertain().contains(id);
         boolean isHeld = instance.kind().expires() && evidence.held().contains(id);
-        surplus.merge(group, isCertain && !isHeld ? sign : -sign, (sum, more) -> sum + more == 0 ? null : sum + more);
+        boolean renews = isCertain && !isHeld && !instance.isRemembered();
+        surplus.merge(group, renews ? sign : -sign, (sum, more) -> sum + more == 0 ? null : sum + more);
         if (sign > 0 && isCertain && isHeld) {
             candidates.put(id, new Candidate(group, instance.lease().duration().toNanos() / 2));
         }

@@ -277,6 +277,24 @@ class DeadHostsTest {
     }
 
     @Test
+    void remembered_instances_that_stay_listed_for_a_silent_home_are_skipped() {
+        start(LEASE);
+        fleet.cluster.isolate(node("a"));
+        fleet.kill(atA);
+        fleet.pass(LEASE);
+        node("a").stop();
+        node("a").start();
+        fleet.pass(LEASE);
+
+        fleet.cluster.heal();
+        fleet.pass(BOUND);
+
+        fleet.assertOperatorsSee(SKIPPED, atA);
+        assertThat(node("a").local().json("/api/v1/instances?app=ORDERS").findValuesAsText("remembered"))
+                .doesNotContain("true");
+    }
+
+    @Test
     void a_node_that_cannot_call_a_home_stops_skipping_its_instances() {
         skipInstancesOfA();
 
