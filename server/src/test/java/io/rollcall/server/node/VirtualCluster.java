@@ -143,7 +143,7 @@ public final class VirtualCluster implements AutoCloseable {
         return canCall(one, other) && canCall(other, one);
     }
 
-    private boolean canCall(VirtualNode caller, VirtualNode called) {
+    public boolean canCall(VirtualNode caller, VirtualNode called) {
         return connects(caller, called) && !blocked.contains(new Way(caller, called));
     }
 

@@ -135,7 +135,7 @@ final class FaultRun implements AutoCloseable {
 
     private List<VirtualNode> sideOf(VirtualNode node) {
         return cluster.members().stream()
-                .filter(other -> cluster.connects(node, other))
+                .filter(other -> cluster.callEachOther(node, other))
                 .toList();
     }
 
@@ -205,6 +205,9 @@ final class FaultRun implements AutoCloseable {
 
     /** Requires that the dead instances go or count as held, and then that they get no calls. Evicts them at the end. */
     void holdAndEvict() {
+        if (!truth.halfRenews()) {
+            note("less than half may count as renewing, so the nodes need not skip");
+        }
         truth.deadMayBeHeld();
         passQuietly(LEASE + 2 * Truth.LAG);
         checkOperators();
@@ -233,11 +236,19 @@ final class FaultRun implements AutoCloseable {
             @Override
             public void registered(Claim claim) {
                 renewed(true);
+                // A paused node may get the registration too, and become the home when it wakes.
+                truth.registered(
+                        writer,
+                        cluster.members().stream()
+                                .filter(home -> home.equals(writer.lastNode()) || !(home.isRunning() || home.isDown()))
+                                .toList());
             }
 
             @Override
             public void renewed(boolean isAccepted) {
-                sideOf(writer.lastNode()).forEach(reached -> truth.renewed(writer, reached));
+                cluster.members().stream()
+                        .filter(other -> cluster.canCall(writer.lastNode(), other))
+                        .forEach(reached -> truth.renewed(writer, reached));
             }
         });
         writer.register();

@@ -57,6 +57,20 @@ final class Truth {
         /** The nodes that have missed the renewals in this fault, and may therefore skip the instance. */
         private final Set<VirtualNode> skippers = new HashSet<>();
 
+        /** The nodes that may have become the home by the last registration, each with the number of its run. */
+        private final Map<VirtualNode, Integer> homes = new HashMap<>();
+
+        private boolean hasChangedSides;
+        private boolean mayHaveLostDrain;
+
+        /** Whether no node may keep the lease: the home has ended, and no renewal makes another node the home. */
+        boolean mayLackHome() {
+            return writer.kind == InstanceWriter.Kind.LONG_LEASE
+                    && homes.entrySet().stream()
+                            .anyMatch(home ->
+                                    home.getKey().isDown() || home.getKey().starts() != home.getValue());
+        }
+
         Facts(InstanceWriter writer, Deadline listed) {
             this.writer = writer;
             this.listed = listed;
@@ -122,6 +136,7 @@ final class Truth {
      */
     void changedSides(InstanceWriter writer) {
         of(writer).listed = new Deadline(LAG, 0);
+        of(writer).hasChangedSides = true;
     }
 
     void drained(InstanceWriter writer, VirtualNode node) {
@@ -149,15 +164,33 @@ final class Truth {
         of(writer).end = new End(ListRule.DRAINED_AND_DEAD_GO, new Deadline(staysSeconds + LAG, writer.staysSeconds()));
     }
 
-    /** The nodes may hold each dead instance that is still listed. They must then skip it after half a lease. */
+    /** Whether at least half of the group certainly counts as renewing, by the exact rules of docs/dead-hosts.md. */
+    boolean halfRenews() {
+        int surplus = 0;
+        for (Facts facts : byAddress.values()) {
+            boolean mayBeUp = facts.drain == null || facts.mayHaveLostDrain;
+            if (facts.end == null && facts.drain == null) {
+                surplus += facts.mayLackHome() ? -1 : 1;
+            } else if (facts.end != null
+                    && !facts.end.expired.hasPassed()
+                    && mayBeUp
+                    && (facts.writer.staysSeconds() <= FaultRun.LEASE || facts.mayLackHome())) {
+                surplus--;
+            }
+        }
+        return surplus >= 0;
+    }
+
+    /** The nodes may hold each dead instance that is still listed. If {@link #halfRenews}, they must skip it after half a lease. */
     void deadMayBeHeld() {
+        boolean mustSkip = halfRenews();
         for (Facts facts : byAddress.values()) {
             End end = facts.end;
             if (end != null && !end.expired.hasPassed()) {
                 int left = Math.max(facts.writer.staysSeconds(), (int) (end.expired.at - second.getAsLong()))
                         + HELD_REPORT;
-                facts.end = new End(
-                        end.rule, new Deadline(left, 0), new Deadline(left + facts.writer.leaseSeconds / 2 + LAG, 0));
+                int untilSkip = mustSkip ? left + facts.writer.leaseSeconds / 2 + LAG : Integer.MAX_VALUE;
+                facts.end = new End(end.rule, new Deadline(left, 0), new Deadline(untilSkip, 0));
             }
         }
     }
@@ -170,9 +203,31 @@ final class Truth {
         }
     }
 
+    void registered(InstanceWriter writer, List<VirtualNode> possibleHomes) {
+        of(writer).homes.clear();
+        possibleHomes.forEach(home -> of(writer).homes.put(home, home.starts()));
+    }
+
     /** A registration or a renewal has reached this node's side of any split. */
     void renewed(InstanceWriter writer, VirtualNode node) {
-        of(writer).renewals.put(node, new Renewal(second.getAsLong(), node.starts()));
+        Facts facts = of(writer);
+        Renewal last = facts.renewals.put(node, new Renewal(second.getAsLong(), node.starts()));
+        if (facts.drain != null
+                && last != null
+                && node.equals(writer.lastNode())
+                && returnsAfterItsLease(facts, last)) {
+            facts.mayHaveLostDrain = true;
+        }
+    }
+
+    /**
+     * The known issue "A drained instance that kept running is UP again". The side that the client had left has evicted
+     * the instance, and takes its registration for that of a new process.
+     */
+    private boolean returnsAfterItsLease(Facts facts, Renewal last) {
+        return facts.writer.kind == InstanceWriter.Kind.EUREKA
+                && facts.hasChangedSides
+                && second.getAsLong() - last.at >= facts.writer.leaseSeconds;
     }
 
     /**
@@ -223,6 +278,7 @@ final class Truth {
         restartedCutOff.clear();
         for (Facts facts : byAddress.values()) {
             facts.skippers.clear();
+            facts.hasChangedSides = false;
             if (mayRemember && facts.end != null && facts.end.expired.secondsAfterFault > 0) {
                 facts.end.expired.secondsAfterFault =
                         Math.max(facts.writer.staysSeconds(), FaultRun.RESTART_GRACE_SECONDS);
@@ -313,7 +369,7 @@ final class Truth {
         }
         Drain drain = facts.drain;
         // A cancel ends the override, and a late registration may bring the instance back without it.
-        if (drain == null || end != null) {
+        if (drain == null || end != null || facts.mayHaveLostDrain) {
             return Optional.empty();
         }
         // A push or a long poll that arrives in the next second may be older than the drain.
