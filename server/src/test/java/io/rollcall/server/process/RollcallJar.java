@@ -25,14 +25,20 @@ public enum RollcallJar {
     THIRD("d8c23127"),
     FOURTH("a1d8fab2"),
     FIFTH("82508503"),
+    SIXTH("9d7bd99d"),
     /** The last release. Only tests with {@code @LongRun} may use the jars of earlier releases. */
-    LAST("9d7bd99d"),
+    LAST("99e78bdc"),
     CURRENT("");
 
     private final String commit;
 
     RollcallJar(String commit) {
         this.commit = commit;
+    }
+
+    /** The number of the release. */
+    public int number() {
+        return List.of(values()).indexOf(this) + 1;
     }
 
     /** Returns the arguments of {@code java} that run this version. Skips the test if its jar is missing. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import io.rollcall.client.wire.Sha256;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
@@ -22,9 +23,11 @@ import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.ParseException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -73,6 +76,7 @@ class ReleasedDataIT {
     void a_node_lists_what_the_release_listed_and_restores_its_backup(RollcallJar release) throws IOException {
         release.unpackData(folder);
         assertThat(has("data/a+list")).isEqualTo(release.compareTo(RollcallJar.FOURTH) >= 0);
+        assertThat(List.of(has("data/a+hosts"), has("data/a+addresses"))).containsOnly(release.number() >= 7);
         try (RollcallProcess node = new RollcallProcess("name=a", "data-dir=data", "health.enabled=false")) {
             useOptionalFiles(node);
             node.in(folder).started();
@@ -80,6 +84,9 @@ class ReleasedDataIT {
             assertLists(node, "public");
             if (has("dev.json")) {
                 assertLists(node, "dev");
+            }
+            if (release.number() >= 7) {
+                assertHasRecordsDrainsAndAddresses(node);
             }
             JsonNode amazon = node.json("/eureka/apps/GO/amazon").path("instance");
             assertThat(amazon.at("/dataCenterInfo/@class").asText()).isEqualTo("com.netflix.appinfo.AmazonInfo");
@@ -100,13 +107,38 @@ class ReleasedDataIT {
             SavedLists.adopt(folder.resolve("data/a+list"), node.port());
             node.with("remember=true");
         }
+        if (has("data/a+addresses")) {
+            renewAddresses(folder.resolve("data/a+addresses"));
+            node.withJavaOptions(
+                    "-Djdk.net.hosts.file=" + Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost\n"));
+        }
         if (has("data/a+copy-west")) {
-            String url = "http://127.0.0.1:" + Ports.refusing() + "/eureka/";
+            String url = "http://" + (has("data/a+addresses") ? "west.example:" : "127.0.0.1:") + Ports.refusing()
+                    + "/eureka/";
             // A node loads the saved copy of a remote only if its header has the hash of the remote's settings. The
             // header keeps that hash in its port field. Rewrite it, because this test uses another URL.
             SavedLists.adopt(folder.resolve("data/a+copy-west"), Objects.hash(Set.of(url), "public", List.of()));
             node.with("remotes=west=" + url, "fallback=public=west");
         }
+    }
+
+    /** Gives each row the present time, because a node ignores addresses after an hour. */
+    private static void renewAddresses(Path file) throws IOException {
+        String[] parts = Files.readString(file).split("\n", 2);
+        assertThat(parts[0]).isEqualTo(Integer.toHexString(parts[1].hashCode()));
+        String rows = parts[1].replaceAll(" \\d{13} ", " " + System.currentTimeMillis() + " ");
+        Files.writeString(file, Integer.toHexString(rows.hashCode()) + "\n" + rows);
+    }
+
+    private void assertHasRecordsDrainsAndAddresses(RollcallProcess node) throws IOException {
+        JsonNode drains =
+                new ObjectMapper().readTree(folder.resolve("drains.json").toFile());
+        assertThat(drains.findValuesAsText("host")).containsExactly("rebooting.example");
+        assertThat(node.json("/api/v1/host-drains")).isEqualTo(drains);
+        Eventually.asserted(() -> assertThat(node.output())
+                .contains(
+                        "has loaded its last list",
+                        "does not resolve west.example; this node uses the saved address 127.0.0.1"));
     }
 
     private void assertRestores(RollcallProcess node) throws IOException {
@@ -121,6 +153,12 @@ class ReleasedDataIT {
                         "--credentials-file=" + folder.resolve("login"))
                 .expect(0);
         assertLists(node, "public");
+    }
+
+    private Path savedKeys(String issuer, String keysUrl) {
+        byte[] source = (issuer + "\n" + keysUrl + "\n\n\n").getBytes(StandardCharsets.UTF_8);
+        return folder.resolve("identity/data/a+keys-"
+                + HexFormat.of().formatHex(Sha256.newDigest().digest(source), 0, 16));
     }
 
     static Stream<RollcallJar> releasesWithIssuers() {
@@ -138,6 +176,11 @@ class ReleasedDataIT {
                 .path("id_token")
                 .asText();
         JWTClaimsSet claims = SignedJWT.parse(token).getJWTClaimsSet();
+        String keys = "http://127.0.0.1:" + Ports.refusing();
+        if (release.number() >= 7) {
+            // The file's name depends on the URL of the keys, and the recorded port may be in use.
+            Files.move(savedKeys(claims.getIssuer(), ""), savedKeys(claims.getIssuer(), keys));
+        }
         // The token and the login were valid for an hour, so the node runs at the time of the recording.
         VirtualTime time =
                 new VirtualTime(claims.getExpirationTime().toInstant().minusSeconds(1_800));
@@ -148,8 +191,7 @@ class ReleasedDataIT {
                             "data-dir=" + files.resolve("data"),
                             "access.file=" + files.resolve("access"),
                             "cluster-secret-file=" + files.resolve("secret"),
-                            "issuers=company=" + claims.getIssuer() + " audience=rollcall keys=http://127.0.0.1:"
-                                    + Ports.refusing())
+                            "issuers=company=" + claims.getIssuer() + " audience=rollcall keys=" + keys)
                     .start();
             time.passUntil("the node is ready", () -> node.get("/health/ready").isGood());
             // The name of a saved login ends with the node's port.
