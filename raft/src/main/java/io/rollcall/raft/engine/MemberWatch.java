@@ -8,7 +8,6 @@ import io.rollcall.raft.model.StoreStatus.Role;
 import io.rollcall.raft.transport.MemberAnswers;
 import io.rollcall.raft.transport.MemberRpc;
 import io.rollcall.raft.transport.link.FailedRequestException;
-import io.rollcall.raft.transport.link.OlderMemberException;
 import io.rollcall.raft.transport.link.RefusedGreetingException;
 import java.io.IOException;
 import java.time.Duration;
@@ -127,9 +126,7 @@ public final class MemberWatch {
             IOException failure = info != null ? null : MemberAnswers.failure(failed);
             member.failure = failure;
             member.reachable = failure == null || isAnswer(failure);
-            String refusal = failure instanceof RefusedGreetingException || failure instanceof OlderMemberException
-                    ? String.valueOf(failure.getMessage())
-                    : "";
+            String refusal = failure instanceof RefusedGreetingException ? String.valueOf(failure.getMessage()) : "";
             if (!refusal.isEmpty() && !refusal.equals(member.refusal)) {
                 log.warn("the connection to the Raft member {} is refused: {}", id, refusal);
             }

@@ -7,7 +7,6 @@ import io.rollcall.raft.engine.GroupState;
 import io.rollcall.raft.model.Member;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.transport.RaftPeers;
-import io.rollcall.raft.transport.link.OlderMemberException;
 import io.rollcall.raft.transport.link.RefusedGreetingException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -77,7 +76,7 @@ public record GroupSurvey(
                 }
             } catch (GroupMismatchException another) {
                 elsewhere.add(other.id());
-            } catch (RefusedGreetingException | OlderMemberException refused) {
+            } catch (RefusedGreetingException refused) {
                 silent.put(other.id(), String.valueOf(refused.getMessage()));
                 refusing.add(other.id() + " (" + refused.getMessage() + ")");
             } catch (IOException | RuntimeException failed) {

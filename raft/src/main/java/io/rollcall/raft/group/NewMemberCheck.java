@@ -6,7 +6,6 @@ import io.rollcall.raft.model.Member;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.transport.MemberAnswers;
 import io.rollcall.raft.transport.RaftPeers;
-import io.rollcall.raft.transport.link.OlderMemberException;
 import io.rollcall.raft.transport.link.Reception.Refusal;
 import io.rollcall.raft.transport.link.RefusedGreetingException;
 import java.io.IOException;
@@ -40,8 +39,7 @@ record NewMemberCheck(Engine engine, Member member) {
             Refusal refusal = refused.refusal();
             return Optional.of(
                     refusal.member().equals(member.id()) ? ownLog(refusal.reason()) : otherName(refusal.member()));
-        } catch (OlderMemberException older) {
-            return Optional.of(member.id() + " cannot be added: " + older.getMessage());
+
         } catch (IOException | RuntimeException failed) {
             return Optional.of(
                     "the new member does not answer at " + member.address() + " (" + GroupSurvey.reason(failed)

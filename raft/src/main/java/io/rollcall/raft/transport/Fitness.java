@@ -7,8 +7,7 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
  * How well a member could lead.
  *
  * @param hasRoom whether its disk takes writes
- * @param served how many members could send it their writes: itself, and those with a link in both directions. A member
- *     of an earlier release reports 0
+ * @param served how many members could send it their writes: itself, and those with a link in both directions
  */
 public record Fitness(boolean hasRoom, long served) {
     /**
@@ -16,7 +15,7 @@ public record Fitness(boolean hasRoom, long served) {
      * members do not pass the leadership back and forth.
      */
     public boolean isBetterThan(Fitness leader, int members) {
-        boolean mayWin = served == 0 || served > members / 2;
+        boolean mayWin = served > members / 2;
         return hasRoom && mayWin && (!leader.hasRoom || served > leader.served);
     }
 

@@ -3,8 +3,6 @@ package io.rollcall.raft.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,14 +24,5 @@ class FitnessTest {
 
         assertThat(follower.isBetterThan(leader, 5)).isEqualTo(isBetter);
         assertThat(isBetter && leader.isBetterThan(follower, 5)).isFalse();
-    }
-
-    @Test
-    void a_member_of_an_earlier_release_replaces_only_a_leader_with_a_full_disk() throws IOException {
-        Fitness earlier = Fitness.read(
-                RaftRpcReplyProto.newBuilder().setSuccess(true).build().toByteArray());
-
-        assertThat(earlier.isBetterThan(new Fitness(false, 3), 3)).isTrue();
-        assertThat(earlier.isBetterThan(new Fitness(true, 1), 3)).isFalse();
     }
 }

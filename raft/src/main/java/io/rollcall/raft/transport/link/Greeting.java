@@ -29,8 +29,6 @@ final class Greeting {
     private static final short VERSION = 2;
 
     static final int LENGTH = MAGIC.length + Short.BYTES;
-    /** The first bytes that a gRPC client sends. */
-    private static final byte[] HTTP2 = bytes("PRI * HT");
 
     private static final String CLOSED = "it closed the connection: does only one of both members use TLS?";
 
@@ -39,7 +37,6 @@ final class Greeting {
     /**
      * Sends the greeting and waits for the answer.
      *
-     * @throws OlderMemberException if the answer is in the protocol of an older release
      * @throws RefusedGreetingException if the member refuses
      */
     static void call(InputStream in, OutputStream out, String self, String wanted, byte[] payload) throws IOException {
@@ -56,15 +53,14 @@ final class Greeting {
         } catch (SocketException reset) {
             throw new IOException(CLOSED, reset);
         }
-        if (answer.length == 0) {
+        // A port with TLS answers with an alert, which is shorter than a greeting.
+        if (answer.length < LENGTH) {
             throw new EOFException(CLOSED);
         }
         if (!isGreeting(answer)) {
-            throw isHttp2Settings(answer)
-                    ? new OlderMemberException()
-                    : new IOException("another program answers there: is that the member's Raft port?");
+            throw new IOException("another program answers there: is that the member's Raft port?");
         }
-        requireSupported(answer);
+
         out.write(parts(new byte[0], bytes(wanted), payload));
         DataInputStream from = new DataInputStream(in);
         if (from.readBoolean()) {
@@ -72,35 +68,21 @@ final class Greeting {
         }
     }
 
-    /** A gRPC server begins with a frame of the type SETTINGS (RFC 9113, section 3.4). */
-    private static boolean isHttp2Settings(byte[] first) {
-        return first.length == LENGTH && first[0] == 0 && first[3] == 4;
-    }
-
     private static boolean isGreeting(byte[] first) {
-        return first.length == LENGTH && Arrays.equals(first, 0, MAGIC.length, MAGIC, 0, MAGIC.length);
-    }
-
-    /** Checks the first {@link #LENGTH} bytes of a greeting or its answer. */
-    private static void requireSupported(byte[] first) throws IOException {
-        if (!isGreeting(first)) {
-            throw Arrays.equals(first, HTTP2)
-                    ? new OlderMemberException()
-                    : new IOException("a connection that is not from a member");
-        }
-        if (ByteBuffer.wrap(first).getShort(MAGIC.length) < VERSION) {
-            throw new OlderMemberException();
-        }
+        return first.length == LENGTH
+                && Arrays.equals(first, 0, MAGIC.length, MAGIC, 0, MAGIC.length)
+                && ByteBuffer.wrap(first).getShort(MAGIC.length) >= VERSION;
     }
 
     /**
      * Reads a greeting, answers, and returns the id of the caller.
      *
-     * @throws OlderMemberException if the caller speaks the protocol of an older release
      * @throws RefusedGreetingException if the reception refuses the caller
      */
     static String answer(InputStream in, OutputStream out, Reception reception) throws IOException {
-        requireSupported(in.readNBytes(LENGTH));
+        if (!isGreeting(in.readNBytes(LENGTH))) {
+            throw new IOException("a connection that is not from a member");
+        }
         int length = in.read();
         byte[] id = in.readNBytes(Math.max(length, 0));
         if (length < 1 || id.length < length) {

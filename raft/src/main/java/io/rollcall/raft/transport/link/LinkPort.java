@@ -126,8 +126,7 @@ public final class LinkPort implements Closeable {
                 callers.ended(socket);
                 disconnected(caller);
             }
-        } catch (OlderMemberException older) {
-            warn(socket, String.valueOf(older.getMessage()));
+
         } catch (SSLHandshakeException refused) {
             refused(socket, refused);
         } catch (IOException | RuntimeException ended) {
@@ -143,7 +142,7 @@ public final class LinkPort implements Closeable {
         }
     }
 
-    /** Only members get as far as a handshake. */
+    /** {@link TlsWire} reports a failed handshake only for callers that offer the protocol of members. */
     private static void refused(Socket socket, SSLHandshakeException why) {
         if (why.getCause() instanceof EOFException) {
             log.debug("a member ended its connection during the TLS handshake", why);

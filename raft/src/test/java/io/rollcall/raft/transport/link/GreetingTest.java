@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -32,23 +31,15 @@ class GreetingTest {
     }
 
     @Test
-    void a_member_that_answers_in_version_1_or_http2_is_older() {
-        for (String answer : List.of("RCRAFT\0\1", "\0\0\0\4\0\0\0\0\0")) {
-            assertThatThrownBy(() -> Greeting.call(from(answer), sent, "a", "b", bytes("A")))
-                    .isInstanceOf(OlderMemberException.class);
-        }
-    }
-
-    @Test
-    void a_web_server_is_not_taken_for_an_older_member() {
+    void a_web_server_is_not_taken_for_a_member() {
         assertThatThrownBy(() -> Greeting.call(from("HTTP/1.1 400"), sent, "a", "b", bytes("A")))
                 .hasMessageContaining("another program");
     }
 
     @Test
-    void a_caller_of_version_1_is_older() {
+    void a_caller_of_version_1_is_refused() {
         assertThatThrownBy(() -> Greeting.answer(from("RCRAFT\0\1\1a"), sent, REFUSES))
-                .isInstanceOf(OlderMemberException.class);
+                .hasMessageContaining("not from a member");
     }
 
     @Test

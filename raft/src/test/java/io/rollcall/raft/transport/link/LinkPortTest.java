@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rollcall.raft.RaftLogLines;
 import io.rollcall.testkit.Eventually;
 import java.io.EOFException;
 import java.io.IOException;
@@ -163,19 +162,6 @@ class LinkPortTest {
         LinkConnection first = asking(members.greet(port.number(), "n3"), 1);
         assertThatThrownBy(first::read).isInstanceOf(IOException.class);
         assertThat(answer(members.link(port.number()).request(0, new byte[7]))).hasSize(7);
-    }
-
-    @Test
-    void the_port_refuses_an_older_member_and_logs_the_remedy() throws Exception {
-        try (RaftLogLines log = new RaftLogLines()) {
-            Socket older = members.connect(members.port(Members.ECHO).number());
-            older.getOutputStream().write("PRI * HTTP/2.0".getBytes(US_ASCII));
-
-            assertClosed(older);
-            Eventually.asserted(() -> assertThat(log.lines())
-                    .anyMatch(line ->
-                            line.matches("WARN a Raft member at 127.0.0.1 .* to 82508503 first, or stop all nodes.*")));
-        }
     }
 
     @Test

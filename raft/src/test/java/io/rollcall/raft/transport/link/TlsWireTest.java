@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TlsWireTest {
     @TempDir
@@ -113,35 +113,22 @@ class TlsWireTest {
         assertThatThrownBy(() -> answer(request)).hasCauseInstanceOf(IOException.class);
     }
 
-    /** Like gRPC, which offers and accepts nothing but HTTP/2. */
     private static void speak(SSLSocket socket, String... protocols) {
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setApplicationProtocols(protocols);
         socket.setSSLParameters(parameters);
     }
 
-    @Test
-    void a_member_that_accepts_only_http2_is_of_an_older_release() throws Exception {
-        ServerSocket older = members.listen(ours.serving().getServerSocketFactory());
-        CompletableFuture<Void> opened =
-                members.link(wire(ours, ours), older.getLocalPort()).open();
-        SSLSocket accepted = (SSLSocket) members.closing(older.accept());
-        speak(accepted, "h2");
-        accepted.startHandshake();
-        assertThatThrownBy(() -> answer(opened)).hasCauseInstanceOf(OlderMemberException.class);
-    }
-
     @ParameterizedTest
-    @CsvSource({"h2, older than 82508503", "h2 http/1.1, not from a member"})
-    void only_a_caller_that_offers_nothing_but_http2_is_an_older_member(String offered, String reason)
-            throws Exception {
+    @ValueSource(strings = {"h2 http/1.1", ""})
+    void a_caller_that_does_not_offer_the_protocol_is_no_member(String offered) throws Exception {
         ServerSocket port = members.listen();
         SSLSocket caller = (SSLSocket) members.closing(
                 TestIdentity.trusting("TLS", ours).getSocketFactory().createSocket("127.0.0.1", port.getLocalPort()));
-        speak(caller, offered.split(" ", -1));
+        speak(caller, offered.isEmpty() ? new String[0] : offered.split(" ", -1));
         Future<?> unused = members.writers.submit(caller::getSession);
 
         assertThatThrownBy(() -> wire(ours, ours).accept(members.closing(port.accept())))
-                .hasMessageContaining(reason);
+                .hasMessageContaining("not from a member");
     }
 }
