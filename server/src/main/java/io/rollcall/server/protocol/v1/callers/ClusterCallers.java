@@ -55,10 +55,7 @@ final class ClusterCallers {
             gaps.add("Node " + name + " lists only " + NodeCallers.MOST + " of its callers.");
         }
         NodeCallers.Dependencies named = answer.dependencies();
-        if (named == null) {
-            gaps.add("Node " + name + " runs a release that does not know the applications of its clients.");
-            return;
-        }
+
         calledBy.addAll(named.calledBy());
         calls.addAll(named.calls());
         if (named.cut()) {

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1.callers;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rollcall.server.protocol.v1.document.CallersDocument.Client;
 import java.util.Arrays;
 import java.util.List;
@@ -14,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param forgets whether the node had no room for a read
  * @param cut whether it has more than {@link #MOST} callers
  * @param started whether it has started so recently that it lacks earlier reads
- * @param dependencies null from a release that does not keep the applications of clients
  */
 record NodeCallers(
         List<Client> callers,
@@ -22,7 +22,7 @@ record NodeCallers(
         boolean forgets,
         boolean cut,
         boolean started,
-        @Nullable Dependencies dependencies) {
+        @JsonProperty(required = true) Dependencies dependencies) {
     static final int MOST = 2_000;
 
     /** @param cut whether one of the lists has reached its limit */

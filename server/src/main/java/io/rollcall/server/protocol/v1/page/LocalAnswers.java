@@ -164,13 +164,11 @@ final class LocalAnswers {
     NodeAnswer answer(Question question) {
         InstanceHistory history = registry.history();
         return switch (question.topic()) {
-            case SUMMARY -> new NodeAnswer(name, summary(question.scope()), List.of(), null, Map.of(), List.of());
-            case LEASES -> new NodeAnswer(name, null, leases(question), null, Map.of(), List.of());
-            case STORY -> new NodeAnswer(name, null, List.of(), findings(question), Map.of(), List.of());
+            case SUMMARY -> new NodeAnswer(name, summary(question.scope()), List.of(), null, Map.of());
+            case LEASES -> new NodeAnswer(name, null, leases(question), null, Map.of());
+            case STORY -> new NodeAnswer(name, null, List.of(), findings(question), Map.of());
             case CHANGES -> newest(history.latest(question.scope(), application(question)).stream(), question);
             case GONE -> newest(history.gone().stream(), question);
-            case TROUBLE ->
-                new NodeAnswer(name, null, List.of(), null, Map.of(), new AllNamespaces(node).troubled(any -> true));
         };
     }
 
@@ -196,7 +194,7 @@ final class LocalAnswers {
                         TreeMap::new,
                         Collectors.collectingAndThen(
                                 Collectors.toList(), own -> histories.document(own, question.showsAuthors()))));
-        return new NodeAnswer(name, null, List.of(), null, byApplication, List.of());
+        return new NodeAnswer(name, null, List.of(), null, byApplication);
     }
 
     /** Leaves out the author, whom not every reader may learn. */

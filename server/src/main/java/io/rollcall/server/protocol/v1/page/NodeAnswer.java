@@ -19,15 +19,13 @@ import org.jspecify.annotations.Nullable;
  * The answer of one node to a {@link Question}. The parts that the topic does not need are null or empty.
  *
  * @param histories by the name of the application
- * @param troubled names of namespaces
  */
 record NodeAnswer(
         String node,
         @JsonProperty("glance") PageDocuments.@Nullable Summary summary,
         List<PageDocuments.LeaseFacts> leases,
         @Nullable Findings findings,
-        Map<String, HistoryDocument> histories,
-        List<String> troubled) {
+        Map<String, HistoryDocument> histories) {
 
     /** What the node knows of one instance. The first two are null unless it lists the instance. */
     record Findings(

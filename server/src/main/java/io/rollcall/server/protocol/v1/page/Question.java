@@ -21,9 +21,7 @@ record Question(Topic topic, String namespace, String app, List<String> ids, Str
         LEASES,
         STORY,
         CHANGES,
-        GONE,
-        /** Only nodes of earlier releases ask this, because they have no verdicts. */
-        TROUBLE
+        GONE
     }
 
     Namespace scope() {

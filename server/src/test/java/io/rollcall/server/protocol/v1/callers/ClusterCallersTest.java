@@ -6,7 +6,6 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cluster.PeerAnswers;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.protocol.v1.document.CallersDocument;
-import io.rollcall.server.protocol.v1.document.DocumentCodec;
 import io.rollcall.server.registry.watch.CallerTable.Interest;
 import java.net.InetAddress;
 import java.util.List;
@@ -27,25 +26,6 @@ class ClusterCallersTest {
                 false,
                 false,
                 new NodeCallers.Dependencies(counts.atNode(), List.of(), counts.isCut()));
-    }
-
-    @Test
-    void the_clients_of_an_older_node_are_listed_without_their_applications() {
-        var older = new DocumentCodec<>(NodeCallers.class)
-                .decode(
-                        """
-                {"callers": [{"address": "10.0.0.1", "identity": null, "protocol": "Nacos", "namespace": "public",
-                  "readSecondsAgo": null, "nodes": ["b"]}], "wholeList": {}, "forgets": false, "cut": false}
-                """);
-
-        CallersDocument all = new ClusterCallers(
-                        "a", calledBy(1), new PeerAnswers<>(Map.of("b", older.orElseThrow()), List.of(), List.of()))
-                .document(new StoredName("ORDERS"), null);
-
-        assertThat(all.callers()).extracting(CallersDocument.Client::address).containsExactly("10.0.0.1");
-        assertThat(all.calledBy()).containsExactly(new CallersDocument.Dependency("APP-0", "public", 1));
-        assertThat(all.gaps())
-                .containsExactly("Node b runs a release that does not know the applications of its clients.");
     }
 
     @Test

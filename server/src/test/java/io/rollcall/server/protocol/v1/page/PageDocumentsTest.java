@@ -171,7 +171,7 @@ class PageDocumentsTest {
     }
 
     @Test
-    void a_namespace_is_in_trouble_by_its_verdicts_also_for_a_peer_of_an_earlier_release() {
+    void a_namespace_is_in_trouble_by_its_verdicts() {
         node.register(in("lost", "o-1"));
         node.pass(Duration.ofSeconds(91));
         node.register(in("healthy", "o-1"));
@@ -184,8 +184,6 @@ class PageDocumentsTest {
 
         String troubled = "\"troubled\":[\"down\",\"lost\",\"missed\"]";
         assertThat(node.json("/page/namespaces").toString()).contains(troubled);
-        assertThat(node.node.peers().questions().dispatch("{\"topic\":\"TROUBLE\",\"namespace\":\"public\"}"))
-                .contains(troubled);
     }
 
     @Test
