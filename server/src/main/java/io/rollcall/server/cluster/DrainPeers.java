@@ -19,7 +19,7 @@ public final class DrainPeers implements DeliveryTracker.Cluster {
 
     private static final PeerQuestion<Long, Integer> CONFIRMED = new PeerQuestion<>(
             "drain-confirmed",
-            TextCodec.of(
+            TextCodec.ofLine(
                     Long::toHexString,
                     text -> text.matches("[0-9a-f]{1,16}")
                             ? Optional.of(Long.parseUnsignedLong(text, 16))

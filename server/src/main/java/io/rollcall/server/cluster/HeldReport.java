@@ -95,7 +95,7 @@ record HeldReport(String stamp, HeldKeys keys, boolean isTooLong, Set<StoredName
 
     private static Optional<HeldReport> decode(String text) {
         try {
-            return Optional.of(text.equals(UNCHANGED) ? NONE : parse(text));
+            return Optional.of(TextCodec.firstLine(text).equals(UNCHANGED) ? NONE : parse(text));
         } catch (MalformedDocumentException | InvalidInstanceException unknown) {
             LoggerFactory.getLogger(HeldReport.class)
                     .debug("a peer reported its held instances in an unknown form", unknown);

@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The text of {@link OutageNews}: one line for each item, with URL-encoded words. Readers skip unknown kinds of lines.
+ * The text of {@link OutageNews}: one line for each item, with URL-encoded words. Readers skip unknown kinds of lines,
+ * and further words.
  */
 final class OutageNewsCodec implements TextCodec<OutageNews> {
     /** The encoder cuts the text off at about this length, which is enough for a few thousand applications. */
@@ -27,7 +28,7 @@ final class OutageNewsCodec implements TextCodec<OutageNews> {
     private static final String ENDED = "ended";
     private static final String RETIRED = "retired";
 
-    /** Release 9d7bd99d has a time for callers in the sixth word, and aliases after the seventh. Both are ignored. */
+    /** The sixth word is unused. Release 7 expects it. */
     private static final int ABSENCE_WORDS = 7;
 
     @Override
@@ -70,9 +71,9 @@ final class OutageNewsCodec implements TextCodec<OutageNews> {
                         .toList();
                 if (words.get(0).equals(ABSENT) && words.size() >= ABSENCE_WORDS) {
                     absences.add(absence(words));
-                } else if (words.get(0).equals(ENDED) && words.size() == 3) {
+                } else if (words.get(0).equals(ENDED) && words.size() >= 3) {
                     ends.add(new InstanceKey(words.get(1), words.get(2)));
-                } else if (words.get(0).equals(RETIRED) && words.size() == 3) {
+                } else if (words.get(0).equals(RETIRED) && words.size() >= 3) {
                     retirements.add(new Retirement(new StoredName(words.get(1)), Long.parseLong(words.get(2))));
                 }
             }

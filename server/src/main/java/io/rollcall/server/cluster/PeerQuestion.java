@@ -11,16 +11,13 @@ public record PeerQuestion<Q, A>(String name, TextCodec<Q> parameters, TextCodec
     /** A special name for the one question that is sent as a bare JSON object. Its opening brace serves as its name. */
     public static final String JSON_OBJECT = "{";
 
-    /** The parameters of a question whose text is only its name. */
+    /** The parameters of a question whose text is only its name. Those that a later release adds are ignored. */
     public enum None {
         NONE
     }
 
     public static <A> PeerQuestion<None, A> withoutParameters(String name, TextCodec<A> answer) {
-        return new PeerQuestion<>(
-                name,
-                TextCodec.of(none -> "", text -> text.isEmpty() ? Optional.of(None.NONE) : Optional.empty()),
-                answer);
+        return new PeerQuestion<>(name, TextCodec.of(none -> "", text -> Optional.of(None.NONE)), answer);
     }
 
     static String nameIn(String text) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,6 +46,11 @@ public final class PeerQuestions {
         if (handlers.putIfAbsent(question.name(), ofText) != null) {
             throw new IllegalStateException("two questions between peers have the name " + question.name());
         }
+    }
+
+    /** The names of the questions that have a handler. */
+    public Set<String> names() {
+        return Set.copyOf(handlers.keySet());
     }
 
     /** Passes a peer's question to its handler, and returns the answer; an empty text if the question is unknown. */

@@ -25,7 +25,7 @@ public final class ReceiptRelay {
 
     private static final PeerQuestion<List<UUID>, Integer> QUESTION = new PeerQuestion<>(
             "watch-receipts",
-            TextCodec.of(
+            TextCodec.ofLine(
                     batch -> batch.stream().map(UUID::toString).collect(Collectors.joining(",")),
                     text -> Optional.of(Stream.of(text.split(",", MAX_BATCH))
                             .map(Receipts::parse)

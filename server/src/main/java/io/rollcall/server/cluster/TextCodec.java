@@ -6,7 +6,7 @@ import java.util.function.Function;
 
 /** Converts a part of a {@link PeerQuestion} to the text that travels between nodes, and back. Thread-safe. */
 public interface TextCodec<T> {
-    TextCodec<Integer> COUNT = of(
+    TextCodec<Integer> COUNT = ofLine(
             String::valueOf, text -> text.matches("\\d{1,9}") ? Optional.of(Integer.valueOf(text)) : Optional.empty());
 
     String encode(T value);
@@ -28,8 +28,17 @@ public interface TextCodec<T> {
         };
     }
 
+    /** Creates the codec of a text with one line. It ignores further lines, which a later release may add. */
+    static <T> TextCodec<T> ofLine(Function<T, String> encoder, Function<String, Optional<T>> decoder) {
+        return of(encoder, text -> decoder.apply(firstLine(text)));
+    }
+
+    static String firstLine(String text) {
+        return text.lines().findFirst().orElse("");
+    }
+
     static <E extends Enum<E>> TextCodec<E> ofNames(Class<E> type) {
-        return of(Enum::name, text -> EnumSet.allOf(type).stream()
+        return ofLine(Enum::name, text -> EnumSet.allOf(type).stream()
                 .filter(value -> value.name().equals(text))
                 .findFirst());
     }

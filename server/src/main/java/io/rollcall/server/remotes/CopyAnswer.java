@@ -1,5 +1,6 @@
 package io.rollcall.server.remotes;
 
+import io.rollcall.server.cluster.TextCodec;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -29,7 +30,7 @@ sealed interface CopyAnswer permits CopyAnswer.State, CopyPage {
     String text();
 
     static Optional<CopyAnswer> parse(String text) {
-        Matcher state = State.FORM.matcher(text);
+        Matcher state = State.FORM.matcher(TextCodec.firstLine(text));
         if (!state.matches()) {
             return CopyPage.parse(text);
         }

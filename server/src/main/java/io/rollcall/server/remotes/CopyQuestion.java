@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 record CopyQuestion(String remote, @Nullable Page page) {
     static final PeerQuestion<CopyQuestion, CopyAnswer> TYPE = new PeerQuestion<>(
             "remote-copy",
-            TextCodec.of(CopyQuestion::text, CopyQuestion::parse),
+            TextCodec.ofLine(CopyQuestion::text, CopyQuestion::parse),
             TextCodec.of(CopyAnswer::text, CopyAnswer::parse));
 
     private static final Pattern OF_PAGE = Pattern.compile("(\\S+) (.+) (\\d{1,3}) ([0-9a-f,]+)");

@@ -7,14 +7,20 @@ import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerCodec;
 import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.cluster.TextCodec;
 import io.rollcall.server.registry.persistent.MemoryStore;
+import io.rollcall.testkit.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,9 +77,60 @@ class QuestionTextsTest {
         assertThat(answerOfSent("ready-with-entries")).isEqualTo("NO_ENTRIES");
         assertThat(answerOfSent("held-anywhere")).isEmpty();
         assertThat(answer("nacos-connections")).isEqualTo("0");
-        for (String unknown : List.of("", "later-question 1", "knows-registry 1", "history-of {", "callers-of")) {
+        for (String unknown : List.of("", "later-question 1", "history-of {", "callers-of")) {
             assertThat(answer(unknown)).as(unknown).isEmpty();
         }
+    }
+
+    @Test
+    void this_test_and_the_manual_have_each_question_that_a_node_answers() throws IOException {
+        cluster.member("a").linkToRemotes(VirtualNode.Link.CUT);
+        LocalNode node = cluster.member("a")
+                .serveAllProtocols()
+                .set("remotes=west=http://127.0.0.1:" + Ports.refusing())
+                .start();
+        Set<String> handled = node.node.peers().questions().names();
+
+        assertThat(found("../docs/internals/replication.md", "(?m)^\\| `([a-z{-]+)` \\| `[A-Z]"))
+                .containsExactlyInAnyOrderElementsOf(handled);
+        assertThat(found(
+                        "src/test/java/io/rollcall/server/node/QuestionTextsTest.java",
+                        "answer(?:OfSent)?\\(\\s*\"([a-z{-]+)"))
+                .hasSameElementsAs(handled);
+    }
+
+    private static List<String> found(String file, String pattern) throws IOException {
+        return Pattern.compile(pattern)
+                .matcher(Files.readString(Path.of(file)))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+
+    @Test
+    void what_a_later_release_adds_to_a_text_is_skipped() throws MalformedMessageException {
+        cluster.start().time.pass(Duration.ofSeconds(5));
+
+        assertThat(answer("ready-with-entries later")).isEqualTo("NO_ENTRIES");
+        assertThat(answer("drain-confirmed 1f\nlater")).isEqualTo("0");
+        assertThat(answer("watch-receipts 3f2b8c1e-7a54-4d09-9c66-0e1d5b7a2f48\nlater"))
+                .isEqualTo("1");
+        assertThat(answer("history-of {\"app\":\"A\",\"id\":\"1\",\"later\":[1]}"))
+                .startsWith("{\"node\":\"a\",");
+        answer("outage-news absent ORDERS 1000 60 50 0 900 later");
+        assertThat(answer("outage-end retired ORDERS " + cluster.time.millis() + " later"))
+                .isEqualTo("RETIRED");
+        assertThat(TextCodec.COUNT.decode("3\nlater")).contains(3);
+        assertThat(TextCodec.ofNames(PeerRequest.Kind.class).decode("PULL\nlater"))
+                .contains(PeerRequest.Kind.PULL);
+    }
+
+    @Test
+    void an_eviction_travels_as_json_and_is_confirmed_with_the_same_text() throws MalformedMessageException {
+        cluster.start();
+        String eviction = "{\"namespaces\":[\"dev\"],\"silentNodes\":true}";
+
+        assertThat(answer("evict-held " + eviction)).isEqualTo(eviction);
     }
 
     @Test
@@ -105,6 +162,7 @@ class QuestionTextsTest {
                     .hasLineCount(2);
             assertThat(answer("remote-copy west b 0 " + EMPTY_DIGESTS)).isEmpty();
             assertThat(answer("remote-copy west a 0 0,0")).isEmpty();
+            assertThat(answer("remote-copy west\nlater")).matches("\\d+ current");
             assertThat(answer("remote-copy east")).isEmpty();
         }
     }
@@ -140,7 +198,7 @@ class QuestionTextsTest {
 
         assertThat(answer("host-drains 1\nweb-3 broken")).isEmpty();
         assertThat(answerOfSent("host-drains 0")).isEqualTo("0");
-        assertThat(answer("host-drains 1" + row + " later-word")).isEqualTo("-8310805473108081907" + row);
+        assertThat(answer("host-drains 1" + row)).isEqualTo("-8310805473108081907" + row);
     }
 
     @Test

@@ -14,13 +14,13 @@ public record DrainRows(long checksum, List<LastingDrain> rows) {
         return checksum + rows.stream().map(row -> "\n" + row.line()).collect(Collectors.joining());
     }
 
-    /** Returns empty for a malformed text. */
+    /** Returns empty for a malformed text. Ignores words after the checksum, which a later release may add. */
     public static Optional<DrainRows> parse(String text) {
         try {
             return text.lines()
                     .findFirst()
                     .map(first -> new DrainRows(
-                            Long.parseLong(first),
+                            Long.parseLong(first.split(" ", 2)[0]),
                             text.lines().skip(1).map(LastingDrain::parse).toList()));
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();

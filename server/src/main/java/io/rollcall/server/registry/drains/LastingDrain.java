@@ -17,8 +17,10 @@ import java.util.stream.Stream;
  *
  * @param stamp when it was written. Of two rows with the same target, the later one wins
  * @param until when the drain ends; not after the stamp for an undrain, and 0 if that undrain knew of no drain
+ * @param laterWords the words that a later release has added. They stay, because the checksums of files and peers cover them
  */
-public record LastingDrain(Target target, long stamp, long until, String author, String reason) {
+public record LastingDrain(
+        Target target, long stamp, long until, String author, String reason, List<String> laterWords) {
     public static final long FOREVER = Long.MAX_VALUE;
     public static final int MAX_REASON = 200;
 
@@ -29,12 +31,21 @@ public record LastingDrain(Target target, long stamp, long until, String author,
     static final Comparator<LastingDrain> NEWEST_LAST = Comparator.comparingLong(LastingDrain::stamp)
             .thenComparingLong(LastingDrain::until)
             .thenComparing(LastingDrain::author)
-            .thenComparing(LastingDrain::reason);
+            .thenComparing(LastingDrain::reason)
+            .thenComparing(drain -> drain.laterWords.toString());
 
     /** The heap of a row with its entries in the table, without the characters. */
     private static final int BYTES = 350;
 
     private static final int WORDS = 6;
+
+    public LastingDrain {
+        laterWords = List.copyOf(laterWords);
+    }
+
+    public LastingDrain(Target target, long stamp, long until, String author, String reason) {
+        this(target, stamp, until, author, reason, List.of());
+    }
 
     /**
      * A host in one namespace, or in all.
@@ -72,12 +83,20 @@ public record LastingDrain(Target target, long stamp, long until, String author,
 
     /** The form in files and messages: URL-encoded words. */
     String line() {
-        return Stream.of(target.host, target.namespace, Long.toString(stamp), Long.toString(until), author, reason)
+        return Stream.concat(
+                        Stream.of(
+                                target.host,
+                                target.namespace,
+                                Long.toString(stamp),
+                                Long.toString(until),
+                                author,
+                                reason),
+                        laterWords.stream())
                 .map(word -> URLEncoder.encode(word, StandardCharsets.UTF_8))
                 .collect(Collectors.joining(" "));
     }
 
-    /** Throws IllegalArgumentException for a malformed line. Later releases may add words. */
+    /** Throws IllegalArgumentException for a malformed line. */
     static LastingDrain parse(String line) {
         List<String> words = Stream.of(line.split(" ", -1))
                 .map(word -> URLDecoder.decode(word, StandardCharsets.UTF_8))
@@ -90,6 +109,7 @@ public record LastingDrain(Target target, long stamp, long until, String author,
                 Long.parseLong(words.get(2)),
                 Long.parseLong(words.get(3)),
                 words.get(4),
-                words.get(5));
+                words.get(5),
+                words.subList(WORDS, words.size()));
     }
 }

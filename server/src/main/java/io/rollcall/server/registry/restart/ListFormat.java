@@ -26,9 +26,10 @@ import org.jspecify.annotations.Nullable;
  * The bytes of the last list: a {@link Header}, then entries. An entry is an instance or its removal, and the last entry
  * of a key counts. Numbers are big-endian.
  *
- * <p>Records and checkpoints are the ids in removals of reserved applications. Releases up to 9d7bd99d ignore these, and so
- * still read the listed instances after a rollback. The records of a key precede its entry, and a removal follows a hidden
- * instance. Each write ends with a checkpoint, and the last one counts.
+ * <p>Records and checkpoints are the ids in removals of reserved applications. The records of a key precede its entry, and a
+ * removal follows a hidden instance. Each write ends with a checkpoint, and the last one counts.
+ *
+ * <p>Readers skip the removal of an unknown reserved application, and further bytes at the end of records or a checkpoint.
  */
 final class ListFormat {
     private static final int MAGIC = 0x52434C4C; // RCLL

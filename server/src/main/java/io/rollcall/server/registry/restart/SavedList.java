@@ -72,7 +72,7 @@ final class SavedList implements Closeable {
         return downtime;
     }
 
-    /** Empty for the copy of a remote, and for the list of a release up to 9d7bd99d. */
+    /** Empty for the copy of a remote, and for the list of release 6 or earlier. */
     Optional<RecordFormat.Commit> commit() {
         return Optional.ofNullable(commit);
     }

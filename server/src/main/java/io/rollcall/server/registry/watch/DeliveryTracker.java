@@ -56,7 +56,7 @@ public final class DeliveryTracker {
         /** The nodes that are known to be dead, by name, and for how long. */
         Map<String, Duration> dead();
 
-        /** Asks each node for {@link DeliveryTracker#confirmed}. Nodes of earlier releases give no answer. */
+        /** Asks each node for {@link DeliveryTracker#confirmed}. */
         void askConfirmed(long number, Consumer<Map<String, Integer>> whenAll);
     }
 
@@ -158,7 +158,7 @@ public final class DeliveryTracker {
 
     /**
      * Counts the watchers that have confirmed the change, by node. The peers are asked in a separate question, because
-     * earlier releases would reject a {@link Watching} with an additional field.
+     * release 7 would reject a {@link Watching} with an additional field.
      */
     private void countConfirmed(
             DeliveryQuery query, Map<String, Optional<Watching>> peers, Consumer<Map<String, Integer>> whenCounted) {

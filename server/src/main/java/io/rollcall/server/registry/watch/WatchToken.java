@@ -32,7 +32,7 @@ public record WatchToken(
     /** Also has the {@link #content}. */
     private static final int FOLLOWER_VERSION = 2;
 
-    /** Also has the {@link #content} and the {@link #skips}. Releases up to 9d7bd99d answer it with a snapshot. */
+    /** Also has the {@link #content} and the {@link #skips}. Releases up to 6 answer it with a snapshot. */
     private static final int SKIPS_VERSION = 3;
 
     /** Matches no list, because their hashes have 63 bits. */

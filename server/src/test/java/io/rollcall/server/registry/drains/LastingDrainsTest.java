@@ -2,8 +2,11 @@ package io.rollcall.server.registry.drains;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.wire.Sha256;
 import io.rollcall.server.registry.drains.LastingDrain.Target;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,5 +67,18 @@ class LastingDrainsTest {
         assertThat(new DrainFile(path, false).load(9 * MONTH)).isEqualTo(drain);
         Files.writeString(path, Files.readString(path).replace("web-1", "web-2"));
         assertThat(file.load(MONTH)).isEmpty();
+    }
+
+    @Test
+    void a_file_with_unknown_words_is_read_and_its_rows_keep_them(@TempDir Path folder) throws IOException {
+        String row = "web-1 public 1 9223372036854775807 anna new+disk later+word 7";
+        long checksum = ByteBuffer.wrap(Sha256.newDigest().digest(row.getBytes(StandardCharsets.UTF_8)))
+                .getLong();
+        Path path = Files.writeString(folder.resolve("a+hosts"), "1\n" + checksum + " later\n" + row);
+
+        table.merge(new DrainFile(path, true).load(2), 2);
+
+        assertThat(table.active()).extracting(LastingDrain::reason).containsExactly("new disk");
+        assertThat(table.all().text()).isEqualTo(checksum + "\n" + row);
     }
 }

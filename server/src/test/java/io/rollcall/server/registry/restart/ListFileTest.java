@@ -200,4 +200,31 @@ class ListFileTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file().path())))
                 .isEqualTo("rw-------");
     }
+
+    @Test
+    void an_unknown_item_is_skipped() throws IOException {
+        file().replace(ADDRESS, out -> {
+            out.writeRemoval(new InstanceKey("/LATER", "\0/ÿ".repeat(1_000)));
+            out.write(saved);
+        });
+
+        assertThat(read()).singleElement().usingRecursiveComparison().isEqualTo(saved);
+    }
+
+    @Test
+    void unknown_fields_of_records_and_of_the_checkpoint_are_skipped() throws IOException {
+        SavedKey gone = savedKeys().get(1);
+        file().replace(ADDRESS, out -> {
+            out.writeRemoval(new InstanceKey("/RECORDS", "N" + RecordFormat.encode(gone.records()) + "later"));
+            out.writeRemoval(gone.records().key());
+            out.writeRemoval(new InstanceKey("/CHECKPOINT", "." + RecordFormat.encode(commit(1)) + "later"));
+        });
+
+        try (SavedList list = file().open(ADDRESS)) {
+            List<SavedKey> keys = new ArrayList<>();
+            list.forEachKey(keys::add);
+            assertThat(keys).containsExactly(gone);
+            assertThat(list.commit()).contains(commit(1));
+        }
+    }
 }

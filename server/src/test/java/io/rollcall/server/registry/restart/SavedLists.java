@@ -30,7 +30,7 @@ public final class SavedLists {
         Files.write(file, now.bytes().array(), StandardOpenOption.WRITE);
     }
 
-    /** Rewrites a list without records and checkpoint, as the releases up to 9d7bd99d write it. */
+    /** Rewrites a list without records and checkpoint, as the releases up to 6 write it. */
     static void dropRecords(Path dataDirectory, String name, int port, InstantSource wall) throws IOException {
         ListFile file = new ListFile(Config.of(Map.of("data-dir", dataDirectory.toString(), "name", name)), wall);
         ListFile.Address address = new ListFile.Address(port, false);

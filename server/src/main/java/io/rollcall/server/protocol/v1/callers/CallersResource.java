@@ -29,7 +29,7 @@ import org.glassfish.grizzly.http.server.Request;
 public record CallersResource(NodeContext node) {
     private static final PeerQuestion<StoredName, NodeCallers> QUESTION = new PeerQuestion<>(
             "callers-of",
-            TextCodec.of(
+            TextCodec.ofLine(
                     StoredName::text, text -> text.isBlank() ? Optional.empty() : Optional.of(new StoredName(text))),
             new DocumentCodec<>(NodeCallers.class));
 
