@@ -58,7 +58,7 @@ final class PeerRequestHandler {
                 .orElseGet(() -> answer(kind, from.sender(), from.message()));
         String name = from.sender().name();
         long newest = replica.peering().newestIncarnation(name);
-        return PeerCodec.encode(replica.self(), newest, answer);
+        return PeerCodec.encodeFor(from.release(), replica.self(), newest, answer);
     }
 
     private PeerAnswer answer(PeerRequest.Kind kind, NodeId sender, PeerRequest request) {

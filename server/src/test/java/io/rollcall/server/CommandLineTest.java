@@ -2,6 +2,7 @@ package io.rollcall.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.replication.wire.Releases;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.config.Commit;
@@ -90,6 +91,7 @@ class CommandLineTest {
 
         assertThat(version.out())
                 .startsWith("rollcall ")
+                .endsWith("\nrelease " + Releases.CURRENT + "\n")
                 .contains("Java " + Runtime.version()
                         + Commit.OF_THIS_BUILD
                                 .map(commit -> ", commit " + commit.id() + " of " + commit.date())

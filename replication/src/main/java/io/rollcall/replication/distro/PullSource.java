@@ -63,7 +63,7 @@ public record PullSource(
                 state.digest().key(),
                 records,
                 next,
-                pull.asksForReport() ? state.stays().report(state.table().self(), identity.beat()) : null);
+                state.stays().report(state.table().self(), identity.beat()));
     }
 
     /** Adds the missing records from the pull's position on, and returns where the next part begins; null if nowhere. */

@@ -98,7 +98,7 @@ final class Puller {
         }
 
         PeerRequest.Pull request(PullRange range) {
-            return new PeerRequest.Pull(seen, whole, range.after()).askingForReport();
+            return new PeerRequest.Pull(seen, whole, range.after());
         }
 
         /** Merges a part, after {@code requestNext} so that the peer prepares the next one in the meantime. */

@@ -34,6 +34,7 @@ public record ClusterView(
      * One configured address.
      *
      * @param node the node that answered there; empty if none has answered yet
+     * @param release the release of the last answer; empty without one, and if this node refuses the peer's release
      * @param detail the last failure and where to look for its cause; empty if there is none
      * @param cause the cause of the last failure
      * @param life whether the peer still runs, if the link is {@link Link#DOWN}; otherwise {@link Life#UNKNOWN}
@@ -45,6 +46,7 @@ public record ClusterView(
     public record Peer(
             PeerAddress address,
             Optional<NodeId> node,
+            Optional<Integer> release,
             Link link,
             String detail,
             PeerReply.Cause cause,

@@ -21,6 +21,7 @@ public final class PeerLink {
     private final Map<String, ClusterView.Traffic> traffic = new TreeMap<>();
 
     private @Nullable NodeId node;
+    private Optional<Integer> release = Optional.empty();
     private ClusterView.Link state = ClusterView.Link.NEW;
     private String detail = "";
     private PeerReply.Cause cause = PeerReply.Cause.OTHER;
@@ -103,11 +104,12 @@ public final class PeerLink {
     }
 
     /** Records an answer. Returns whether requests had failed before it. */
-    boolean answered(NodeId sender) {
+    boolean answered(NodeId sender, int senderRelease) {
         boolean failed = failures > 0;
         failures = 0;
         refused = false;
         node = sender;
+        release = Optional.of(senderRelease);
         return failed;
     }
 
@@ -151,6 +153,9 @@ public final class PeerLink {
         count(kind, new ClusterView.Traffic(0, 0, 0, 1));
         state(ClusterView.Link.DOWN, failure.why());
         cause = failure.cause();
+        if (runsOlderRelease()) {
+            release = Optional.empty();
+        }
         long backoff = Math.min(FIRST_BACKOFF.toNanos() << Math.min(failures, 10), LONGEST_BACKOFF.toNanos());
         long pause = Math.max(retryAfter.toNanos(), (long) (backoff * (1 - chance / 2)));
         notBefore = now + Math.min(pause, LONGEST_PAUSE.toNanos());
@@ -171,6 +176,7 @@ public final class PeerLink {
         return new ClusterView.Peer(
                 address,
                 Optional.ofNullable(node),
+                release,
                 state,
                 losesLarge ? LargeMessages.DETAIL : detail,
                 losesLarge ? PeerReply.Cause.LARGE_MESSAGES_LOST : cause,

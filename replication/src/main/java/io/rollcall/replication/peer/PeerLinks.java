@@ -10,6 +10,7 @@ import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerCodec;
 import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.replication.wire.Releases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -199,9 +200,12 @@ public final class PeerLinks {
     /** Sends a request. {@code whenDone} runs on the loop, with the answer of that kind, or null if there is none. */
     public void send(PeerLink link, PeerRequest request, Consumer<@Nullable FromPeer<PeerAnswer>> whenDone) {
         PeerRequest.Kind kind = request.kind();
-        byte[] bytes = PeerCodec.encode(replica.self(), request);
+        NodeId self = replica.self();
+        byte[] bytes = PeerCodec.encode(self, request);
+        PeerTransport.Request encoded =
+                release -> release >= Releases.CURRENT ? bytes : PeerCodec.encodeFor(release, self, request);
         link.sent(kind, bytes.length);
-        transport.send(link.address, kind, bytes, reply -> {
+        transport.send(link.address, kind, encoded, reply -> {
             // Decoded outside the loop, which may still be merging the previous part.
             Decoded decoded = decode(kind, reply);
             loop.execute(() -> {
@@ -259,7 +263,7 @@ public final class PeerLinks {
 
     private void answered(PeerLink link, FromPeer<PeerAnswer> answer) {
         NodeId sender = answer.sender();
-        if (link.answered(sender)) {
+        if (link.answered(sender, answer.release())) {
             log.info("{} at {} answers again", sender, link.address);
         }
         if (sender.equals(replica.self())) {

@@ -9,9 +9,15 @@ import java.util.function.Consumer;
  */
 @FunctionalInterface
 public interface PeerTransport {
+    /** A request whose bytes depend on the release of the process that gets them. Only the transport knows that in time. */
+    @FunctionalInterface
+    interface Request {
+        /** Returns bytes that must not be changed. Any thread may call it. */
+        byte[] encodeFor(int release);
+    }
+
     /**
-     * Sends an encoded request, which must not be changed. Never blocks or throws. Calls {@code whenDone} exactly once,
-     * within a bounded time, on any thread.
+     * Sends a request. Never blocks or throws. Calls {@code whenDone} exactly once, within a bounded time, on any thread.
      */
-    void send(PeerAddress to, PeerRequest.Kind kind, byte[] request, Consumer<PeerReply> whenDone);
+    void send(PeerAddress to, PeerRequest.Kind kind, Request request, Consumer<PeerReply> whenDone);
 }

@@ -50,10 +50,10 @@ public record HomeReport(Vector heard, List<Stay> stays) {
     }
 
     static HomeReport read(MessageReader in) throws IOException {
-        return new HomeReport(in.vector("heard homes"), in.list("stays", WireLimits.NODES, Stay::read));
+        return new HomeReport(in.vector("heard homes"), in.rows("stays", WireLimits.NODES, Stay::read));
     }
 
     void write(MessageWriter out) throws IOException {
-        out.vector("heard", heard).objects("stays", stays, Stay::write);
+        out.vector("heard", heard).rows("stays", stays, Stay::write);
     }
 }

@@ -47,6 +47,7 @@ final class MessageReader implements Closeable {
     private final List<NodeId> nodes = new ArrayList<>();
     private final Set<NodeId> named = new HashSet<>();
     private @Nullable JsonToken ahead;
+    private int release = Releases.LAST_STRICT;
     /** The list that is being read, for error messages, and the index of its element; -1 outside of lists. */
     private String place = "the message";
 
@@ -101,15 +102,57 @@ final class MessageReader implements Closeable {
         expect(JsonToken.START_ARRAY, what);
     }
 
-    void end(String what) throws IOException {
-        JsonToken found = next("the end of " + what);
-        if (found != JsonToken.END_ARRAY) {
-            throw refusal(what + " goes on: found " + found);
+    void readRelease() throws IOException {
+        release = (int) number("release", Releases.LAST_STRICT + 1L, Integer.MAX_VALUE);
+    }
+
+    /** The sender's release. */
+    int release() {
+        return release;
+    }
+
+    /** Reads the fields of one call of {@link MessageWriter#since}. Returns {@code absent} if the sender lacks them. */
+    <T> T added(Reading<T> fields, T absent) throws IOException {
+        if (release == Releases.LAST_STRICT || isAtEnd()) {
+            return absent;
         }
+        int known = nodes.size();
+        T value = fields.read(this);
+        while (nodes.size() > known) {
+            named.remove(nodes.remove(nodes.size() - 1));
+        }
+        return value;
+    }
+
+    /** Ends an array, and skips the fields that a later release has added. The parser limits the depth of the recursion. */
+    void end(String what) throws IOException {
+        String field = "an unknown field";
+        while (peek("the end of " + what) != JsonToken.END_ARRAY) {
+            switch (peek(field)) {
+                case START_ARRAY -> {
+                    open(field);
+                    end(field);
+                }
+                case VALUE_STRING -> text(field, Integer.MAX_VALUE);
+                case VALUE_EMBEDDED_OBJECT -> bytes(field, WireLimits.MESSAGE_BYTES);
+                case VALUE_TRUE, VALUE_FALSE, VALUE_NULL -> next(field);
+                default -> number(field);
+            }
+        }
+        next(what);
+    }
+
+    /** Reads what {@link MessageWriter#rows} wrote. */
+    <T> List<T> rows(String what, int most, Reading<T> fields) throws IOException {
+        return list(what, most, fields, release > Releases.LAST_STRICT);
     }
 
     /** Reads a list. It leaves out a record whose statement is unreadable, which would otherwise block all others. */
     <T> List<T> list(String what, int most, Reading<T> element) throws IOException {
+        return list(what, most, element, false);
+    }
+
+    private <T> List<T> list(String what, int most, Reading<T> element, boolean hasRows) throws IOException {
         open(what);
         String outer = place;
         int outerPosition = position;
@@ -120,6 +163,9 @@ final class MessageReader implements Closeable {
             if (index == most) {
                 throw refusal("more than " + most + " " + what);
             }
+            if (hasRows) {
+                open("row");
+            }
             try {
                 values.add(element.read(this));
             } catch (RecordLayout.UnreadableStatementException unreadable) {
@@ -127,6 +173,9 @@ final class MessageReader implements Closeable {
                 log.warn(
                         "this node does not list an instance that it cannot read; cancel it, or register it with less metadata: {}",
                         unreadable.getMessage());
+            }
+            if (hasRows) {
+                end("row");
             }
         }
         place = outer;

@@ -44,20 +44,22 @@ final class MessageWriter implements Closeable {
 
     private final JsonGenerator out;
     private final boolean display;
+    private final int receiverRelease;
     /** In Smile, a node's name and incarnation are written once; later references to the node are its index here. */
     private final Map<NodeId, Integer> nodes = new HashMap<>();
 
-    private MessageWriter(JsonGenerator out, boolean display) {
+    private MessageWriter(JsonGenerator out, boolean display, int receiverRelease) {
         this.out = out;
         this.display = display;
+        this.receiverRelease = receiverRelease;
     }
 
-    static MessageWriter smile(OutputStream to) throws IOException {
-        return new MessageWriter(SMILE.createGenerator(to), false);
+    static MessageWriter smile(OutputStream to, int receiverRelease) throws IOException {
+        return new MessageWriter(SMILE.createGenerator(to), false, receiverRelease);
     }
 
     static MessageWriter json(Writer to) throws IOException {
-        return new MessageWriter(JSON.createGenerator(to).useDefaultPrettyPrinter(), true);
+        return new MessageWriter(JSON.createGenerator(to).useDefaultPrettyPrinter(), true, Releases.CURRENT);
     }
 
     @FunctionalInterface
@@ -74,6 +76,26 @@ final class MessageWriter implements Closeable {
         if (display && out.getOutputContext().inObject()) {
             out.writeFieldName(name);
         }
+    }
+
+    boolean isForStrictPeer() {
+        return receiverRelease <= Releases.LAST_STRICT;
+    }
+
+    /**
+     * Writes fields that a release has added, unless the receiver is older. They must follow all older fields of a
+     * message, an item, a record or a row. {@link MessageReader#added} reads them.
+     */
+    MessageWriter since(int release, Fields fields) throws IOException {
+        if (receiverRelease >= release) {
+            int known = nodes.size();
+            fields.write(this);
+            // A reader that skips these fields does not count their nodes.
+            if (nodes.size() > known) {
+                nodes.values().removeIf(index -> index >= known);
+            }
+        }
+        return this;
     }
 
     /** Starts a value that begins with a number for its form. */
@@ -101,7 +123,7 @@ final class MessageWriter implements Closeable {
         return this;
     }
 
-    /** Writes a list of values with several fields. */
+    /** Writes a list of values that call {@link #open} and {@link #end} themselves. */
     <T> MessageWriter objects(String name, Collection<T> values, Writing<T> fields) throws IOException {
         return list(name, values, display ? (value, same) -> object(out -> fields.write(value, out)) : fields);
     }
@@ -112,17 +134,22 @@ final class MessageWriter implements Closeable {
         out.writeEndObject();
     }
 
-    /** Writes a list of homes with their silence, which Smile messages express by {@link Silence#repeated}. */
+    /** Writes a list of values with several fields. Each is an array, so that a later release can add fields. */
+    <T> MessageWriter rows(String name, Collection<T> values, Writing<T> fields) throws IOException {
+        if (display || isForStrictPeer()) {
+            return objects(name, values, fields);
+        }
+        return list(name, values, (value, same) -> {
+            out.writeStartArray();
+            fields.write(value, this);
+            out.writeEndArray();
+        });
+    }
+
+    /** Writes rows of homes. Release 7 learns their silence from {@link Silence#repeated}. */
     <T> MessageWriter homes(String name, Collection<T> homes, Function<T, Silence> silence, Writing<T> fields)
             throws IOException {
-        return display
-                ? objects(name, homes, (home, same) -> {
-                    fields.write(home, this);
-                    if (silence.apply(home) != Silence.NONE) {
-                        text("silence", silence.apply(home).name());
-                    }
-                })
-                : list(name, Silence.repeated(homes, silence), fields);
+        return rows(name, isForStrictPeer() ? Silence.repeated(homes, silence) : homes, fields);
     }
 
     MessageWriter number(String name, long value) throws IOException {

@@ -8,6 +8,7 @@ import io.rollcall.replication.record.Version;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -15,10 +16,15 @@ import java.util.TreeMap;
 public sealed interface OutboxItem {
     void write(MessageWriter out) throws IOException;
 
-    static OutboxItem read(MessageReader in) throws IOException {
+    /** Returns empty for a kind of item that a later release has added. */
+    static Optional<OutboxItem> read(MessageReader in) throws IOException {
         in.open("item");
-        long form = in.number("form of an item", Push.FORM, Summary.FORM);
-        OutboxItem item = form == Push.FORM ? Push.read(in) : Summary.read(in);
+        Optional<OutboxItem> item =
+                switch (in.index("form of an item", Integer.MAX_VALUE)) {
+                    case Push.FORM -> Optional.of(Push.read(in));
+                    case Summary.FORM -> Optional.of(Summary.read(in));
+                    default -> Optional.empty();
+                };
         in.end("item");
         return item;
     }
@@ -104,7 +110,7 @@ public sealed interface OutboxItem {
 
         private static Summary read(MessageReader in) throws IOException {
             return new Summary(
-                    Silence.folded(in.list("writers", WireLimits.NODES, Progress::read), Progress::with),
+                    Silence.folded(in.rows("writers", WireLimits.NODES, Progress::read), Progress::with),
                     in.retired(),
                     in.distinct("preserved", WireLimits.NODES, home -> home.node("home")));
         }
@@ -136,11 +142,18 @@ public sealed interface OutboxItem {
             }
 
             private static Progress read(MessageReader in) throws IOException {
-                return new Progress(in.node("writer"), in.natural("seq"), in.natural("beat"));
+                return new Progress(
+                        in.node("writer"),
+                        in.natural("seq"),
+                        in.natural("beat"),
+                        in.added(Silence::read, Silence.NONE));
             }
 
             private void write(MessageWriter out) throws IOException {
-                out.node("writer", writer).number("seq", seq).number("beat", beat);
+                out.node("writer", writer)
+                        .number("seq", seq)
+                        .number("beat", beat)
+                        .since(8, silence::write);
             }
 
             private Progress with(Silence other) {

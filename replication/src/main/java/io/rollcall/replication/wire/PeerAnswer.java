@@ -47,7 +47,6 @@ public sealed interface PeerAnswer {
      * @param floors the sender's floors at that moment; empty unless whole
      * @param retired by node name, the latest of the incarnations that no record refers to any more
      * @param next where the next part begins; null after the last
-     * @param report null unless the pull {@link PeerRequest.Pull#asksForReport asked for it}, and from releases up to 9d7bd99d
      */
     record Part(
             boolean ready,
@@ -59,7 +58,7 @@ public sealed interface PeerAnswer {
             DigestKey key,
             List<RegistryRecord> records,
             @Nullable Cursor next,
-            @Nullable HomeReport report)
+            HomeReport report)
             implements PeerAnswer {
         /** A home; {@code sinceVouched} is how long ago the sender received its last vouch. */
         public record HomeAge(NodeId home, long beat, Duration sinceVouched, Silence silence) {
@@ -71,11 +70,15 @@ public sealed interface PeerAnswer {
                 return new HomeAge(
                         in.node("home"),
                         in.natural("beat"),
-                        Duration.ofNanos(in.natural("nanoseconds since its vouch")));
+                        Duration.ofNanos(in.natural("nanoseconds since its vouch")),
+                        in.added(Silence::read, Silence.NONE));
             }
 
             private void write(MessageWriter out) throws IOException {
-                out.node("home", home).number("beat", beat).nanos("sinceVouched", sinceVouched);
+                out.node("home", home)
+                        .number("beat", beat)
+                        .nanos("sinceVouched", sinceVouched)
+                        .since(8, silence::write);
             }
 
             private HomeAge with(Silence other) {
@@ -96,11 +99,11 @@ public sealed interface PeerAnswer {
                     in.vector("vector"),
                     in.vector("floors"),
                     in.retired(),
-                    Silence.folded(in.list("homes", WireLimits.NODES, HomeAge::read), HomeAge::with),
+                    Silence.folded(in.rows("homes", WireLimits.NODES, HomeAge::read), HomeAge::with),
                     in.digestKey(),
                     in.list("records", WireLimits.LISTED, RecordLayout::read),
                     in.cursor(),
-                    in.isAtEnd() ? null : HomeReport.read(in));
+                    HomeReport.read(in));
         }
 
         @Override
@@ -114,9 +117,7 @@ public sealed interface PeerAnswer {
                     .digestKey(key)
                     .objects("records", records, RecordLayout::write)
                     .cursor("next", next);
-            if (report != null) {
-                report.write(out);
-            }
+            report.write(out);
         }
     }
 
@@ -236,12 +237,12 @@ public sealed interface PeerAnswer {
         }
 
         static Forwarded read(MessageReader in) throws IOException {
-            return new Forwarded(in.list("results", WireLimits.LISTED, Result::read));
+            return new Forwarded(in.rows("results", WireLimits.LISTED, Result::read));
         }
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.objects("results", results, Result::write);
+            out.rows("results", results, Result::write);
         }
     }
 

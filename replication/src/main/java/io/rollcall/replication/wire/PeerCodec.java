@@ -10,13 +10,18 @@ import java.io.UncheckedIOException;
 /**
  * Encodes and decodes the messages between nodes. Any thread may use it.
  *
- * <p>A message is one Smile array: the version of the format, the number of the message's kind, the sender, and the
- * fields of the kind in a fixed order. {@link WireLimits} limits its size. For anything that is not a valid message,
+ * <p>A message is one Smile array: the version of the format, the sender's release, the number of the message's
+ * kind, the sender, and the fields of the kind in a fixed order. {@link WireLimits} limits its size.
+ *
+ * <p>For anything that is not a valid message,
  * decoding throws {@link MalformedMessageException} and no other exception.
  */
 public final class PeerCodec {
-    /** A node that introduces a newer version must also support this one while older nodes are in use. */
-    private static final int VERSION = 1;
+    /** A new field needs no new version; see {@link MessageWriter#since}. */
+    private static final int VERSION = 2;
+
+    /** The version of release 7. It lacks the sender's release, and the arrays around {@link MessageWriter#rows}. */
+    private static final int STRICT_VERSION = 1;
 
     /** Added to the number of a request's kind, this gives the number of its answer. */
     private static final int ANSWER = 10;
@@ -25,12 +30,22 @@ public final class PeerCodec {
 
     private PeerCodec() {}
 
+    /** Encodes a request for a peer of this release or a later one. */
     public static byte[] encode(NodeId sender, PeerRequest request) {
-        return encode(sender, request.kind().number, request::write);
+        return encodeFor(Releases.CURRENT, sender, request);
     }
 
+    /** Encodes an answer for a peer of this release or a later one. */
     public static byte[] encode(NodeId sender, long newestOfReceiver, PeerAnswer answer) {
-        return encode(sender, number(answer), out -> answer.write(out.number("newest", newestOfReceiver)));
+        return encodeFor(Releases.CURRENT, sender, newestOfReceiver, answer);
+    }
+
+    public static byte[] encodeFor(int release, NodeId sender, PeerRequest request) {
+        return message(release, sender, request.kind().number, request::write);
+    }
+
+    public static byte[] encodeFor(int release, NodeId sender, long newestOfReceiver, PeerAnswer answer) {
+        return message(release, sender, number(answer), out -> answer.write(out.number("newest", newestOfReceiver)));
     }
 
     private static int number(PeerAnswer answer) {
@@ -42,10 +57,15 @@ public final class PeerCodec {
         return DECLINED;
     }
 
-    private static byte[] encode(NodeId sender, int number, MessageWriter.Fields fields) {
+    private static byte[] message(int release, NodeId sender, int number, MessageWriter.Fields fields) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(512);
-        try (MessageWriter out = MessageWriter.smile(bytes)) {
-            fields.write(out.open(VERSION).number("kind", number).node("sender", sender));
+        try (MessageWriter out = MessageWriter.smile(bytes, release)) {
+            if (out.isForStrictPeer()) {
+                out.open(STRICT_VERSION);
+            } else {
+                out.open(VERSION).number("release", Releases.CURRENT);
+            }
+            fields.write(out.number("kind", number).node("sender", sender));
             out.end();
         } catch (IOException impossible) {
             throw new UncheckedIOException("a message of values that were checked cannot be written", impossible);
@@ -61,7 +81,7 @@ public final class PeerCodec {
             if (number != kind.number) {
                 throw in.refusal("message " + number + " is no request of kind " + kind);
             }
-            return new FromPeer<>(in.node("sender"), 0, kind.request.read(in));
+            return new FromPeer<>(in.node("sender"), in.release(), 0, kind.request.read(in));
         });
     }
 
@@ -76,7 +96,10 @@ public final class PeerCodec {
                 throw in.refusal("message " + number + " is no answer to " + kind);
             }
             return new FromPeer<>(
-                    sender, newestOfReceiver, number == DECLINED ? PeerAnswer.Declined.read(in) : kind.answer.read(in));
+                    sender,
+                    in.release(),
+                    newestOfReceiver,
+                    number == DECLINED ? PeerAnswer.Declined.read(in) : kind.answer.read(in));
         });
     }
 
@@ -98,8 +121,11 @@ public final class PeerCodec {
         try {
             in.open("message");
             long version = in.number("version");
-            if (version != VERSION) {
-                throw in.refusal("form " + version + " of messages is not known here, only " + VERSION);
+            if (version == VERSION) {
+                in.readRelease();
+            } else if (version != STRICT_VERSION) {
+                throw in.refusal("form " + version + " of messages is not known here, only " + STRICT_VERSION + " and "
+                        + VERSION);
             }
             T read = content.read(in);
             in.end("message");

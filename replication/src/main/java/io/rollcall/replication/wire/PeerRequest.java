@@ -10,6 +10,7 @@ import io.rollcall.replication.record.Version;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +82,9 @@ public sealed interface PeerRequest {
         }
 
         private static Batch read(MessageReader in) throws IOException {
-            return new Batch(in.list("items", WireLimits.LISTED, OutboxItem::read));
+            return new Batch(in.list("items", WireLimits.LISTED, OutboxItem::read).stream()
+                    .flatMap(Optional::stream)
+                    .toList());
         }
 
         @Override
@@ -95,20 +98,13 @@ public sealed interface PeerRequest {
      * seen} was below a floor then.
      */
     record Pull(Vector seen, boolean whole, @Nullable Cursor after) implements PeerRequest {
-        /**
-         * Releases up to 9d7bd99d refuse a further field in a request or an answer, but ignore an unknown writer. So this
-         * entry of the vector tells that the sender can read a {@link HomeReport}.
-         */
+        /** Release 7 sends its {@link HomeReport} only if the vector has this writer. */
         private static final NodeId READS_REPORT = new NodeId("rollcall:home-report", 0);
 
-        public Pull askingForReport() {
+        private Vector seenWithMark() {
             TreeMap<NodeId, Long> marked = new TreeMap<>(seen.reached());
             marked.put(READS_REPORT, 0L);
-            return new Pull(new Vector(marked), whole, after);
-        }
-
-        public boolean asksForReport() {
-            return seen.reached().containsKey(READS_REPORT);
+            return new Vector(marked);
         }
 
         private static Pull read(MessageReader in) throws IOException {
@@ -117,7 +113,9 @@ public sealed interface PeerRequest {
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.vector("seen", seen).flag("whole", whole).cursor("after", after);
+            out.vector("seen", out.isForStrictPeer() ? seenWithMark() : seen)
+                    .flag("whole", whole)
+                    .cursor("after", after);
         }
     }
 
@@ -195,12 +193,12 @@ public sealed interface PeerRequest {
         }
 
         private static Forward read(MessageReader in) throws IOException {
-            return new Forward(in.node("home"), in.list("renewals", WireLimits.LISTED, Renewal::read));
+            return new Forward(in.node("home"), in.rows("renewals", WireLimits.LISTED, Renewal::read));
         }
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.node("home", home).objects("renewals", renewals, Renewal::write);
+            out.node("home", home).rows("renewals", renewals, Renewal::write);
         }
     }
 
@@ -222,12 +220,12 @@ public sealed interface PeerRequest {
         }
 
         private static Claims read(MessageReader in) throws IOException {
-            return new Claims(in.list("claims", WireLimits.LISTED, Claim::read));
+            return new Claims(in.rows("claims", WireLimits.LISTED, Claim::read));
         }
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.objects("claims", claims, Claim::write);
+            out.rows("claims", claims, Claim::write);
         }
     }
 
@@ -247,7 +245,7 @@ public sealed interface PeerRequest {
         @Override
         public void write(MessageWriter out) throws IOException {
             out.number("number", number).vector("upTo", upTo).number("raft", raft);
-            if (!namespace.isPublic()) {
+            if (!namespace.isPublic() || !out.isForStrictPeer()) {
                 out.text("namespace", namespace.name());
             }
         }

@@ -8,6 +8,7 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.TestNode;
 import io.rollcall.replication.wire.Cursor;
+import io.rollcall.replication.wire.HomeReport;
 import io.rollcall.replication.wire.PeerAnswer;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,16 @@ class PullerTest {
 
     private static PeerAnswer.Part part(@Nullable Cursor next) {
         return new PeerAnswer.Part(
-                true, true, Vector.EMPTY, Vector.EMPTY, new TreeMap<>(), List.of(), KEY, List.of(), next, null);
+                true,
+                true,
+                Vector.EMPTY,
+                Vector.EMPTY,
+                new TreeMap<>(),
+                List.of(),
+                KEY,
+                List.of(),
+                next,
+                new HomeReport(Vector.EMPTY, List.of()));
     }
 
     /** Starts a pull whose first part ends there, and returns the ranges that it requests next. */

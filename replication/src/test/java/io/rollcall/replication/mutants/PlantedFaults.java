@@ -50,8 +50,8 @@ final class PlantedFaults {
                                 "restart-keeps-remembered-to-itself",
                                 "a pull tells nothing about remembered homes",
                                 "PullSource.java",
-                                "pull.asksForReport()",
-                                "pull == null"),
+                                "state.stays().report(state.table().self(), identity.beat())",
+                                "new io.rollcall.replication.wire.HomeReport(state.stays().report(state.table().self(), identity.beat()).heard(), List.of())"),
                         Mutant.of(
                                 "restart-saves-no-tombstones",
                                 "the last list misses a change that readers do not see",

@@ -5,6 +5,7 @@ import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.peer.PeerTransport;
 import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.replication.wire.Releases;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -110,7 +111,8 @@ public final class Network implements Cluster.Wires {
 
     @Override
     public PeerTransport transport(Cluster cluster, NodeLife sender) {
-        return (address, kind, request, whenDone) -> send(cluster, sender, address, kind, request, whenDone);
+        return (address, kind, request, whenDone) ->
+                send(cluster, sender, address, kind, request.encodeFor(Releases.CURRENT), whenDone);
     }
 
     private void send(

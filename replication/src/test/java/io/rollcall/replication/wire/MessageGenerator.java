@@ -225,7 +225,7 @@ public final class MessageGenerator {
                         digestKey(),
                         some(this::record),
                         cursor(),
-                        random.nextBoolean() ? null : new HomeReport(vector(), some(this::stay)));
+                        new HomeReport(vector(), some(this::stay)));
             case DIGEST -> new PeerAnswer.Root(digestKey(), number());
             case BUCKETS -> new PeerAnswer.Listing(digestKey(), vector(), buckets(), some(this::listed));
             case REPAIR -> new PeerAnswer.Repaired(some(this::record));

@@ -15,7 +15,7 @@ final class MessageProperties {
         }
         try {
             byte[] again = PeerCodec.encode(read.sender(), read.message());
-            require(PeerCodec.decodeRequest(kind, again).equals(read), read);
+            require(PeerCodec.decodeRequest(kind, again).equals(fromThisRelease(read)), read);
         } catch (MalformedMessageException refused) {
             throw new IllegalStateException("refused what was read before: " + read, refused);
         }
@@ -32,11 +32,15 @@ final class MessageProperties {
         }
         try {
             byte[] again = PeerCodec.encode(read.sender(), read.newestOfReceiver(), read.message());
-            require(PeerCodec.decodeAnswer(kind, again).equals(read), read);
+            require(PeerCodec.decodeAnswer(kind, again).equals(fromThisRelease(read)), read);
             require(!PeerCodec.answerAsJson(kind, again).isEmpty(), read);
         } catch (MalformedMessageException refused) {
             throw new IllegalStateException("refused what was read before: " + read, refused);
         }
+    }
+
+    private static <M> FromPeer<M> fromThisRelease(FromPeer<M> read) {
+        return new FromPeer<>(read.sender(), Releases.CURRENT, read.newestOfReceiver(), read.message());
     }
 
     private static void require(boolean holds, Object read) {

@@ -26,7 +26,7 @@ class PeerCodecTest {
     void a_request_survives_encoding_and_decoding(PeerRequest.Kind kind) throws MalformedMessageException {
         for (long seed = 1; seed <= MESSAGES; seed++) {
             MessageGenerator generator = new MessageGenerator(seed);
-            FromPeer<PeerRequest> said = new FromPeer<>(generator.node(), 0, generator.request(kind));
+            FromPeer<PeerRequest> said = new FromPeer<>(generator.node(), Releases.CURRENT, 0, generator.request(kind));
             byte[] bytes = PeerCodec.encode(said.sender(), said.message());
             assertThat(PeerCodec.decodeRequest(kind, bytes)).as("seed %d", seed).isEqualTo(said);
         }
@@ -38,7 +38,8 @@ class PeerCodecTest {
         for (long seed = 1; seed <= MESSAGES; seed++) {
             MessageGenerator generator = new MessageGenerator(seed);
             long newest = generator.random().nextLong();
-            FromPeer<PeerAnswer> said = new FromPeer<>(generator.node(), newest, generator.answer(kind));
+            FromPeer<PeerAnswer> said =
+                    new FromPeer<>(generator.node(), Releases.CURRENT, newest, generator.answer(kind));
             byte[] bytes = PeerCodec.encode(said.sender(), newest, said.message());
             assertThat(PeerCodec.decodeAnswer(kind, bytes)).as("seed %d", seed).isEqualTo(said);
             assertThat(PeerCodec.answerAsJson(kind, bytes)).contains("\"answer\" : ");
@@ -101,7 +102,7 @@ class PeerCodecTest {
                 new DigestKey(1, 2),
                 List.of(),
                 null,
-                null);
+                new HomeReport(Vector.EMPTY, List.of()));
         byte[] bytes = PeerCodec.encode(age.home(), 0, part);
         assertThat(PeerCodec.decodeAnswer(PeerRequest.Kind.PULL, bytes).message())
                 .isInstanceOfSatisfying(PeerAnswer.Part.class, read -> assertThat(

@@ -16,6 +16,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -109,15 +110,20 @@ class StrictReadingTest {
 
     @Test
     void a_newer_message_format_is_refused_by_its_version_number() {
-        byte[] message = message(2, 3);
+        byte[] message = message(3, 3);
         assertThatThrownBy(() -> PeerCodec.decodeRequest(PeerRequest.Kind.DIGEST, message))
                 .isInstanceOf(MalformedMessageException.class)
-                .hasMessageContaining("form 2");
+                .hasMessageContaining("form 3");
     }
 
     @Test
-    void additional_and_missing_fields_are_refused() {
-        assertRefused(PeerRequest.Kind.DIGEST, "message goes on: found VALUE_NUMBER_INT", 0, 1, 2, 3, END);
+    void unknown_fields_keep_the_types_and_the_depth_of_the_format() {
+        assertRefused(PeerRequest.Kind.DIGEST, "an unknown field: expected", 0, 1, 2, 0.5, END);
+        assertRefused(PeerRequest.Kind.DIGEST, "nesting depth", 0, 1, 2, Collections.nCopies(100, OPEN));
+    }
+
+    @Test
+    void missing_fields_are_refused() {
         assertRefused(PeerRequest.Kind.DIGEST, "root: expected VALUE_NUMBER_INT, found END_ARRAY", 1, 2, END);
     }
 

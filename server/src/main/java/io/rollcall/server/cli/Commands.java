@@ -1,5 +1,6 @@
 package io.rollcall.server.cli;
 
+import io.rollcall.replication.wire.Releases;
 import io.rollcall.server.cli.cluster.ClusterCommand;
 import io.rollcall.server.cli.cluster.EvictCommand;
 import io.rollcall.server.cli.cluster.RaftCommand;
@@ -174,7 +175,7 @@ public final class Commands {
         if (spec.userObject() instanceof SettingsCommand withSettings) {
             withSettings.addSettings(showsAllSettings);
         }
-        spec.mixinStandardHelpOptions(true).version(Release.describe());
+        spec.mixinStandardHelpOptions(true).version(Release.describe(), "release " + Releases.CURRENT);
         UsageMessageSpec usage = spec.usageMessage().exitCodeListHeading("Exit codes:%n");
         if (usage.exitCodeList().isEmpty()) {
             usage.exitCodeList(UsageMessageSpec.keyValuesMap("0:done", "2:failed; the message says why"));
@@ -289,7 +290,7 @@ public final class Commands {
 
     @CommandLine.Command(
             name = "version",
-            description = "Prints the version and commit of this program, and the version of Java.")
+            description = "Prints the version, commit and release number of this program, and the version of Java.")
     static final class VersionCommand implements Subcommand {
         @Override
         public int run(Console console) {

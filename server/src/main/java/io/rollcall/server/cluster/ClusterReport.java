@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.peer.ClusterView.Link;
 import io.rollcall.replication.peer.PeerAddress;
+import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.cluster.KnownNode;
 import io.rollcall.server.platform.discovery.SourceState;
@@ -135,7 +136,9 @@ public record ClusterReport(
         String detail = peer.detail().isEmpty() ? "" : ": " + peer.detail();
         return switch (peer.link()) {
             case UP, SELF, DUPLICATE -> null;
-            case DOWN -> "it does not answer" + detail;
+            case DOWN ->
+                (peer.cause() == PeerReply.Cause.OLDER_RELEASE ? "this node refuses it" : "it does not answer")
+                        + detail;
             case ONE_WAY -> "it answers, but sends no requests to this node" + detail;
             case NEW -> NOT_TRIED;
         };

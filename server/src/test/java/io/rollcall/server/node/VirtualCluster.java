@@ -6,6 +6,7 @@ import io.rollcall.raft.entry.Batch;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.peer.PeerTransport;
 import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.replication.wire.Releases;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,6 +47,7 @@ public final class VirtualCluster implements AutoCloseable {
 
     private final Set<Way> blocked = ConcurrentHashMap.newKeySet();
     private volatile BiConsumer<PeerRequest.Kind, byte[]> observer = (kind, request) -> {};
+    private volatile int messageRelease = Releases.CURRENT;
 
     private record Way(VirtualNode caller, VirtualNode called) {}
 
@@ -188,12 +190,19 @@ public final class VirtualCluster implements AutoCloseable {
         this.observer = observer;
     }
 
+    /** Makes the nodes take each other for peers of this release, so that their messages lack all later fields. */
+    public VirtualCluster exchangeMessagesOf(int release) {
+        messageRelease = release;
+        return this;
+    }
+
     PeerTransport transportOf(VirtualNode sender) {
-        return (address, kind, request, whenDone) -> {
+        return (address, kind, encoder, whenDone) -> {
             VirtualNode receiver = members.stream()
                     .filter(member -> address.address().startsWith(member.url()))
                     .findFirst()
                     .orElseThrow();
+            byte[] request = encoder.encodeFor(messageRelease);
             observer.accept(kind, request);
             AtomicBoolean ended = new AtomicBoolean();
             Consumer<PeerReply> reply = first -> {

@@ -152,8 +152,7 @@ public record PeerStreams(
     public void merge(PeerAnswer.Part part, Cursor from, Vector start, boolean last) {
         state.agreeOnDigestKey(part.key());
         NodeId self = state.table().self();
-        HomeReport report = part.report();
-        List<HomeReport.Stay> stays = report == null ? List.of() : report.stays();
+        List<HomeReport.Stay> stays = part.report().stays();
         cluster.receive(
                 part.homes(), stays.stream().map(stay -> stay.of().home()).collect(Collectors.toSet()));
         identity.retire(part.retired());

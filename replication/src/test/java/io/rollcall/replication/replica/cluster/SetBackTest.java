@@ -13,6 +13,7 @@ import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.ReadStreams;
 import io.rollcall.replication.replica.TestNode;
 import io.rollcall.replication.wire.Cursor;
+import io.rollcall.replication.wire.HomeReport;
 import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerAnswer;
 import java.time.Duration;
@@ -80,7 +81,7 @@ class SetBackTest {
                 new DigestKey(1, 2),
                 List.of(left),
                 null,
-                null);
+                new HomeReport(Vector.EMPTY, List.of()));
         node.replica.peering().runLocked(parts -> parts.streams.merge(part, new Cursor(0, null), all, true));
 
         assertThat(node.replica.records()).contains(left);

@@ -12,6 +12,7 @@ import io.rollcall.replication.sim.Network;
 import io.rollcall.replication.sim.NodeLife;
 import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.replication.wire.Releases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -83,8 +84,8 @@ final class HandNetwork implements Cluster.Wires {
 
     @Override
     public PeerTransport transport(Cluster cluster, NodeLife sender) {
-        return (address, kind, request, whenDone) ->
-                send(new Letter(sender, machine(cluster, address), kind, request, whenDone));
+        return (address, kind, request, whenDone) -> send(
+                new Letter(sender, machine(cluster, address), kind, request.encodeFor(Releases.CURRENT), whenDone));
     }
 
     private static Machine machine(Cluster cluster, PeerAddress address) {

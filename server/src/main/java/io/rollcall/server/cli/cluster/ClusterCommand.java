@@ -15,7 +15,11 @@ import io.rollcall.server.protocol.v1.findings.NodeReport;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -52,6 +56,7 @@ public final class ClusterCommand extends NodeCommand {
             console.out().println();
             remotes(cluster.remotes()).print(console.out());
         }
+        printReleases(cluster, console.out());
         RaftDocument raft = report.raft();
         if (!raft.members().isEmpty() && raft.leader() != null) {
             String names =
@@ -69,6 +74,22 @@ public final class ClusterCommand extends NodeCommand {
         print("Problems:", Finding.Result.PROBLEM, findings, console.out());
         print("Notes:", Finding.Result.NOTE, findings, console.out());
         return 0;
+    }
+
+    private static void printReleases(ClusterDocument cluster, PrintWriter out) {
+        if (cluster.release() == null) {
+            return;
+        }
+        Map<Integer, Set<String>> nodes = new TreeMap<>();
+        nodes.put(cluster.release(), new TreeSet<>(Set.of(cluster.node())));
+        for (ClusterDocument.Peer peer : cluster.peers()) {
+            if (peer.release() != null && peer.node() != null && !peer.link().equals("SELF")) {
+                nodes.computeIfAbsent(peer.release(), first -> new TreeSet<>()).add(peer.node());
+            }
+        }
+        out.println();
+        nodes.forEach((release, names) ->
+                out.println(Words.printable("Release " + release + ": " + String.join(", ", names))));
     }
 
     private static void print(String title, Finding.Result result, List<Finding> findings, PrintWriter out) {

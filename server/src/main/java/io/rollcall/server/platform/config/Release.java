@@ -10,7 +10,7 @@ public final class Release {
 
     private Release() {}
 
-    /** The line that {@code rollcall version} prints. */
+    /** The first line that {@code rollcall version} prints. */
     public static String describe() {
         String line = "rollcall " + VERSION + ", Java " + Runtime.version();
         Commit commit = Commit.OF_THIS_BUILD.orElse(null);

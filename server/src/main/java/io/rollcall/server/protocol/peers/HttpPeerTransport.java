@@ -34,7 +34,6 @@ public final class HttpPeerTransport implements PeerTransport {
     private final RandomGenerator random;
     private final int maxAnswerBytes;
     private final Map<PeerAddress, Target> targets = new ConcurrentHashMap<>();
-    private volatile Consumer<PeerAddress> unnumbered = peer -> {};
 
     /**
      * @param self returns this node, whose incarnation may rise
@@ -63,14 +62,8 @@ public final class HttpPeerTransport implements PeerTransport {
     /** The session with an address, and its URL for each kind of request. */
     private record Target(OutgoingSession session, Map<PeerRequest.Kind, URI> urls) {}
 
-    @SuppressWarnings("ArrayRecordComponent") // never modified or compared
     private record Message(
-            PeerAddress peer,
-            OutgoingSession session,
-            URI to,
-            PeerRequest.Kind kind,
-            byte[] bytes,
-            Consumer<PeerReply> whenDone) {}
+            OutgoingSession session, URI to, PeerRequest.Kind kind, Request request, Consumer<PeerReply> whenDone) {}
 
     static String path(PeerRequest.Kind kind) {
         return PeerHeaders.BASE + kind.path();
@@ -81,7 +74,7 @@ public final class HttpPeerTransport implements PeerTransport {
     }
 
     @Override
-    public void send(PeerAddress to, PeerRequest.Kind kind, byte[] request, Consumer<PeerReply> whenDone) {
+    public void send(PeerAddress to, PeerRequest.Kind kind, Request request, Consumer<PeerReply> whenDone) {
         Target target;
         try {
             target = target(to);
@@ -91,12 +84,7 @@ public final class HttpPeerTransport implements PeerTransport {
         }
 
         URI url = Objects.requireNonNull(target.urls.get(kind));
-        send(new Message(to, target.session, url, kind, request, whenDone), true);
-    }
-
-    /** Calls the listener once for each session with a peer that sends no {@link PeerHeaders#RELEASE}. */
-    void onUnnumberedRelease(Consumer<PeerAddress> listener) {
-        unnumbered = listener;
+        send(new Message(target.session, url, kind, request, whenDone), true);
     }
 
     private Target target(PeerAddress to) {
@@ -129,9 +117,7 @@ public final class HttpPeerTransport implements PeerTransport {
 
     private void send(Message message, OutgoingSession.Open open, boolean mayRepeat) {
         long number = open.number().incrementAndGet();
-        if (number == 1 && !open.namesRelease()) {
-            unnumbered.accept(message.peer);
-        }
+
         http.send(message.to, () -> signed(message, open, number), timeout(message.kind), maxAnswerBytes, result -> {
             if (mayRepeat && PeerErrors.isRefused(result, PeerRefusal.SESSION)) {
                 message.session.forget(open);
@@ -143,7 +129,7 @@ public final class HttpPeerTransport implements PeerTransport {
     }
 
     private PeerHttpClient.Post signed(Message message, OutgoingSession.Open open, long number) {
-        PackedBody body = PackedBody.of(message.bytes);
+        PackedBody body = PackedBody.of(message.request.encodeFor(open.release()));
         NodeId sender = self.get();
         byte[] code = PeerProof.request(
                 open.key(), open.challenge(), number, path(message.kind), sender, body.encoding(), body.bytes());

@@ -131,9 +131,7 @@ final class Membership implements Feature.Part, Peers {
                 replica::self,
                 environment.random(),
                 HttpPeerTransport.MAX_ANSWER_BYTES);
-        PeerTransport toPeers = environment.peerTransport(signed);
-        signed.onUnnumberedRelease(new ReleaseProbe(toPeers, loop, replica::self)::schedule);
-        return toPeers;
+        return environment.peerTransport(signed);
     }
 
     @Override

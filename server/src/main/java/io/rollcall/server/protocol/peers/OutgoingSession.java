@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.peers;
 
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.wire.Releases;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import java.net.URI;
 import java.time.Duration;
@@ -17,10 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The client side of the session with one peer. Callers share one hello in flight. Thread-safe. */
 final class OutgoingSession {
-    static final PeerReply.Failed OLDER_RELEASE = new PeerReply.Failed(
-            "it runs a release older than 82508503: upgrade all nodes to 82508503 first, or stop all nodes and"
-                    + " start them with this release",
-            PeerReply.Cause.OLDER_RELEASE);
 
     private static final Duration HELLO_TIMEOUT = Duration.ofSeconds(2);
 
@@ -53,9 +50,14 @@ final class OutgoingSession {
 
     sealed interface State {}
 
-    /** An open session. The number is the last one that a request used. */
+    /**
+     * An open session.
+     *
+     * @param number the last one that a request used
+     * @param release the peer's release. It cannot be outdated, because a new process refuses the session
+     */
     @SuppressWarnings("ArrayRecordComponent") // never modified or compared
-    record Open(String id, String challenge, byte[] key, AtomicLong number, boolean namesRelease) implements State {}
+    record Open(String id, String challenge, byte[] key, AtomicLong number, int release) implements State {}
 
     record Closed(PeerReply why) implements State {}
 
@@ -119,11 +121,12 @@ final class OutgoingSession {
                 || !PeerProof.matches(parts[2], PeerProof.welcome(signing, sender, nonce, parts[0], parts[1]))) {
             return new Closed(PeerErrors.NOT_A_PEER);
         }
-        if (answer.header(PeerHeaders.VALUES) == null) {
-            return new Closed(OLDER_RELEASE);
+        int release = PeerHeaders.release(answer.header(PeerHeaders.RELEASE));
+        if (release < Releases.OLDEST_PEER) {
+            return new Closed(PeerErrors.olderRelease(release));
         }
         byte[] key = PeerProof.sessionKey(signing, sender, nonce, parts[0], parts[1]);
-        return new Open(parts[0], parts[1], key, new AtomicLong(), answer.header(PeerHeaders.RELEASE) != null);
+        return new Open(parts[0], parts[1], key, new AtomicLong(), release);
     }
 
     private void finishHello(State state) {

@@ -5,6 +5,7 @@ import io.rollcall.client.tls.TlsFailure;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.peer.PeerReply.Cause;
+import io.rollcall.replication.wire.Releases;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ReceivedProblem;
@@ -40,6 +41,15 @@ final class PeerErrors {
                     default -> failed(Cause.OTHER, why(status));
                 };
         return said.isEmpty() ? failed : failed(failed.cause(), failed.why() + " It says: " + said);
+    }
+
+    /** Explains why this node refuses a peer. The release is 0 if the peer names none. */
+    static PeerReply.Failed olderRelease(int release) {
+        return failed(
+                Cause.OLDER_RELEASE,
+                "it runs release " + (release == 0 ? "5 or earlier" : release) + ": upgrade all nodes to release "
+                        + Releases.OLDEST_PEER + " first, or stop all nodes and start them with release "
+                        + Releases.CURRENT);
     }
 
     private static PeerReply.Failed failed(Cause cause, String why) {

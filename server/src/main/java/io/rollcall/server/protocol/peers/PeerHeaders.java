@@ -1,6 +1,7 @@
 package io.rollcall.server.protocol.peers;
 
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.wire.Releases;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,19 +25,10 @@ public final class PeerHeaders {
     /** Name and incarnation of the sender. */
     public static final String NODE = "X-Rollcall-Node";
 
-    /**
-     * The header by which the answer to a hello announces support for namespaces. Release 82508503 refuses writes to
-     * namespaces if a peer omits it.
-     */
-    static final String NAMESPACES = "X-Rollcall-Namespaces";
-
-    /** Like {@link #NAMESPACES}, for an operator's weight and metadata. The first three releases do not send it. */
+    /** Release 7 refuses a peer whose answer to a hello lacks this header. */
     static final String VALUES = "X-Rollcall-Values";
 
-    /**
-     * The header by which the answer to a hello gives the ordinal number of the node's release. The first five releases
-     * do not send it.
-     */
+    /** In the answer to a hello: the number of the node's release. Releases 1 to 5 do not send it. */
     static final String RELEASE = "X-Rollcall-Release";
 
     public static final String SMILE = "application/x-jackson-smile";
@@ -56,7 +48,12 @@ public final class PeerHeaders {
 
     /** Returns the headers of the answer to an accepted hello. */
     static Map<String, String> welcome(String credentials) {
-        return Map.of(AUTHENTICATION_INFO, credentials, NAMESPACES, "true", VALUES, "true", RELEASE, "7");
+        return Map.of(AUTHENTICATION_INFO, credentials, VALUES, "true", RELEASE, Integer.toString(Releases.CURRENT));
+    }
+
+    /** Returns 0 if the header {@link #RELEASE} is missing or invalid. */
+    static int release(@Nullable String header) {
+        return header != null && header.matches("\\d{1,9}") ? Integer.parseInt(header) : 0;
     }
 
     static String credentials(String... parts) {

@@ -9,6 +9,7 @@ import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.cluster.KnownNode;
+import io.rollcall.replication.wire.Releases;
 import io.rollcall.server.cluster.ClusterReport;
 import io.rollcall.server.cluster.EurekaReport;
 import io.rollcall.server.feature.NodeContext;
@@ -72,6 +73,7 @@ public record ClusterResource(NodeContext node) {
         return new ClusterDocument(
                 view.self().name(),
                 view.self().incarnation(),
+                Releases.CURRENT,
                 notReady.isEmpty(),
                 notReady.isEmpty() ? null : String.join("; ", notReady),
                 view.fenced(),
@@ -183,6 +185,7 @@ public record ClusterResource(NodeContext node) {
         return new ClusterDocument.Peer(
                 peer.address().address(),
                 peer.node().map(NodeId::name).orElse(null),
+                peer.release().orElse(null),
                 peer.link().name(),
                 textOrNull(peer.detail()),
                 peer.link() == ClusterView.Link.DOWN || peer.cause() != PeerReply.Cause.OTHER

@@ -2,6 +2,7 @@ package io.rollcall.server.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.replication.wire.Releases;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
@@ -60,6 +61,8 @@ class ClusterCommandTest {
                             "NODE  HOME OF      LAST CONTACT  STATE",
                             "a     0 instances  now           the node that answers",
                             "",
+                            "Release " + Releases.CURRENT + ": a",
+                            "",
                             "No problem is known.");
             assertThat(CommandRun.at(node, "cluster", "--json").out())
                     .startsWith("{")
@@ -96,6 +99,19 @@ class ClusterCommandTest {
             assertThat(cluster(nodes.node("a")))
                     .containsPattern("(?m)^b .* up to date$")
                     .containsPattern("(?m)^c .* not a peer$");
+        }
+    }
+
+    @Test
+    void the_release_of_a_peer_follows_its_upgrade_and_its_rollback() {
+        try (VirtualCluster nodes = new VirtualCluster(folder, 2)) {
+            nodes.exchangeMessagesOf(7).start();
+            nodes.exchangeMessagesOf(Releases.CURRENT).time.pass(Duration.ofSeconds(2));
+            assertThat(cluster(nodes.node("a")).lines()).contains("Release " + Releases.CURRENT + ": a, b");
+
+            nodes.exchangeMessagesOf(7).time.pass(Duration.ofSeconds(2));
+            assertThat(cluster(nodes.node("a")).lines())
+                    .contains("Release 7: b", "Release " + Releases.CURRENT + ": a");
         }
     }
 }

@@ -3,10 +3,12 @@ package io.rollcall.server.protocol.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
+import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerCodec;
 import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.server.process.RollcallProcess;
@@ -14,7 +16,8 @@ import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.TlsMock;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Set;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,18 +25,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class OlderPeersTest {
-    private static final String REMEDY = "upgrade all nodes to 82508503 first, or stop all nodes";
-
-    private volatile String history = "";
+    private static final String REMEDY = "upgrade all nodes to release 7 first, or stop all nodes";
 
     private final SigningPeer peer = new SigningPeer(
             ClusterSecret.of(Sender.SECRET),
-            (kind, message) -> PeerCodec.encode(
-                    new NodeId("old", 1),
-                    0,
-                    kind == PeerRequest.Kind.INQUIRY
-                            ? new PeerAnswer.Insight(history)
-                            : new PeerAnswer.Declined("a mock")));
+            (kind, message) -> PeerCodec.encode(new NodeId("old", 1), 0, new PeerAnswer.Declined("a mock")));
 
     @AutoClose("stop")
     private final WireMockServer server = new WireMockServer(TlsMock.options().extensions(peer));
@@ -44,8 +40,8 @@ class OlderPeersTest {
     @TempDir
     Path folder = Path.of(".");
 
-    private LocalNode startWithPeerThatOmits(String... headers) {
-        peer.omittedHeaders = Set.of(headers);
+    private LocalNode startWithPeerOf(@Nullable Integer release) {
+        peer.restartWith(release);
         server.start();
         return new LocalNode(
                 "peers=http://127.0.0.1:" + server.port(),
@@ -53,14 +49,19 @@ class OlderPeersTest {
                 "cluster-secret-file=" + RollcallProcess.secretFile(folder));
     }
 
-    @Test
-    void a_node_names_the_remedy_and_is_not_ready_until_its_older_peer_stops() {
-        try (LocalNode node = startWithPeerThatOmits(PeerHeaders.RELEASE, PeerHeaders.VALUES)) {
+    @ParameterizedTest
+    @CsvSource({"6, it runs release 6", ", it runs release 5 or earlier"})
+    void a_node_names_the_remedy_and_is_not_ready_until_its_older_peer_stops(@Nullable Integer release, String reason) {
+        try (LocalNode node = startWithPeerOf(release)) {
             node.pass(Duration.ofSeconds(25));
 
             assertThat(node.get("/health/ready").expect(503).json().toString()).contains(REMEDY);
             assertThat(log.linesWith(REMEDY)).anyMatch(line -> line.startsWith("WARN"));
             assertThat(peer.messages).isEmpty();
+            for (String command : List.of("cluster", "doctor")) {
+                assertThat(CommandRun.at(node, command).out())
+                        .contains("refuses http://127.0.0.1:" + server.port() + ", because " + reason + ": " + REMEDY);
+            }
             node.post("/eureka/apps/SHOP", InstanceBody.up("SHOP", "s")).expectProblem(503, "older release");
 
             server.stop();
@@ -69,16 +70,19 @@ class OlderPeersTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"'', 1", "{}, 0"})
-    void a_node_warns_of_a_peer_that_does_not_know_the_question_for_a_history(String answer, int warnings) {
-        history = answer;
-
-        try (LocalNode node = startWithPeerThatOmits(PeerHeaders.RELEASE)) {
-            node.pass(Duration.ofSeconds(12));
-
-            assertThat(peer.messages).anyMatch(message -> message.kind() == PeerRequest.Kind.INQUIRY);
-            assertThat(log.linesWith(REMEDY)).hasSize(warnings);
+    @Test
+    void the_first_request_after_an_upgrade_or_a_rollback_is_encoded_for_the_new_process() {
+        server.start();
+        try (Sender sender = new Sender()) {
+            for (int release : List.of(7, 8, 9, 7)) {
+                peer.restartWith(release);
+                assertThat(Sender.await(sender.begin(
+                                Sender.at(server.port()), PeerRequest.Kind.BATCH, known -> new byte[] {(byte) known})))
+                        .isInstanceOf(PeerReply.Answered.class);
+            }
         }
+        assertThat(peer.messages)
+                .extracting(message -> (int) message.bytes()[0])
+                .containsExactly(7, 8, 9, 7);
     }
 }

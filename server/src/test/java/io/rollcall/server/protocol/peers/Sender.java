@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.peer.PeerReply;
+import io.rollcall.replication.peer.PeerTransport;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.node.PatientEnvironment;
@@ -54,6 +55,10 @@ public final class Sender implements AutoCloseable {
     }
 
     CompletableFuture<PeerReply> begin(PeerAddress to, PeerRequest.Kind kind, byte[] message) {
+        return begin(to, kind, release -> message);
+    }
+
+    CompletableFuture<PeerReply> begin(PeerAddress to, PeerRequest.Kind kind, PeerTransport.Request message) {
         CompletableFuture<PeerReply> reply = new CompletableFuture<>();
         transport.send(to, kind, message, came -> {
             told.incrementAndGet();

@@ -6,6 +6,7 @@ import com.github.tomakehurst.wiremock.http.Request;
 import com.github.tomakehurst.wiremock.http.ResponseDefinition;
 import com.github.tomakehurst.wiremock.stubbing.ServeEvent;
 import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.replication.wire.Releases;
 import io.rollcall.server.platform.http.outgoing.PackedBody;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +15,6 @@ import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
 public final class SigningPeer implements ResponseDefinitionTransformerV2 {
     static final String UNSIGNED = "unsigned";
 
-    private final PeerGate gate;
+    private final ClusterSecret secret;
+    private volatile PeerGate gate;
     private final PeerResource.Handler answers;
 
     /** The received messages, in order. */
     final List<Message> messages = new CopyOnWriteArrayList<>();
 
-    /** The headers that this peer omits from its answer to a hello, to imitate an earlier release. */
-    volatile Set<String> omittedHeaders = Set.of();
+    private volatile @Nullable Integer release = Releases.CURRENT;
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Message(PeerRequest.Kind kind, byte[] bytes) {}
@@ -41,6 +41,13 @@ public final class SigningPeer implements ResponseDefinitionTransformerV2 {
     public SigningPeer(ClusterSecret secret, PeerResource.Handler answers) {
         this.gate = new PeerGate(secret, new SecureRandom(), System::nanoTime);
         this.answers = answers;
+        this.secret = secret;
+    }
+
+    /** Forgets all sessions, and announces this release from now on; none if it is null. */
+    void restartWith(@Nullable Integer other) {
+        release = other;
+        gate = new PeerGate(secret, new SecureRandom(), System::nanoTime);
     }
 
     @Override
@@ -83,7 +90,7 @@ public final class SigningPeer implements ResponseDefinitionTransformerV2 {
     private ResponseDefinition welcome(PeerGate.Welcome welcome) {
         ResponseDefinitionBuilder answer = new ResponseDefinitionBuilder().withStatus(204);
         Map<String, String> headers = new HashMap<>(PeerHeaders.welcome(welcome.credentials()));
-        headers.keySet().removeAll(omittedHeaders);
+        headers.compute(PeerHeaders.RELEASE, (name, own) -> release == null ? null : String.valueOf(release));
         headers.forEach(answer::withHeader);
         return answer.build();
     }

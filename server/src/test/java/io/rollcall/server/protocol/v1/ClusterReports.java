@@ -36,6 +36,7 @@ public final class ClusterReports {
         return new Peer(
                 new PeerAddress(address),
                 node,
+                node.map(any -> 7),
                 link,
                 detail,
                 PeerReply.Cause.OTHER,

@@ -63,7 +63,7 @@ class ClusterTest {
                 .isEqualTo(
                         JsonText.read(
                                 """
-                                {"address": "http://b:1", "node": "b", "link": "UP", "detail": null,
+                                {"address": "http://b:1", "node": "b", "release": 7, "link": "UP", "detail": null,
                                  "cause": null, "calling": false,
                                  "entries": ["dns:rollcall:1"], "queued": 2,
                                  "digest": {"millisAgo": 3000, "result": "equal"},

@@ -47,7 +47,7 @@ class EphemeralUpgradeIT {
     }
 
     @Test
-    void a_lasting_drain_is_refused_beside_the_last_release_and_reported_after_a_rollback() {
+    void both_releases_share_lasting_drains_and_a_node_shows_the_release_of_each_peer() {
         try (ProcessCluster cluster = new ProcessCluster(folder).start()) {
             List<String> drain = List.of("drain", "--host", "web-1", "--lasting", "--at");
             cluster.a
@@ -61,14 +61,33 @@ class EphemeralUpgradeIT {
             cluster.c.of(RollcallJar.LAST).restart();
             cluster.awaitWhole();
 
-            assertThat(CommandRun.of(drain, cluster.a.url()).expect(1).err())
-                    .contains("node c runs a release without lasting drains");
-            CommandRun.of(drain, cluster.c.url()).expectFailure(2, "a release without lasting drains");
-            Eventually.asserted(() -> assertThat(
-                            CommandRun.of("doctor", "--at", cluster.b.url()).out())
-                    .contains("Node c runs a release that ignores lasting drains"));
+            awaitReleases(
+                    cluster.a,
+                    "Release " + RollcallJar.LAST.number() + ": c",
+                    "Release " + RollcallJar.CURRENT.number() + ": a, b");
+            awaitStatus(cluster, "OUT_OF_SERVICE");
             CommandRun.of("undrain", "--host", "web-1", "--at", cluster.a.url()).expect(0);
+            awaitStatus(cluster, "UP");
+            CommandRun.of(drain, cluster.c.url(), "--take-last").expect(0);
+            awaitStatus(cluster, "OUT_OF_SERVICE");
+            assertThat(cluster.output()).doesNotContain("that cannot be read", "is no message");
+
+            cluster.c.of(RollcallJar.CURRENT).restart();
+            awaitReleases(cluster.a, "Release " + RollcallJar.CURRENT.number() + ": a, b, c");
+            awaitStatus(cluster, "OUT_OF_SERVICE");
         }
+    }
+
+    private static void awaitReleases(RollcallProcess node, String... lines) {
+        Eventually.asserted(() -> assertThat(
+                        CommandRun.of("cluster", "--at", node.url()).out().lines())
+                .contains(lines));
+    }
+
+    private static void awaitStatus(ProcessCluster cluster, String status) {
+        Eventually.asserted(() -> cluster.nodes.forEach(
+                node -> assertThat(node.json("/eureka/apps/SHOP").findValuesAsText("status"))
+                        .containsExactly(status)));
     }
 
     @Test

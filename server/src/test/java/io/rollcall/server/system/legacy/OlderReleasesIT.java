@@ -2,6 +2,7 @@ package io.rollcall.server.system.legacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.CommandRun;
 import io.rollcall.server.process.ProcessCluster;
 import io.rollcall.server.process.RaftMembers;
 import io.rollcall.server.process.RollcallJar;
@@ -11,6 +12,7 @@ import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.LongRun;
 import io.rollcall.testkit.TestIdentity;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,11 +24,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OlderReleasesIT {
     private static void awaitWarning(RollcallProcess node, String subject) {
         Eventually.asserted(() -> assertThat(node.output())
-                .containsPattern("WARN .*" + subject + ".* to 82508503 first, or stop all nodes"));
+                .containsPattern("WARN .*" + subject + ".* to release 7 first, or stop all nodes"));
     }
 
     @ParameterizedTest(name = "{0}, with TLS: {1}")
-    @CsvSource({"FIRST,false", "FIRST,true", "SECOND,true", "THIRD,false", "FOURTH,false"})
+    @CsvSource({"FIRST,false", "FIRST,true", "SECOND,true", "THIRD,false", "FIFTH,false", "SIXTH,true"})
     void a_node_names_the_remedy_and_a_stop_of_all_nodes_keeps_the_entries(
             RollcallJar old, boolean tls, @TempDir Path folder) {
         TestIdentity identity = TestIdentity.create(folder, "member");
@@ -40,10 +42,12 @@ class OlderReleasesIT {
             cluster.c.of(RollcallJar.CURRENT).start();
 
             awaitWarning(cluster.c, cluster.a.address());
-            if (old == RollcallJar.FIRST || old == RollcallJar.SECOND) {
-                awaitWarning(cluster.c, "the connection to the Raft member a");
-                awaitWarning(cluster.c, "a Raft member at 127.0.0.1");
+            for (String command : List.of("cluster", "doctor")) {
+                Eventually.asserted(() -> assertThat(
+                                CommandRun.of(command, "--at", cluster.c.url()).out())
+                        .contains(cluster.a.address() + ", because it runs release " + Math.max(5, old.number())));
             }
+            assertThat(cluster.c.isReady()).isFalse();
             new LedgerEntry("meanwhile", 2).awaitPut(cluster.a);
 
             cluster.nodes.forEach(RollcallProcess::stop);

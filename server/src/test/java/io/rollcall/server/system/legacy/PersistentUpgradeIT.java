@@ -132,7 +132,8 @@ class PersistentUpgradeIT {
                 raiseWeight(cluster, at);
             }
             traffic.assertNoErrors(cluster::output);
-            assertThat(cluster.output()).doesNotContain("a release older than");
+            assertThat(cluster.output())
+                    .doesNotContain("does not replicate with", "that cannot be read", "is no message");
         }
     }
 

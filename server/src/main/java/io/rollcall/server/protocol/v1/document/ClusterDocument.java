@@ -14,12 +14,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The answer to {@code GET cluster}: the cluster as one node sees it. {@code openapi.json} describes each field.
  *
+ * @param release null at nodes up to release 7
  * @param access null on a node without access file
  * @param tls null on a node without certificate
  */
 public record ClusterDocument(
         @JsonProperty(required = true) String node,
         long incarnation,
+        @Nullable Integer release,
         boolean ready,
         @Nullable String notReadyBecause,
         boolean fenced,
@@ -59,6 +61,7 @@ public record ClusterDocument(
     public record Peer(
             String address,
             @Nullable String node,
+            @Nullable Integer release,
             String link,
             @Nullable String detail,
             @Nullable String cause,

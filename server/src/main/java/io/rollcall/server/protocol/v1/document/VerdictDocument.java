@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param verdict the name of a verdict; newer nodes may know more
  * @param since an ISO 8601 time
- * @param held null at nodes up to 9d7bd99d
+ * @param held null at nodes up to release 6
  */
 public record VerdictDocument(
         String name,

@@ -67,7 +67,8 @@ public final class NodeRules {
         Optional<Finding> explained = cluster.peers().stream()
                 .filter(each -> each.address().equals(missing.what()))
                 .findFirst()
-                .flatMap(each -> networkFault(cluster.node(), each, missing.hint()));
+                .flatMap(each -> olderRelease(cluster.node(), each)
+                        .or(() -> networkFault(cluster.node(), each, missing.hint())));
         if (explained.isPresent()) {
             return explained;
         }
@@ -83,6 +84,14 @@ public final class NodeRules {
                                 "Node " + cluster.node() + " has no link to " + missing.what() + ": " + missing.why());
                 };
         return what.map(text -> Finding.problem(ended(text), lookAt(missing.hint())));
+    }
+
+    private static Optional<Finding> olderRelease(String node, ClusterDocument.Peer peer) {
+        return "OLDER_RELEASE".equals(peer.cause())
+                ? Optional.of(Finding.problem(
+                        ended("Node " + node + " refuses " + peer.address() + ", because " + peer.detail()),
+                        "See docs/upgrade.md#an-older-cluster."))
+                : Optional.empty();
     }
 
     /**
