@@ -8,6 +8,7 @@ import io.rollcall.client.model.Registration;
 import io.rollcall.replication.replica.LastList;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.files.PrivateFile;
+import io.rollcall.server.platform.files.UnsavedFiles;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.restart.ListFile;
@@ -95,7 +96,13 @@ public class LastListBenchmark extends MicroBenchmark {
 
     private ListKeeper keeper(InProcess of) {
         return new ListKeeper(
-                file(), ADDRESS, config(), of.replica().lastList(), new RestartGrace(config(), loop::nanos), loop);
+                file(),
+                ADDRESS,
+                config(),
+                of.replica().lastList(),
+                new RestartGrace(config(), loop::nanos),
+                loop,
+                new UnsavedFiles());
     }
 
     /** Includes forcing the change to the disk. */

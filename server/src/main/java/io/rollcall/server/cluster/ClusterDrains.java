@@ -5,11 +5,12 @@ import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.files.UnsavedFiles;
 import io.rollcall.server.registry.drains.DrainFile;
 import io.rollcall.server.registry.drains.DrainRows;
 import io.rollcall.server.registry.drains.LastingDrain;
 import io.rollcall.server.registry.drains.LastingDrains;
-import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -21,8 +22,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the {@link LastingDrains} on the disk, and equal at all nodes. A node sends its checksum and its changed rows. A
@@ -31,7 +30,6 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe. The file is written on a loop of its own, so that a slow disk delays no exchange.
  */
 public final class ClusterDrains {
-    private static final Logger log = LoggerFactory.getLogger(ClusterDrains.class);
     private static final TextCodec<DrainRows> CODEC = TextCodec.of(DrainRows::text, DrainRows::parse);
     private static final PeerQuestion<DrainRows, DrainRows> QUESTION = new PeerQuestion<>("host-drains", CODEC, CODEC);
 
@@ -45,9 +43,9 @@ public final class ClusterDrains {
     private final Loop disk;
     private final boolean hasPeers;
     private final @Nullable DrainFile file;
+    private final UnsavedFiles.Saver saver;
     private final AtomicBoolean isSaveQueued = new AtomicBoolean();
 
-    private volatile boolean isUnsaved;
     private volatile List<String> olderPeers = List.of();
 
     /** Confined to the thread that calls {@link #check}. */
@@ -61,14 +59,21 @@ public final class ClusterDrains {
      */
     public record Spread(boolean isUnsaved, List<String> unconfirmed, Duration timeLeft) {}
 
-    public ClusterDrains(LastingDrains table, Config config, Environment environment, Supplier<Peers> peers) {
+    public ClusterDrains(
+            LastingDrains table, Config config, Environment environment, Supplier<Peers> peers, UnsavedFiles unsaved) {
         this.table = table;
         this.peers = peers;
         wall = environment.wall();
         loop = environment.loop("host-drains");
         disk = environment.loop("host-drains-file");
         hasPeers = !config.get(Keys.PEERS).isEmpty();
-        file = config.get(Keys.REMEMBER).orElse(true) ? new DrainFile(config.nodeFile("hosts"), hasPeers) : null;
+        Path path = config.nodeFile("hosts");
+        file = config.get(Keys.REMEMBER).orElse(true) ? new DrainFile(path, hasPeers) : null;
+        // The list of lasting drains already reports this failure as a problem.
+        saver = unsaved.track(
+                UnsavedFiles.Severity.NOTE,
+                "save the lasting drains in " + path,
+                "a restart may undo their changes; check data-dir");
     }
 
     /** Loads the file. Call it before the node listens, because peers take a node without an answer for an older one. */
@@ -148,7 +153,7 @@ public final class ClusterDrains {
                 .thenCombine(
                         sent,
                         (saved, unconfirmed) -> new Spread(
-                                isUnsaved, unconfirmed, Duration.ofNanos(Math.max(0, deadline - loop.nanos()))));
+                                isUnsaved(), unconfirmed, Duration.ofNanos(Math.max(0, deadline - loop.nanos()))));
     }
 
     private void send(List<LastingDrain> changed, long deadline, CompletableFuture<List<String>> result) {
@@ -175,24 +180,16 @@ public final class ClusterDrains {
 
     private void save() {
         isSaveQueued.set(false);
-        try {
+        saver.save(() -> {
             if (file != null) {
                 file.save(table.all(), wall.millis());
             }
-            isUnsaved = false;
-        } catch (IOException failed) {
-            if (!isUnsaved) {
-                log.warn(
-                        "cannot save the lasting drains ({}), so a restart may undo their changes; check data-dir",
-                        failed.toString());
-            }
-            isUnsaved = true;
-        }
+        });
     }
 
     /** Whether the last write of the file has failed. */
     public boolean isUnsaved() {
-        return isUnsaved;
+        return saver.hasFailed();
     }
 
     /** The peers whose release ignores lasting drains, as of the last exchange. */

@@ -9,6 +9,7 @@ import io.rollcall.server.cluster.ReceiptRelay;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.files.UnsavedFiles;
 import io.rollcall.server.platform.http.HttpPorts;
 import io.rollcall.server.platform.http.NodeState;
 import io.rollcall.server.platform.issuers.Issuers;
@@ -61,8 +62,8 @@ public interface NodeContext extends NodeState {
 
     ClusterDrains drains();
 
-    /** Why the node cannot write its last list; empty if it can, or keeps none. */
-    Optional<String> lastListWarning();
+    /** Runs the saves of the node's files, and lists those that have failed. */
+    UnsavedFiles unsavedFiles();
 
     /** Checks whether the watchers of all nodes have received a change. */
     DeliveryTracker deliveries();

@@ -23,6 +23,7 @@ import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.discovery.AddressFile;
 import io.rollcall.server.platform.discovery.PeerHosts;
+import io.rollcall.server.platform.files.UnsavedFiles;
 import io.rollcall.server.platform.http.AbandonedWrites;
 import io.rollcall.server.platform.http.HttpPorts;
 import io.rollcall.server.platform.http.HttpServer;
@@ -81,6 +82,7 @@ public final class Node implements NodeContext, AutoCloseable {
     private final List<Feature.Part> parts;
 
     private final Peers peers;
+    private final UnsavedFiles unsaved = new UnsavedFiles();
     private final RestartGrace grace;
     private final ClusterHolds holds;
     private final ClusterDrains drains;
@@ -141,7 +143,7 @@ public final class Node implements NodeContext, AutoCloseable {
                 Keys.RAFT_CERTIFICATES_FILE, () -> persistence.certificates().chain());
         certificates.follow(
                 Keys.RAFT_TRUSTED_FILE, () -> persistence.certificates().authorities());
-        issuers = Issuers.open(config, environment);
+        issuers = Issuers.open(config, environment, unsaved);
         http = new HttpPorts(
                 config,
                 environment.httpTuning(),
@@ -169,7 +171,7 @@ public final class Node implements NodeContext, AutoCloseable {
 
         grace = new RestartGrace(config, environment::nanos);
         holds = new ClusterHolds(core, config, standing::isCutOff);
-        drains = new ClusterDrains(core.registry().lastingDrains(), config, environment, this::peers);
+        drains = new ClusterDrains(core.registry().lastingDrains(), config, environment, this::peers, unsaved);
         parts = this.features.stream().map(feature -> feature.open(this)).toList();
         peers = parts.stream()
                 .flatMap(part -> part.peers().stream())
@@ -205,7 +207,8 @@ public final class Node implements NodeContext, AutoCloseable {
                                 config.nodeFile("addresses"),
                                 environment.hosts(),
                                 config.bindAddress(),
-                                environment.wall())
+                                environment.wall(),
+                                unsaved)
                         .start(environment.loop("address-file"));
             }
             persistence.start(peers, port());
@@ -215,7 +218,7 @@ public final class Node implements NodeContext, AutoCloseable {
             for (int i = 0; i < parts.size(); i++) {
                 start(features.get(i), parts.get(i));
             }
-            grace.writeMarkers();
+            grace.writeMarkers(unsaved);
             referral.start();
         } catch (IOException | RuntimeException failed) {
             close();
@@ -358,8 +361,8 @@ public final class Node implements NodeContext, AutoCloseable {
     }
 
     @Override
-    public Optional<String> lastListWarning() {
-        return restart.listWarning();
+    public UnsavedFiles unsavedFiles() {
+        return unsaved;
     }
 
     /** Whether the node has what other servers and its Raft log can give it, or has waited for that long enough. */

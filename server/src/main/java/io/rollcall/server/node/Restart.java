@@ -114,7 +114,7 @@ final class Restart {
 
     void addTo(StartSequence start) {
         if (file != null) {
-            keeper = new ListKeeper(file, address(node.port()), node.config(), list, grace, loop);
+            keeper = new ListKeeper(file, address(node.port()), node.config(), list, grace, loop, node.unsavedFiles());
         }
         if (!settled) {
             start.beforeReads(StartSequence.Step.of("whether their registry is complete", QUESTION, loop, this::judge));
@@ -209,10 +209,6 @@ final class Restart {
 
     boolean isSettled() {
         return settled;
-    }
-
-    Optional<String> listWarning() {
-        return Optional.ofNullable(keeper).flatMap(ListKeeper::warning);
     }
 
     void close() {

@@ -88,7 +88,8 @@ final class Mirror {
     /** Returns at once. */
     void start() {
         if (isFallback && node.grace().keepsList()) {
-            file = new CopyKeeper(node.config(), node.environment(), namespace, remote.sourceHash(), copy::age);
+            file = new CopyKeeper(
+                    node.config(), node.environment(), node.unsavedFiles(), namespace, remote.sourceHash(), copy::age);
         }
         loop.execute(() -> {
             startNanos = loop.nanos();

@@ -7,6 +7,7 @@ import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.config.rules.Issuer;
+import io.rollcall.server.platform.files.UnsavedFiles;
 import io.rollcall.server.platform.issuers.IssuerKeys;
 import io.rollcall.server.platform.issuers.Issuers;
 import io.rollcall.server.platform.issuers.ProviderException;
@@ -19,7 +20,7 @@ record IssuerCheck(Config config) implements Check {
     @Override
     public List<Finding> run() {
         try (Environment environment = new SystemEnvironment()) {
-            List<CompletableFuture<Finding>> running = Issuers.open(config, environment).stream()
+            List<CompletableFuture<Finding>> running = Issuers.open(config, environment, new UnsavedFiles()).stream()
                     .flatMap(issuers -> issuers.all().stream())
                     .map(IssuerCheck::probe)
                     .toList();

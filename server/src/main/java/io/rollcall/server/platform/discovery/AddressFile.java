@@ -5,6 +5,7 @@ import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.HostAndPort;
 import io.rollcall.server.platform.files.DataFolder;
 import io.rollcall.server.platform.files.TextFile;
+import io.rollcall.server.platform.files.UnsavedFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -42,13 +43,13 @@ public final class AddressFile {
     private final KnownHosts hosts;
     private final InetAddress bind;
     private final InstantSource wall;
+    private final UnsavedFiles.Saver saver;
 
     /** These rows keep their time until DNS confirms them, so that restarts do not keep a deleted name forever. */
     private List<Row> loaded = List.of();
 
     private Map<String, List<InetAddress>> written = Map.of();
     private long writtenAtMillis;
-    private boolean hasFailed;
 
     /** @param isSelf whether this node listened at one of the addresses */
     private record Row(String host, long savedAtMillis, boolean isSelf, List<InetAddress> addresses) {
@@ -75,11 +76,15 @@ public final class AddressFile {
         }
     }
 
-    public AddressFile(Path path, KnownHosts hosts, InetAddress bind, InstantSource wall) {
+    public AddressFile(Path path, KnownHosts hosts, InetAddress bind, InstantSource wall, UnsavedFiles unsaved) {
         this.path = path;
         this.hosts = hosts;
         this.bind = bind;
         this.wall = wall;
+        this.saver = unsaved.track(
+                UnsavedFiles.Severity.NOTE,
+                "write " + path,
+                "this node will need DNS when it restarts; check data-dir");
     }
 
     /** Restores the saved addresses, and saves later changes on the given loop. */
@@ -127,20 +132,11 @@ public final class AddressFile {
                 .limit(MAX_HOSTS)
                 .map(Row::line)
                 .collect(Collectors.joining());
-        try {
+        saver.save(() -> {
             DataFolder.write(path, withChecksum(lines));
             written = resolved;
             writtenAtMillis = now;
-            hasFailed = false;
-        } catch (IOException failed) {
-            if (!hasFailed) {
-                log.warn(
-                        "cannot write {} ({}), so this node will need DNS when it restarts; check data-dir",
-                        path,
-                        failed.toString());
-            }
-            hasFailed = true;
-        }
+        });
     }
 
     private Row row(String host, List<InetAddress> addresses, long now) {

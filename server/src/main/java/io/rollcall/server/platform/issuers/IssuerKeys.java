@@ -103,7 +103,7 @@ public final class IssuerKeys {
     }
 
     Stream<String> warnings() {
-        return Stream.concat(failure.map(this::warning).stream(), saved.warning().stream());
+        return failure.map(this::warning).stream();
     }
 
     private String warning(String why) {

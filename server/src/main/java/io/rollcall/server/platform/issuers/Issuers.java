@@ -7,6 +7,7 @@ import io.rollcall.server.platform.access.proof.TokenVerifier;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.config.rules.Issuer;
+import io.rollcall.server.platform.files.UnsavedFiles;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricPage;
 import java.net.InetAddress;
@@ -36,14 +37,14 @@ public final class Issuers implements TokenVerifier {
     private final LongAdder invalid = new LongAdder();
     private final LongAdder undecided = new LongAdder();
 
-    private Issuers(Config config, Environment environment) {
+    private Issuers(Config config, Environment environment, UnsavedFiles unsaved) {
         Loop loop = environment.loop("tokens");
         Map<String, SavedKeys> saved = new HashMap<>();
         all = config.get(Keys.ISSUERS).stream()
                 .map(issuer -> new IssuerKeys(
                         issuer,
                         new Provider(issuer, environment, loop),
-                        saved.computeIfAbsent(issuer.keySource(), source -> new SavedKeys(config, issuer)),
+                        saved.computeIfAbsent(issuer.keySource(), source -> new SavedKeys(config, issuer, unsaved)),
                         loop))
                 .toList();
         names = all.stream().map(each -> each.issuer().name()).collect(Collectors.toUnmodifiableSet());
@@ -54,8 +55,10 @@ public final class Issuers implements TokenVerifier {
      * Returns empty if the setting {@code issuers} is not set. Throws {@link InvalidConfigException} if a file is
      * unusable.
      */
-    public static Optional<Issuers> open(Config config, Environment environment) {
-        return config.get(Keys.ISSUERS).isEmpty() ? Optional.empty() : Optional.of(new Issuers(config, environment));
+    public static Optional<Issuers> open(Config config, Environment environment, UnsavedFiles unsaved) {
+        return config.get(Keys.ISSUERS).isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Issuers(config, environment, unsaved));
     }
 
     /** Begins to fetch keys, and does not wait for them. Call it before the first check. */
@@ -127,7 +130,7 @@ public final class Issuers implements TokenVerifier {
         return result;
     }
 
-    /** One sentence for each issuer whose keys the node cannot fetch or save. */
+    /** One sentence for each issuer whose keys the node cannot fetch. */
     public List<String> warnings() {
         return all.stream().flatMap(IssuerKeys::warnings).distinct().toList();
     }

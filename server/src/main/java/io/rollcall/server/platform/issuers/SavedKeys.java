@@ -6,7 +6,7 @@ import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.config.rules.Issuer;
 import io.rollcall.server.platform.files.DataFolder;
 import io.rollcall.server.platform.files.SyncedFile;
-import java.io.IOException;
+import io.rollcall.server.platform.files.UnsavedFiles;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,16 +32,20 @@ final class SavedKeys {
     private final Path file;
     private final Path fileOfUrl;
     private final boolean isOnlySource;
+    private final UnsavedFiles.Saver saver;
     private String saved = "";
-    private volatile Optional<String> warning = Optional.empty();
 
-    SavedKeys(Config config, Issuer issuer) {
+    SavedKeys(Config config, Issuer issuer, UnsavedFiles unsaved) {
         this.issuer = issuer;
         file = file(config, issuer.keySource());
         fileOfUrl = file(config, issuer.url());
         isOnlySource = config.get(Keys.ISSUERS).stream()
                 .filter(other -> other.url().equals(issuer.url()))
                 .allMatch(other -> other.keySource().equals(issuer.keySource()));
+        saver = unsaved.track(
+                UnsavedFiles.Severity.PROBLEM,
+                "save the keys of issuer " + issuer.name() + " in " + file,
+                "a restart needs the provider; make data-dir writable");
     }
 
     private static Path file(Config config, String owner) {
@@ -71,29 +75,16 @@ final class SavedKeys {
     /** Writes the keys if they have changed, and returns whether the file has them. Blocks. */
     synchronized boolean save(SigningKeys keys) {
         String json = keys.toJson();
-        try {
-            if (!json.equals(saved) || !Files.exists(file)) {
+        if (saver.hasFailed() || !json.equals(saved) || !Files.exists(file)) {
+            saver.save(() -> {
                 DataFolder.createFor(file);
                 SyncedFile.update(file, json);
                 if (Files.deleteIfExists(fileOfUrl)) {
                     SyncedFile.syncFolderOf(fileOfUrl);
                 }
                 saved = json;
-            }
-            warning = Optional.empty();
-        } catch (IOException failed) {
-            saved = "";
-            String text = "cannot save the keys of issuer " + issuer.name() + " in " + file + " (" + failed
-                    + "), so a restart needs the provider; make data-dir writable";
-            if (warning.isEmpty()) {
-                log.warn(text);
-            }
-            warning = Optional.of(text);
+            });
         }
-        return warning.isEmpty();
-    }
-
-    Optional<String> warning() {
-        return warning;
+        return !saver.hasFailed();
     }
 }

@@ -93,6 +93,7 @@ public record ClusterResource(NodeContext node) {
                         node.config().get(Keys.LIMIT_INSTANCES)
                                 - node.registry().size()),
                 warnings(report, access),
+                node.unsavedFiles().all(),
                 unresolvedHosts(),
                 showsCallers ? report.configClients() : List.of(),
                 report.remotes(),
@@ -140,7 +141,7 @@ public record ClusterResource(NodeContext node) {
         }
         node.issuers().map(Issuers::warnings).ifPresent(warnings::addAll);
         warnings.addAll(node.config().warnings());
-        node.lastListWarning().ifPresent(warnings::add);
+        warnings.addAll(node.unsavedFiles().problems());
         return warnings;
     }
 

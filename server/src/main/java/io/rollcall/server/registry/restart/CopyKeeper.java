@@ -6,6 +6,7 @@ import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.files.UnsavedFiles;
 import io.rollcall.server.registry.compose.RemoteNamespace;
 import io.rollcall.server.registry.view.changes.ChangeFeed;
 import java.io.IOException;
@@ -46,15 +47,15 @@ public final class CopyKeeper {
     private final ListFile.Address source;
     private final ListFile lastRun;
     private final ListFile file;
+    private final UnsavedFiles.Saver saver;
 
     private final Set<InstanceKey> changed = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean lacksChanges = new AtomicBoolean();
 
-    /** These four are guarded by this. */
+    /** These three are guarded by this. */
     private ChangeFeed.@Nullable Subscription subscription;
 
     private long heartbeatNanos;
-    private boolean hasFailed;
     private boolean isClosed;
 
     /**
@@ -64,6 +65,7 @@ public final class CopyKeeper {
     public CopyKeeper(
             Config config,
             Environment environment,
+            UnsavedFiles unsaved,
             RemoteNamespace remote,
             int sourceHash,
             Supplier<Optional<Duration>> age) {
@@ -76,6 +78,11 @@ public final class CopyKeeper {
         this.lastRun = new ListFile(config, kind, wall);
         this.file = new ListFile(
                 config, kind, () -> age.get().map(wall.instant()::minus).orElse(Instant.EPOCH));
+        this.saver = unsaved.track(
+                UnsavedFiles.Severity.NOTE,
+                "write " + file.path(),
+                "this node needs the remote or a peer after a restart;"
+                        + " set data-dir to a directory that this process can write to");
     }
 
     /** Passes on each instance of the last run's copy, with the age of that copy. */
@@ -115,7 +122,7 @@ public final class CopyKeeper {
         if (isClosed) {
             return;
         }
-        if (loop.nanos() - heartbeatNanos >= 0 || (!hasFailed && !changed.isEmpty())) {
+        if (loop.nanos() - heartbeatNanos >= 0 || (!saver.hasFailed() && !changed.isEmpty())) {
             write();
         }
         loop.after(TICK, this::tick);
@@ -125,7 +132,7 @@ public final class CopyKeeper {
         heartbeatNanos = loop.nanos() + HEARTBEAT.toNanos();
         List<InstanceKey> keys = List.copyOf(changed);
         keys.forEach(changed::remove);
-        try {
+        saver.save(() -> {
             // The feed does not report the changes of a hidden copy.
             if (remote.copies().isEmpty() || remote.isOccupied()) {
                 Files.deleteIfExists(file.path());
@@ -134,17 +141,7 @@ public final class CopyKeeper {
             } else {
                 file.replace(source, out -> write(remote.copies().keySet(), out));
             }
-            hasFailed = false;
-        } catch (IOException failed) {
-            if (!hasFailed) {
-                log.warn(
-                        "cannot write {} ({}), so this node needs the remote or a peer after a restart; set data-dir to a"
-                                + " directory that this process can write to",
-                        file.path(),
-                        failed.toString());
-            }
-            hasFailed = true;
-        }
+        });
     }
 
     private void write(Collection<InstanceKey> keys, ListFormat.Output out) throws IOException {

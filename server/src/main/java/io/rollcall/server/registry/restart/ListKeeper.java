@@ -4,13 +4,13 @@ import io.rollcall.client.loop.Loop;
 import io.rollcall.replication.replica.LastList;
 import io.rollcall.replication.replica.restart.KeyRecords;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.files.UnsavedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,12 +38,10 @@ public final class ListKeeper {
     private final LastList list;
     private final RestartGrace grace;
     private final Loop loop;
+    private final UnsavedFiles.Saver saver;
 
     /** The end of the pause after the last write, by the loop's clock. */
     private volatile long pausedUntilNanos;
-
-    /** Null unless the last write has failed. */
-    private volatile @Nullable String warning;
 
     /** These three are guarded by this. */
     private boolean isStarted;
@@ -52,13 +50,24 @@ public final class ListKeeper {
     private boolean isClosed;
 
     public ListKeeper(
-            ListFile file, ListFile.Address address, Config config, LastList list, RestartGrace grace, Loop loop) {
+            ListFile file,
+            ListFile.Address address,
+            Config config,
+            LastList list,
+            RestartGrace grace,
+            Loop loop,
+            UnsavedFiles unsaved) {
         this.file = file;
         this.address = address;
         this.peers = ListRestorer.peers(config);
         this.list = list;
         this.grace = grace;
         this.loop = loop;
+        this.saver = unsaved.track(
+                UnsavedFiles.Severity.PROBLEM,
+                "write " + file.path(),
+                "this node will not know its instances and drains after a restart;"
+                        + " set data-dir to a directory that this process can write to, or set remember to false");
     }
 
     /** Replaces the file by the present list, and follows its changes from now on. Further calls do nothing. */
@@ -80,7 +89,7 @@ public final class ListKeeper {
 
     /** After a failure, only the heartbeat tries again. */
     private synchronized void writeChanges() {
-        if (warning == null) {
+        if (!saver.hasFailed()) {
             write();
         }
     }
@@ -95,9 +104,20 @@ public final class ListKeeper {
         if (isClosed) {
             return;
         }
+        long begin = loop.nanos();
+        saver.save(this::writeOrDiscard);
+        // The first write of a process loads classes, so its duration says little about the disk.
+        if (hasWritten) {
+            long end = loop.nanos();
+            pausedUntilNanos = end + Math.min(PAUSE_FACTOR * (end - begin), LONGEST_PAUSE.toNanos());
+        }
+        hasWritten = true;
+    }
+
+    /** Discards the list after a failure: it lacks changes, such as a drain, and a full disk needs its room. */
+    private void writeOrDiscard() throws IOException {
         boolean isComplete = grace.isOver();
         Optional<LastList.Changes> changes = list.takeChanges();
-        long begin = loop.nanos();
         try {
             // In this order, a crash never leaves an incomplete list without its mark.
             if (!isComplete) {
@@ -111,19 +131,14 @@ public final class ListKeeper {
             if (isComplete) {
                 file.markComplete();
             }
-            if (warning != null) {
-                log.info("this node can write its last list {} again", file.path());
-            }
-            warning = null;
         } catch (IOException failed) {
-            fail(failed);
+            try {
+                file.discard();
+            } catch (IOException stays) {
+                failed.addSuppressed(stays);
+            }
+            throw failed;
         }
-        // The first write of a process loads classes, so its duration says little about the disk.
-        if (hasWritten) {
-            long end = loop.nanos();
-            pausedUntilNanos = end + Math.min(PAUSE_FACTOR * (end - begin), LONGEST_PAUSE.toNanos());
-        }
-        hasWritten = true;
     }
 
     /** Begins again if the replica has dropped changes meanwhile. That takes thousands of removed records each time. */
@@ -150,27 +165,6 @@ public final class ListKeeper {
         for (KeyRecords records : keys) {
             out.write(list.saved(records));
         }
-    }
-
-    /** Discards the list: it lacks changes, such as a drain, and a full disk needs its room. */
-    private void fail(IOException failed) {
-        try {
-            file.discard();
-        } catch (IOException stays) {
-            failed.addSuppressed(stays);
-        }
-        String text = "cannot write " + file.path() + " (" + failed
-                + "), so this node will not know its instances and drains after a restart; set data-dir to a"
-                + " directory that this process can write to, or set remember to false";
-        if (warning == null) {
-            log.warn("{}", text);
-        }
-        warning = text;
-    }
-
-    /** Why the last write has failed. It does not wait for the disk. */
-    public Optional<String> warning() {
-        return Optional.ofNullable(warning);
     }
 
     /** Writes the last changes. Before {@link #start}, it leaves the file of the last run as it is. */

@@ -5,6 +5,7 @@ import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.files.DataFolder;
 import io.rollcall.server.platform.files.SyncedFile;
 import io.rollcall.server.platform.files.TextFile;
+import io.rollcall.server.platform.files.UnsavedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,20 +107,19 @@ public final class RestartGrace {
     }
 
     /** Leaves the markers for the next start. */
-    public void writeMarkers() {
+    public void writeMarkers(UnsavedFiles unsaved) {
         missingMarkers.forEach((marker, protocol) -> {
-            try {
+            UnsavedFiles.Saver saver = unsaved.track(
+                    UnsavedFiles.Severity.NOTE,
+                    "write " + marker,
+                    "proxies will drop their servers when this node restarts;"
+                            + " set data-dir to a directory that this process can write to");
+            saver.save(() -> {
                 DataFolder.createFor(marker);
                 // A marker has no secret, so it gets the default permissions.
                 Files.newOutputStream(marker, StandardOpenOption.CREATE).close();
                 SyncedFile.update(marker, protocol + "\n");
-            } catch (IOException failed) {
-                log.warn(
-                        "cannot write {} ({}), so proxies will drop their servers when this node restarts; set data-dir"
-                                + " to a directory that this process can write to",
-                        marker,
-                        failed.toString());
-            }
+            });
         });
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.internal.net.KnownHosts;
 import io.rollcall.client.model.HostAndPort;
+import io.rollcall.server.platform.files.UnsavedFiles;
 import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.testkit.ManualLoop;
 import java.io.IOException;
@@ -30,6 +31,8 @@ class AddressFileTest {
     @AutoClose
     private final CapturedLog log = new CapturedLog(AddressFile.class.getName());
 
+    private final UnsavedFiles unsaved = new UnsavedFiles();
+
     private final Path path;
     private InetAddress bind = OWN;
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
@@ -50,7 +53,7 @@ class AddressFileTest {
                 host -> Optional.ofNullable(dns.get(host)).orElseThrow(UnknownHostException::new),
                 Runnable::run,
                 loop::nanos);
-        new AddressFile(path, hosts, bind, loop).start(loop);
+        new AddressFile(path, hosts, bind, loop, unsaved).start(loop);
         Map<String, List<InetAddress>> found = new HashMap<>();
         for (String host : List.of("a", "b", "localhost")) {
             try {
@@ -121,9 +124,10 @@ class AddressFileTest {
     }
 
     @Test
-    void repeated_write_failures_are_logged_once() throws IOException {
+    void a_failed_write_is_listed_but_is_no_problem() throws IOException {
         Files.createDirectories(path.resolveSibling("a+addresses.part/obstacle"));
         run(1, ALL);
-        assertThat(log.linesWith("cannot write " + path)).hasSize(1);
+        assertThat(unsaved.all()).singleElement().asString().startsWith("cannot write " + path);
+        assertThat(unsaved.problems()).isEmpty();
     }
 }

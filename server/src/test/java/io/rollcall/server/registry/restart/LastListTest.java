@@ -14,6 +14,7 @@ import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
+import io.rollcall.server.platform.files.UnsavedFiles;
 import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.server.registry.routing.Backends;
 import io.rollcall.testkit.Ports;
@@ -349,7 +350,7 @@ class LastListTest {
     @Test
     void a_directory_that_cannot_be_written_gives_one_warning_until_it_can() throws IOException {
         Files.writeString(folder.resolve("data"), "a file in place of the directory");
-        try (CapturedLog log = new CapturedLog(ListKeeper.class.getName())) {
+        try (CapturedLog log = new CapturedLog(UnsavedFiles.class.getName())) {
             LocalNode node = start();
             node.register(withLease("a", 3_600));
             time.pass(ofMinutes(3));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.files.UnsavedFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -54,7 +55,8 @@ class ListKeeperTest {
                             config,
                             node.node.core().replica().lastList(),
                             new RestartGrace(config, loop::nanos),
-                            loop)
+                            loop,
+                            new UnsavedFiles())
                     .start();
 
             List<Long> delayMillis = new ArrayList<>();

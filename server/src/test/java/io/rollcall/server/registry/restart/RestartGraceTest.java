@@ -2,7 +2,10 @@ package io.rollcall.server.registry.restart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.CommandRun;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.files.UnsavedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +25,7 @@ class RestartGraceTest {
                 new HashMap<>(Map.of("data-dir", folder.resolve("data").toString()));
         all.putAll(settings);
         RestartGrace grace = new RestartGrace(Config.of(all), () -> 0).protect(feature, protocol);
-        grace.writeMarkers();
+        grace.writeMarkers(new UnsavedFiles());
         return grace.hasMarker();
     }
 
@@ -57,5 +60,15 @@ class RestartGraceTest {
         Files.writeString(folder.resolve("data"), "a file in place of the directory");
 
         assertThat(isRestart("dns", "dns", Map.of())).isFalse();
+    }
+
+    @Test
+    void doctor_notes_an_unsaved_marker_and_still_succeeds() throws IOException {
+        Path marker = Files.createDirectory(folder.resolve("steered+consul"));
+        try (LocalNode node = new LocalNode("data-dir=" + folder, "consul.enabled=true")) {
+            assertThat(node.json("/api/v1/cluster").path("unsavedFiles")).hasSize(1);
+            assertThat(node.json("/api/v1/cluster").path("warnings")).isEmpty();
+            assertThat(CommandRun.at(node, "doctor").expect(0).out()).contains("Node steered cannot write " + marker);
+        }
     }
 }

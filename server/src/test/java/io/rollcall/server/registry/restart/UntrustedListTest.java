@@ -79,7 +79,8 @@ class UntrustedListTest {
         assertThat(listed(node)).isEmpty();
         node.get(UNKNOWN_SERVICE).expectProblem(503, "proxies.restart-grace");
         assertThat(CommandRun.at(node, "doctor").expect(1).out())
-                .contains("problem Node a warns: cannot write " + list);
+                .contains("problem Node a warns: cannot write " + list)
+                .containsOnlyOnce("cannot write " + list);
 
         PrivateFile.delete(part);
         cluster.time.pass(ListKeeper.HEARTBEAT);

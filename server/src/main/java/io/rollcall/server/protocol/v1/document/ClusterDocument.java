@@ -38,6 +38,7 @@ public record ClusterDocument(
         @Nullable LogState log,
         @Nullable Integer roomForInstances,
         List<String> warnings,
+        List<String> unsavedFiles,
         Map<String, List<String>> unresolvedHosts,
         List<ConfigClient> configClients,
         List<RemoteReport> remotes,

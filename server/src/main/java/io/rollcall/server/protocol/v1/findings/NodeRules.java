@@ -38,6 +38,7 @@ public final class NodeRules {
         found.addAll(RemoteRules.ofFailovers(cluster.node(), cluster.failovers()));
         found.addAll(RemoteRules.ofFallbacks(cluster));
         found.addAll(warnings(cluster));
+        found.addAll(otherUnsavedFiles(cluster));
         found.addAll(ConfigClientRules.of(cluster.node(), cluster.configClients()));
         fullRegistry(cluster).ifPresent(found::add);
         Optional.ofNullable(cluster.log())
@@ -186,6 +187,13 @@ public final class NodeRules {
                 .map(warning -> Finding.problem(
                         ended("Node " + cluster.node() + " warns: " + warning),
                         lookAt("that file or setting at node " + cluster.node())))
+                .toList();
+    }
+
+    private static List<Finding> otherUnsavedFiles(ClusterDocument cluster) {
+        return cluster.unsavedFiles().stream()
+                .filter(warning -> !cluster.warnings().contains(warning))
+                .map(warning -> Finding.note(ended("Node " + cluster.node() + " " + warning)))
                 .toList();
     }
 
