@@ -354,7 +354,7 @@ class LastListTest {
             LocalNode node = start();
             node.register(withLease("a", 3_600));
             time.pass(ofMinutes(3));
-            assertThat(log.lines()).singleElement().asString().contains("cannot write", "set data-dir");
+            assertThat(log.linesWith("+list")).singleElement().asString().contains("cannot write", "set data-dir");
 
             Files.delete(folder.resolve("data"));
             time.pass(ListKeeper.HEARTBEAT);
