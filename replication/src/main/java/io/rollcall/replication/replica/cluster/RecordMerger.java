@@ -7,6 +7,7 @@ import io.rollcall.replication.lease.Arrival;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.TombstoneReason;
 import io.rollcall.replication.record.Version;
@@ -93,12 +94,22 @@ public record RecordMerger(
             if (!values.equals(state.values().inForce(key))) {
                 publisher.valuesChanged(key);
             }
-            if (state.stays().has(instance.version().home()) && lease.isHeard(state.now())) {
-                // A later last list has replaced this node's takeover. Other nodes must learn again that the client
-                // runs.
+            if (lease.isHeard(state.now())
+                    && hasOutlived(lease, instance.version().home())) {
+                // A record from a last list or from beyond a partition has replaced this node's takeover. Other nodes
+                // must
+                // learn again that the client runs.
                 writer.takeOver(instance, lease, ReplicationCounter.TAKEOVER_DEAD);
             }
         }
+    }
+
+    /** Whether a client has renewed here after the end of a home. */
+    private boolean hasOutlived(Lease lease, NodeId home) {
+        return state.stays().has(home)
+                || (!home.equals(state.table().self())
+                        && state.vouches().newest(home.name()) > home.incarnation()
+                        && state.leases().lastRenewal(lease) > state.vouches().vouchedAt(home));
     }
 
     /**

@@ -141,6 +141,26 @@ class RestartHistoriesTest {
     }
 
     @Test
+    void all_nodes_list_a_running_instance_whose_takeover_loses_against_a_restarted_home() {
+        Story three = Story.withDisks(3);
+        Machine cutOff = three.machine(0);
+        Machine home = three.machine(1);
+        three.register(home, up("x"));
+        three.pass(2);
+        three.cutOff(cutOff);
+        three.register(home, "x", Story.START, "later");
+        three.pass(2);
+        home.crash();
+        home.start(three.cluster);
+        three.passRenewing(2 * MINUTE + 1, cutOff, "x");
+
+        three.network.heal();
+        three.pass(10);
+
+        assertThat(three.shownEverywhere("x")).isTrue();
+    }
+
+    @Test
     void a_drained_client_keeps_its_drain_when_it_returns_from_beyond_a_partition() {
         registerDrained(a, up("x"));
         crash(a);
