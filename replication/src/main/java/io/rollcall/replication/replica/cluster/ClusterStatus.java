@@ -7,7 +7,6 @@ import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.state.LinkedNodes;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.SilentHomes;
-import io.rollcall.replication.wire.HomeReport;
 import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerAnswer.Part.HomeAge;
@@ -96,13 +95,7 @@ public final class ClusterStatus {
      * records must be merged first, or instances that it has removed would be listed.
      */
     List<NodeId> heardByPeer(PeerAnswer.Part part) {
-        HomeReport report = part.report();
-        if (report == null) {
-            // An earlier release loads no records, so it knows its homes from running nodes.
-            part.homes().forEach(each -> state.stays().heardByPeer(each.home(), each.beat()));
-        } else {
-            report.heard().reached().forEach(state.stays()::heardByPeer);
-        }
+        part.report().heard().reached().forEach(state.stays()::heardByPeer);
         List<NodeId> heard = state.stays().endHeard();
         for (HomeAge each : part.homes()) {
             if (heard.contains(each.home())) {
