@@ -96,7 +96,7 @@ class CommandLineTest {
                         + Commit.OF_THIS_BUILD
                                 .map(commit -> ", commit " + commit.id() + " of " + commit.date())
                                 .orElse("\n"))
-                .hasLineCount(1);
+                .hasLineCount(2);
         assertThat(version.err()).isEmpty();
     }
 

@@ -130,4 +130,12 @@ class AddressFileTest {
         assertThat(unsaved.all()).singleElement().asString().startsWith("cannot write " + path);
         assertThat(unsaved.problems()).isEmpty();
     }
+
+    @Test
+    void an_unknown_word_is_skipped() throws IOException {
+        String row = "a " + now.toEpochMilli() + " self 127.0.0.1 later=1\n";
+        Files.writeString(path, Integer.toHexString(row.hashCode()) + "\n" + row);
+
+        assertThat(run(1, Map.of())).isEqualTo(Map.of("a", List.of(OWN)));
+    }
 }

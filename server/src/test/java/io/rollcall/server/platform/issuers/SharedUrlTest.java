@@ -120,4 +120,14 @@ class SharedUrlTest {
 
         renewWithKeyOf(kube.issuer).expect(200);
     }
+
+    @Test
+    void an_unknown_field_of_saved_keys_is_skipped() throws IOException {
+        Files.writeString(
+                fileOfRelease6(), "{\"later\":[1]," + kube.issuer.keySet().substring(1));
+        kube.issuer.fail();
+        kube.start("");
+
+        renewWithKeyOf(kube.issuer).expect(200);
+    }
 }
