@@ -7,6 +7,7 @@ import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.peer.PeerTransport;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.replication.wire.Releases;
+import io.rollcall.testkit.Ports;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,8 +63,11 @@ public final class VirtualCluster implements AutoCloseable {
         this.events = events;
         network = time.loop("network");
         Random seeds = new Random(seed);
+        // A node orders its peers by their URLs, so the same seed must give the same order.
+        List<Integer> ports = Ports.free(size).stream().sorted().toList();
         members = IntStream.range(0, size)
-                .mapToObj(index -> new VirtualNode(this, Character.toString('a' + index), folder, seeds.nextLong()))
+                .mapToObj(index -> new VirtualNode(
+                        this, Character.toString('a' + index), ports.get(index), folder, seeds.nextLong()))
                 .toList();
     }
 

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** One node of the {@link VirtualCluster}. It keeps its ports and its data directory over restarts. */
 public final class VirtualNode {
 
-    public final int port = Ports.free();
+    public final int port;
     public final int nacosPort = Ports.freePair(1_000);
     public final int dnsPort = Ports.free();
 
@@ -61,7 +61,8 @@ public final class VirtualNode {
         SLOW
     }
 
-    VirtualNode(VirtualCluster cluster, String name, Path folder, long seed) {
+    VirtualNode(VirtualCluster cluster, String name, int port, Path folder, long seed) {
+        this.port = port;
         this.cluster = cluster;
         this.name = name;
         this.dns = new VirtualDns(cluster.time);

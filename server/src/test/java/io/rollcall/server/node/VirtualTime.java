@@ -38,8 +38,9 @@ public final class VirtualTime implements InstantSource {
 
     private record Due(long atNanos, long number, Duration delay, VirtualLoop loop, Runnable task) {}
 
-    private final ConcurrentSkipListSet<Due> timers =
-            new ConcurrentSkipListSet<>(Comparator.comparingLong(Due::atNanos).thenComparingLong(Due::number));
+    private final ConcurrentSkipListSet<Due> timers = new ConcurrentSkipListSet<>(Comparator.comparingLong(Due::atNanos)
+            .thenComparingLong(due -> due.loop.rank)
+            .thenComparingLong(Due::number));
     private final List<VirtualLoop> loops = new CopyOnWriteArrayList<>();
     private final AtomicLong numbers = new AtomicLong();
     /** Tasks that wait or run, and requests to other servers that have no answer yet. */
@@ -235,6 +236,10 @@ public final class VirtualTime implements InstantSource {
     public final class VirtualLoop implements Loop, AutoCloseable {
         private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
         private final String name;
+
+        /** Orders the timers of one moment. Their own numbers depend on the threads that set them. */
+        private final long rank = keepsTasks ? numbers.incrementAndGet() : 0;
+
         private final ThreadLoop thread;
         private final AtomicBoolean runsTask = new AtomicBoolean();
         private volatile boolean closed;

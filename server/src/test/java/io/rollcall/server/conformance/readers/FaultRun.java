@@ -321,5 +321,6 @@ final class FaultRun implements AutoCloseable {
         cluster.close();
         readers.forEach(ListReader::disconnect);
         writers.forEach(InstanceWriter::crash);
+        cluster.members().forEach(VirtualNode::releasePorts);
     }
 }

@@ -47,6 +47,9 @@ final class GrpcSession implements PushChannel {
     /** The addresses of both ends, which identify a connection. */
     record Ends(@Nullable SocketAddress remote, @Nullable SocketAddress local) {}
 
+    /** A later connection has a higher number. */
+    final long number;
+
     final Ends ends;
     final ConnectionInstances instances;
     final Subscriber subscriber;
@@ -95,11 +98,13 @@ final class GrpcSession implements PushChannel {
     private volatile @Nullable ServerCall<?, byte[]> stream;
 
     GrpcSession(
+            long number,
             ChannelHandlerContext socket,
             ConnectionInstances instances,
             PushHub hub,
             HeapBudget budget,
             Duration stallLimit) {
+        this.number = number;
         this.socket = socket;
         this.instances = instances;
         ends = new Ends(socket.channel().remoteAddress(), socket.channel().localAddress());

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -74,6 +75,7 @@ public final class GrpcSessions {
     /** Includes connections whose end is still being processed. */
     private final AtomicInteger count = new AtomicInteger();
 
+    private final AtomicLong numbers = new AtomicLong();
     private final CompletableFuture<Void> allMoved = new CompletableFuture<>();
     private volatile boolean isStopping;
 
@@ -99,7 +101,8 @@ public final class GrpcSessions {
     /** Null if the connection must be closed. */
     @Nullable
     GrpcSession admit(ChannelHandlerContext socket) {
-        GrpcSession session = new GrpcSession(socket, leases.open(), hub, memory.budget(), stallLimit);
+        GrpcSession session =
+                new GrpcSession(numbers.incrementAndGet(), socket, leases.open(), hub, memory.budget(), stallLimit);
         if (isStopping || !limits.tryOpen(session.address())) {
             return null;
         }
@@ -274,13 +277,9 @@ public final class GrpcSessions {
 
     /** The clients that were not asked to move lately, with the oldest connection first. */
     List<GrpcSession> staying() {
-        // A tick must not change an age during the sort.
-        record Aged(GrpcSession session, int ticks) {}
         return open.values().stream()
                 .filter(session -> session.isSetUp() && !session.isMoving())
-                .map(session -> new Aged(session, session.ageTicks.get()))
-                .sorted(Comparator.comparingInt(Aged::ticks).reversed())
-                .map(Aged::session)
+                .sorted(Comparator.comparingLong(session -> session.number))
                 .toList();
     }
 
