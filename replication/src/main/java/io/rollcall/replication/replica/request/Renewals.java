@@ -33,7 +33,7 @@ public record Renewals(
                 || stored.lease().needsRegistration()
                 || stored.status() == InstanceStatus.UNKNOWN
                 || check(dirty, stored) == DirtyCheck.NEWER_404
-                || identity.fenced() != null
+                || identity.refusal() != null
                 || !renewLease(stored.lease(), origin)
                 // The home may have changed since the first check. The new one must then receive this renewal.
                 || !stored.lease().isHome()) {

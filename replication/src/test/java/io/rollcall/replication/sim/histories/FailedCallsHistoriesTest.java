@@ -141,6 +141,18 @@ class FailedCallsHistoriesTest {
     }
 
     @Test
+    void a_starting_node_that_can_call_no_peer_also_refuses_the_renewals_of_its_first_clients() {
+        odd.crash();
+        failCallsFrom(odd, CallFault.DROPPED_BY_FIREWALL);
+        odd.start(story.cluster);
+        assertThat(story.register(odd, "early", Story.START, "hello")).isEqualTo(RequestOutcome.DONE);
+
+        story.pass(15);
+
+        assertThat(story.renew(odd, "early")).isInstanceOf(RequestOutcome.NotReady.class);
+    }
+
+    @Test
     void a_quick_restart_is_evidence_of_death_behind_a_proxy() {
         failCallsTo(odd, CallFault.CLOSED_BY_PROXY);
         odd.crash();
