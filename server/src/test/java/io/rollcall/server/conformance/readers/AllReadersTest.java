@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -58,7 +59,7 @@ class AllReadersTest {
     private static List<ClusterFault> faults(long seed) {
         String given = System.getProperty("faults");
         if (given != null) {
-            return Stream.of(given.split(",")).map(ClusterFault::valueOf).toList();
+            return parse(given);
         }
         List<ClusterFault> all = Arrays.asList(ClusterFault.values());
         Collections.shuffle(all, new Random(new SplittableRandom(seed / SEEDS_FOR_ALL_FAULTS).nextLong()));
@@ -71,9 +72,34 @@ class AllReadersTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void each_reader_gets_a_true_list_through_each_fault(long seed, @TempDir Path folder) {
+        run(seed, faults(seed), folder);
+    }
+
+    /** Each run ends with the fault that once failed. The faults are named, so that a new fault changes no run. */
+    @Tag("system")
+    @ParameterizedTest(name = "seed {0}")
+    @CsvSource(
+            delimiter = ' ',
+            value = {
+                "7 DNS_OUTAGE,RESTART_IN_SPLIT,LOST_HOST,OUTDATED_LISTS",
+                "303 RESTART_WITHOUT_DNS,DAMAGED_MEMBER,SPLIT",
+                "304 OUTDATED_LISTS,MANY_DIE",
+                "312 ROLLING_RESTART,KILL,PAUSE,LOST_CONNECTION,RESTART_WITHOUT_DNS",
+                "325 SPLIT,PAUSE,LOST_HOST,RESTART_IN_SPLIT",
+                "333 LOST_HOST,LOST_CONNECTION,SPLIT"
+            })
+    void each_reader_gets_a_true_list_in_a_run_that_once_failed(long seed, String faults, @TempDir Path folder) {
+        run(seed, parse(faults), folder);
+    }
+
+    private static List<ClusterFault> parse(String faults) {
+        return Stream.of(faults.split(",")).map(ClusterFault::valueOf).toList();
+    }
+
+    private static void run(long seed, List<ClusterFault> faults, Path folder) {
         try (FaultRun scenario = new FaultRun(seed, folder)) {
             try {
-                scenario.run(faults(seed));
+                scenario.run(faults);
             } catch (AssertionError | RuntimeException failure) {
                 throw new AssertionError(
                         "seed %d failed: %s\n%s\nreplay: mvn test -pl server -am -Dtest='AllReadersTest#*fault' -Dseeds=1 -Dseed=%d -Dfaults=%s"
@@ -82,7 +108,7 @@ class AllReadersTest {
                                         failure.getMessage(),
                                         String.join("\n", scenario.lastEvents(PRINTED_EVENTS)),
                                         seed,
-                                        faults(seed).stream().map(Enum::name).collect(Collectors.joining(","))),
+                                        faults.stream().map(Enum::name).collect(Collectors.joining(","))),
                         failure);
             }
         }
