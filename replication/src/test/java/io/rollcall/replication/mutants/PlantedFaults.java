@@ -215,8 +215,8 @@ final class PlantedFaults {
                                 "passed-on",
                                 "the replication header is ignored: a peer's writes are replicated again",
                                 "RecordMerger.java",
-                                "if (!state.table().merge(arriving)) { return; }",
-                                "if (!state.table().merge(arriving)) { return; } writer.send(arriving);")
+                                "if (!(arriving instanceof InstanceRecord instance)) {",
+                                "writer.send(arriving); if (!(arriving instanceof InstanceRecord instance)) {")
                         .also(
                                 "RecordWriter.java",
                                 "private void write(RegistryRecord record) {",
