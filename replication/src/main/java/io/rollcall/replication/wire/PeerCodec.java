@@ -13,8 +13,7 @@ import java.io.UncheckedIOException;
  * <p>A message is one Smile array: the version of the format, the sender's release, the number of the message's
  * kind, the sender, and the fields of the kind in a fixed order. {@link WireLimits} limits its size.
  *
- * <p>For anything that is not a valid message,
- * decoding throws {@link MalformedMessageException} and no other exception.
+ * <p>For anything that is not a valid message, decoding throws {@link MalformedMessageException} and no other exception.
  */
 public final class PeerCodec {
     /** A new field needs no new version; see {@link MessageWriter#since}. */

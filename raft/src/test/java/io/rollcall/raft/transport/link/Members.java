@@ -17,7 +17,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import javax.net.ServerSocketFactory;
 
 /** Opens ports and links on loopback, and closes them all. */
 public final class Members implements AutoCloseable {
@@ -59,14 +58,10 @@ public final class Members implements AutoCloseable {
     }
 
     /** Opens a port at which the test itself accepts and answers. */
-    ServerSocket listen(ServerSocketFactory sockets) throws IOException {
-        ServerSocket listener = closing(sockets.createServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+    ServerSocket listen() throws IOException {
+        ServerSocket listener = closing(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
         listener.setSoTimeout(PATIENCE_MILLIS);
         return listener;
-    }
-
-    ServerSocket listen() throws IOException {
-        return listen(ServerSocketFactory.getDefault());
     }
 
     /** Connects without a greeting. */
