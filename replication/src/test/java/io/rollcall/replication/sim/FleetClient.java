@@ -49,6 +49,9 @@ public final class FleetClient {
     private String says;
     private long dirty;
 
+    /** By the clock of the node that accepted the last registration. */
+    private long registeredAtMillis;
+
     private @Nullable RegisteredInstance registered;
     private @Nullable RegisteredInstance beforeThat;
 
@@ -132,6 +135,7 @@ public final class FleetClient {
         RegisteredInstance statement = statement();
         registered = statement;
         pending = call("register", false, replica -> replica.register(statement, RequestOrigin.CLIENT)) == null;
+        registeredAtMillis = machine.millis();
     }
 
     private RegisteredInstance statement() {
@@ -310,6 +314,12 @@ public final class FleetClient {
                                 .maxClockSkew()
                                 .toMillis()
                 && stored.version().dirty() == stored.requireEncoded().lastDirtyTimestamp();
+    }
+
+    /** Whether wrong clocks date its registration before a cancel. That is a known issue, which its next renewal ends. */
+    public boolean seemsToPrecede(@Nullable InstanceRecord cancel) {
+        return cancel != null
+                && Math.max(dirty, registeredAtMillis) < cancel.version().life();
     }
 
     public boolean isSetRight() {

@@ -114,11 +114,13 @@ public record RecordMerger(
 
     /**
      * Repeats a cancel whose node had missed an earlier registration, and returns whether it did. The version of such a
-     * cancel has an outdated timestamp, and would lose.
+     * cancel has an outdated timestamp, and would lose. The clocks of the client and of its node must both date the
+     * registration before the cancel, because a mistake removes a running instance.
      */
     private boolean repeatsCancel(InstanceRecord cancel, InstanceRecord registration) {
         boolean hasMissed = registration.isLive()
-                && cancel.cancelsWriteAt(registration.version().life())
+                && cancel.cancelsWriteAt(Math.max(
+                        registration.version().life(), registration.version().dirty()))
                 && registration.isNewerThan(cancel);
         if (hasMissed) {
             writer.repeatCancel(cancel, registration);

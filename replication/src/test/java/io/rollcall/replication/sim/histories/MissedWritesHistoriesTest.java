@@ -158,6 +158,18 @@ class MissedWritesHistoriesTest {
         assertEverywhere(UP);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void a_registration_at_a_node_with_a_slow_clock_wins_against_a_missed_cancel(Lag lag) {
+        play(lag, () -> story.cancel(a, "x"), () -> {
+            long clientClock = b.millis();
+            b.setWallAhead(Duration.ofMinutes(-1));
+            story.register(b, up("x").withLastDirtyTimestamp(clientClock));
+        });
+
+        assertEverywhere(UP);
+    }
+
     private void setAllAtA() {
         drain(a);
         set(a, WEIGHT, "0");

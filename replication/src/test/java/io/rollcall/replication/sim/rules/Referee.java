@@ -58,7 +58,9 @@ public final class Referee {
         }
         log.observe(life.replica(), kernel.now());
         for (FleetClient client : fleet) {
-            if (client.isOwedBy(life) && life.replica().get(client.key()) == null) {
+            if (client.isOwedBy(life)
+                    && life.replica().get(client.key()) == null
+                    && !client.seemsToPrecede(log.newestCancel(client.key()))) {
                 throw broken(
                         Rule.SHOWN_WHERE_IT_RENEWS,
                         client,
