@@ -39,7 +39,6 @@ record NewMemberCheck(Engine engine, Member member) {
             Refusal refusal = refused.refusal();
             return Optional.of(
                     refusal.member().equals(member.id()) ? ownLog(refusal.reason()) : otherName(refusal.member()));
-
         } catch (IOException | RuntimeException failed) {
             return Optional.of(
                     "the new member does not answer at " + member.address() + " (" + GroupSurvey.reason(failed)

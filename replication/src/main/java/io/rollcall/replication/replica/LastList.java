@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * partition. Thread-safe; it takes the replica's lock only for short steps.
  */
 public final class LastList {
-    /** Higher than the beat 0, which a peer of an earlier release reports of a home that it knows only from a pull. */
+    /** Higher than the beat 0, which a peer reports of a home that it knows only from a pull. */
     private static final long IMPORTED_BEAT = 1_000;
 
     private final Replica replica;

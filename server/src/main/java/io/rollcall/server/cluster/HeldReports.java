@@ -30,8 +30,7 @@ final class HeldReports {
     private static final int FIRST_UPDATES = 5;
 
     /**
-     * Asks a peer for its report. The parameter lists the stamps of the reports that the asking node already has. A
-     * node of an earlier release does not answer if it has neither a Nacos port nor a fallback.
+     * Asks a peer for its report. The parameter lists the stamps of the reports that the asking node already has.
      */
     static final PeerQuestion<String, HeldReport> QUESTION =
             new PeerQuestion<>("nacos-held", TextCodec.of(stamps -> stamps, Optional::of), HeldReport.CODEC);

@@ -126,7 +126,6 @@ public final class LinkPort implements Closeable {
                 callers.ended(socket);
                 disconnected(caller);
             }
-
         } catch (SSLHandshakeException refused) {
             refused(socket, refused);
         } catch (IOException | RuntimeException ended) {
