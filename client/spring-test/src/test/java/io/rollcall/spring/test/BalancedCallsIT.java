@@ -1,18 +1,24 @@
 package io.rollcall.spring.test;
 
+import static io.rollcall.spring.test.ExampleApplication.CONNECT_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.channel.ChannelOption;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.DataCenter;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -29,12 +35,15 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.HttpComponentsClientHttpRequestFactory;
-import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.http.client.reactive.ReactorClientHttpConnector;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.WebClient;
+import reactor.netty.http.client.HttpClient;
 
 /** Calls of an application with the starter while the instances of another service change. */
 @SpringBootTest(
@@ -42,6 +51,7 @@ import org.springframework.web.reactive.function.client.WebClient;
         webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
         properties = {
             "spring.application.name=shop",
+            "spring.cloud.openfeign.client.config.orders.connect-timeout=" + CONNECT_MILLIS,
             // Settings for tests often have these, and the annotation overrides them.
             "eureka.client.enabled=false",
             "eureka.client.fetch-registry=false",
@@ -49,9 +59,13 @@ import org.springframework.web.reactive.function.client.WebClient;
         })
 @WithRollcall(register = true)
 @Tag("system")
+@Import(BalancedCallsIT.ManualClock.class)
 class BalancedCallsIT {
+    private static final AtomicLong NANOS = new AtomicLong();
     private static final String BODY = "one tea";
-    private static final ClientHttpRequestFactory JDK = new JdkClientHttpRequestFactory();
+    private static final ClientHttpRequestFactory JDK = ExampleApplication.jdkConnections();
+    private static final ReactorClientHttpConnector NETTY = new ReactorClientHttpConnector(
+            HttpClient.create().option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS));
     private static final ClientHttpRequestFactory APACHE = new HttpComponentsClientHttpRequestFactory();
 
     @Autowired
@@ -74,6 +88,13 @@ class BalancedCallsIT {
     @Value("${local.server.port}")
     private int ownPort;
 
+    static class ManualClock {
+        @Bean
+        LongSupplier rollcallNanoTime() {
+            return NANOS::get;
+        }
+    }
+
     enum Caller {
         JDK_CLIENT,
         APACHE_CLIENT,
@@ -90,6 +111,8 @@ class BalancedCallsIT {
                     case APACHE_CLIENT -> call(APACHE, method);
                     case WEB_CLIENT ->
                         webClients
+                                .clone()
+                                .clientConnector(NETTY)
                                 .build()
                                 .method(method)
                                 .uri("http://orders/")
@@ -187,6 +210,36 @@ class BalancedCallsIT {
                 assertThat(one.lastBody()).isEqualTo(BODY);
             }
         }
+    }
+
+    /** Apache's client is left out, because the versions of Spring share no setter for its timeout. */
+    @ParameterizedTest
+    @EnumSource(names = "APACHE_CLIENT", mode = EnumSource.Mode.EXCLUDE)
+    void a_dead_host_is_left_out_for_a_growing_time_until_it_answers(Caller caller, TestRegistry registry)
+            throws IOException {
+        int port = Ports.free();
+        try (ExampleInstance one = ExampleInstance.answering()) {
+            registry.register("orders", one.port());
+            try (DeadHost dead = new DeadHost(port)) {
+                registry.register("orders", dead.port());
+                for (int seconds : List.of(10, 20)) {
+                    assertThat(callTwice(caller, HttpMethod.POST)).containsExactly(one.port());
+                    NANOS.addAndGet(Duration.ofSeconds(seconds).toNanos() - 1);
+                    assertThat(chooseTwice()).containsOnly(one.port());
+                    NANOS.incrementAndGet();
+                    assertThat(chooseTwice()).containsOnly(one.port(), port);
+                }
+            }
+            try (ExampleInstance returned = ExampleInstance.answeringAt(port)) {
+                assertThat(callTwice(caller, HttpMethod.POST)).contains(returned.port());
+                assertThat(chooseTwice()).containsOnly(one.port(), port);
+            }
+        }
+    }
+
+    private List<Integer> chooseTwice() {
+        return List.of(
+                balancer.choose("orders").getPort(), balancer.choose("orders").getPort());
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.rollcall.spring.test;
 
+import java.net.http.HttpClient;
+import java.time.Duration;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -33,6 +35,8 @@ import org.springframework.web.servlet.function.ServerResponse;
 @EnableFeignClients(clients = ExampleApplication.Orders.class)
 @RestController
 class ExampleApplication {
+    static final int CONNECT_MILLIS = 2_000;
+
     private final Environment environment;
 
     ExampleApplication(Environment environment) {
@@ -65,7 +69,13 @@ class ExampleApplication {
     @Bean
     @Primary
     RestClient.Builder directRestClients() {
-        return RestClient.builder().requestFactory(new JdkClientHttpRequestFactory());
+        return RestClient.builder().requestFactory(jdkConnections());
+    }
+
+    static JdkClientHttpRequestFactory jdkConnections() {
+        return new JdkClientHttpRequestFactory(HttpClient.newBuilder()
+                .connectTimeout(Duration.ofMillis(CONNECT_MILLIS))
+                .build());
     }
 
     @Bean

@@ -20,13 +20,17 @@ final class ExampleInstance implements AutoCloseable {
     private final AtomicInteger requests = new AtomicInteger();
     private volatile String lastBody = "";
 
+    private ExampleInstance(int status, @Nullable Supplier<String> json) {
+        this(Ports.free(), status, json);
+    }
+
     /**
      * @param status 0 reads each request and closes the connection
      * @param json null answers with the port
      */
-    private ExampleInstance(int status, @Nullable Supplier<String> json) {
+    private ExampleInstance(int port, int status, @Nullable Supplier<String> json) {
         try {
-            server = HttpServer.create(Ports.loopback(Ports.free()), 0);
+            server = HttpServer.create(Ports.loopback(port), 0);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -46,6 +50,10 @@ final class ExampleInstance implements AutoCloseable {
 
     static ExampleInstance answering() {
         return new ExampleInstance(200, null);
+    }
+
+    static ExampleInstance answeringAt(int port) {
+        return new ExampleInstance(port, 200, null);
     }
 
     static ExampleInstance unavailable() {

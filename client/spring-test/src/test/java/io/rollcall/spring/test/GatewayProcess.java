@@ -56,7 +56,11 @@ final class GatewayProcess {
     }
 
     static TestProcess withoutFeign(int port, List<String> settings) {
-        return start(Routing.class, OTHER_LIBRARIES + "|feign", port, settings);
+        return withoutFeign(Routing.class, port, settings);
+    }
+
+    static TestProcess withoutFeign(Class<?> application, int port, List<String> settings) {
+        return start(application, OTHER_LIBRARIES + "|feign", port, settings);
     }
 
     static TestProcess withFeign(int port, List<String> settings) {

@@ -1,5 +1,6 @@
 package io.rollcall.spring.balancing;
 
+import io.rollcall.spring.settings.Connection;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -62,6 +63,15 @@ public class Balancing {
         @ConditionalOnBean(RestClientProxyExchange.class)
         RepeatingProxyExchange rollcallProxyExchange(RestClientProxyExchange exchange, LoadBalancerClient balancer) {
             return new RepeatingProxyExchange(exchange, balancer);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = Connection.REACTIVE_GATEWAY)
+    static class ReactiveGateway {
+        @Bean
+        RepeatingGatewayFilter rollcallGatewayFilter(LoadBalancerClientFactory balancers) {
+            return new RepeatingGatewayFilter(balancers);
         }
     }
 }

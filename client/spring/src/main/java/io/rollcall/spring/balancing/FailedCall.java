@@ -43,15 +43,24 @@ final class FailedCall {
 
     /** Whether no connection was made, so that the instance has received nothing. */
     static boolean isUnconnected(Throwable failure) {
+        return isConnectTimeout(failure)
+                || causes(failure)
+                        .anyMatch(cause -> cause instanceof ConnectException || cause instanceof UnknownHostException);
+    }
+
+    /** Whether the host did not answer the connection attempt. */
+    static boolean isConnectTimeout(Throwable failure) {
         return causes(failure)
-                .anyMatch(cause -> cause instanceof ConnectException
+                .anyMatch(cause -> cause instanceof HttpConnectTimeoutException
+                        // In a local network, the ARP request for a dead host times out first.
                         || cause instanceof NoRouteToHostException
-                        || cause instanceof UnknownHostException
-                        || cause instanceof HttpConnectTimeoutException
+                        // The operating system's own timeout differs from a refusal only in its message.
+                        || (cause instanceof ConnectException
+                                && String.valueOf(cause.getMessage()).contains("timed out"))
                         // A socket, which Feign uses by default, has one class for all timeouts.
                         || (cause instanceof SocketTimeoutException
                                 && "connect timed out".equalsIgnoreCase(cause.getMessage()))
-                        // Apache's client has a class of its own, which need not be on the class path.
+                        // Apache's client and Netty have their own classes, which need not be on the class path.
                         || cause.getClass().getSimpleName().equals("ConnectTimeoutException"));
     }
 

@@ -19,6 +19,7 @@ record RepeatingProxyExchange(ProxyExchange single, LoadBalancerClient balancer)
                 || request.getUri().getPort() != choice.instance().getPort()) {
             return single.exchange(request);
         }
+        request.getServerRequest().attributes().put(RefusedInstances.REPORTED_ATTRIBUTE, true);
         ReplayableBody body = new ReplayableBody(request.getServerRequest());
         ServiceInstance instance = choice.instance();
         URI uri = request.getUri();
@@ -29,11 +30,11 @@ record RepeatingProxyExchange(ProxyExchange single, LoadBalancerClient balancer)
                     .uri(uri);
             request.getResponseConsumers().forEach(attempt::responseConsumer);
             try {
-                return single.exchange(attempt.build());
+                ServerResponse response = single.exchange(attempt.build());
+                choice.refused().answered(instance);
+                return response;
             } catch (RuntimeException failure) {
-                if (FailedCall.isUnconnected(failure)) {
-                    choice.refused().add(instance);
-                }
+                choice.refused().failed(instance, failure);
                 boolean again = call < FailedCall.MOST_CALLS
                         && body.canReplay()
                         && FailedCall.mayBeRepeated(request.getMethod(), failure);
@@ -41,6 +42,7 @@ record RepeatingProxyExchange(ProxyExchange single, LoadBalancerClient balancer)
                 if (instance == null) {
                     throw failure;
                 }
+                choice.refused().started(instance);
                 uri = balancer.reconstructURI(instance, uri);
             }
         }

@@ -3,7 +3,9 @@ package io.rollcall.spring.balancing;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -33,9 +35,18 @@ import reactor.core.publisher.Flux;
  */
 @Configuration(proxyBeanMethods = false)
 class ServiceBalancing {
+    /** The name of an optional bean that replaces the clock. */
+    private static final String CLOCK = "rollcallNanoTime";
+
     @Bean({"rollcallRefusedInstances", "rollcallRefusalListener"})
-    RefusedInstances rollcallRefusedInstances() {
-        return new RefusedInstances(System::nanoTime);
+    RefusedInstances rollcallRefusedInstances(ApplicationContext context) {
+        return new RefusedInstances(
+                context.containsBean(CLOCK) ? context.getBean(CLOCK, LongSupplier.class) : System::nanoTime);
+    }
+
+    @Bean
+    static HealthCheckedLists rollcallHealthCheckedLists(ApplicationContext context) {
+        return new HealthCheckedLists(context);
     }
 
     @Bean
@@ -48,16 +59,18 @@ class ServiceBalancing {
     @Primary
     @ConditionalOnBean(DiscoveryClient.class)
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-    DiscoveryClient rollcallReachableInstances(ApplicationContext context, RefusedInstances refused) {
-        return new Blocking(ofApplication(context, DiscoveryClient.class), refused);
+    DiscoveryClient rollcallReachableInstances(
+            ApplicationContext context, RefusedInstances refused, HealthCheckedLists checked) {
+        return new Blocking(ofApplication(context, DiscoveryClient.class), filter(refused, checked));
     }
 
     @Bean
     @Primary
     @ConditionalOnBean(ReactiveDiscoveryClient.class)
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-    ReactiveDiscoveryClient rollcallReactiveReachableInstances(ApplicationContext context, RefusedInstances refused) {
-        return new Reactive(ofApplication(context, ReactiveDiscoveryClient.class), refused);
+    ReactiveDiscoveryClient rollcallReactiveReachableInstances(
+            ApplicationContext context, RefusedInstances refused, HealthCheckedLists checked) {
+        return new Reactive(ofApplication(context, ReactiveDiscoveryClient.class), filter(refused, checked));
     }
 
     /** Puts the weights in front of Spring's default balancer. A balancer of the application stays as it is. */
@@ -84,12 +97,18 @@ class ServiceBalancing {
         };
     }
 
+    /** Health checks get all instances, because a refused one may be the only one that passes. */
+    private static UnaryOperator<List<ServiceInstance>> filter(RefusedInstances refused, HealthCheckedLists checked) {
+        return all -> checked.hasChecks() ? all : refused.without(all);
+    }
+
     private static <T> Supplier<T> ofApplication(ApplicationContext context, Class<T> type) {
         return SingletonSupplier.of(
                 () -> Objects.requireNonNull(context.getParent()).getBean(type));
     }
 
-    private record Blocking(Supplier<DiscoveryClient> all, RefusedInstances refused) implements DiscoveryClient {
+    private record Blocking(Supplier<DiscoveryClient> all, UnaryOperator<List<ServiceInstance>> filter)
+            implements DiscoveryClient {
         @Override
         public String description() {
             return all.get().description();
@@ -97,7 +116,7 @@ class ServiceBalancing {
 
         @Override
         public List<ServiceInstance> getInstances(String serviceId) {
-            return refused.without(all.get().getInstances(serviceId));
+            return filter.apply(all.get().getInstances(serviceId));
         }
 
         @Override
@@ -106,7 +125,7 @@ class ServiceBalancing {
         }
     }
 
-    private record Reactive(Supplier<ReactiveDiscoveryClient> all, RefusedInstances refused)
+    private record Reactive(Supplier<ReactiveDiscoveryClient> all, UnaryOperator<List<ServiceInstance>> filter)
             implements ReactiveDiscoveryClient {
         @Override
         public String description() {
@@ -115,7 +134,7 @@ class ServiceBalancing {
 
         @Override
         public Flux<ServiceInstance> getInstances(String serviceId) {
-            return all.get().getInstances(serviceId).collectList().flatMapIterable(refused::without);
+            return all.get().getInstances(serviceId).collectList().flatMapIterable(filter);
         }
 
         @Override

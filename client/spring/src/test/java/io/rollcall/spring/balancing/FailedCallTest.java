@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
@@ -44,5 +45,16 @@ class FailedCallTest {
                 .isFalse();
         assertThat(FailedCall.mayBeRepeated(HttpMethod.GET, new IllegalStateException("bug")))
                 .isFalse();
+    }
+
+    @Test
+    void only_a_silent_host_counts_as_a_connect_timeout() {
+        assertThat(List.of(new ConnectException("Connection timed out"), new NoRouteToHostException()))
+                .allMatch(FailedCall::isConnectTimeout);
+        assertThat(List.of(
+                        new ConnectException(),
+                        new UnknownHostException("h"),
+                        new SocketTimeoutException("Read timed out")))
+                .noneMatch(FailedCall::isConnectTimeout);
     }
 }
