@@ -193,7 +193,7 @@ public final class Replica {
      * well.
      */
     public RequestOutcome cancel(InstanceKey key, RequestOrigin origin) {
-        return process(() -> parts.clients.cancel(key, origin));
+        return process(() -> parts.clients.cancel(key, origin, parts.admission));
     }
 
     /**

@@ -7,6 +7,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.client.wire.WritableText;
 import io.rollcall.replication.lease.ImportMark;
 import io.rollcall.replication.lease.Lease;
@@ -23,6 +24,7 @@ import io.rollcall.replication.replica.state.InstanceEventListener.Cause;
 import io.rollcall.replication.replica.state.InstancePublisher;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.RecordWriter;
+import io.rollcall.replication.replica.state.RegistryFullException;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.RequestOrigin;
@@ -44,6 +46,9 @@ public record ClientOperations(
         ClientChange.Notifier notifier,
         IgnoredAddresses ignoredAddresses,
         Lifetimes lifetimes) {
+    /** The heap of a tombstone with the longest key, rounded up. */
+    private static final long TOMBSTONE_BYTES = 2_048;
+
     public RequestOutcome register(
             EncodedInstance arriving,
             RegisteredInstance incoming,
@@ -153,9 +158,14 @@ public record ClientOperations(
                 : arriving.withStatus(status.stated());
     }
 
-    /** Renews the lease if a registration changes nothing, and returns whether it did. */
+    /**
+     * Renews the lease if a registration changes nothing, and returns whether it did. At a node that is behind, a client's
+     * registration needs a record, so that it wins against a missed cancel.
+     */
     private boolean renewsUnchanged(@Nullable LiveInstance before, EncodedInstance encoded, RequestOrigin origin) {
-        if (before == null || !encoded.equals(before.encoded())) {
+        if (before == null
+                || !encoded.equals(before.encoded())
+                || (origin == RequestOrigin.CLIENT && cluster.seemsBehind())) {
             return false;
         }
         InstanceRecord stored = state.table().requireInstance(before.key());
@@ -181,7 +191,7 @@ public record ClientOperations(
         return origin == RequestOrigin.EUREKA_PEER && !cluster.isFormerIncarnation(home) && cluster.isAlive(home);
     }
 
-    public RequestOutcome cancel(InstanceKey key, RequestOrigin origin) {
+    public RequestOutcome cancel(InstanceKey key, RequestOrigin origin, GrowthLimits admission) {
         LiveInstance before = state.live().get(key);
         InstanceRecord stored = state.table().live(key);
         if (stored != null) {
@@ -190,7 +200,8 @@ public record ClientOperations(
                     origin == RequestOrigin.EUREKA_PEER && state.longLease(key).isZero();
             Cause cause = refutable ? Cause.CANCELLED_BY_EUREKA : Cause.CANCELLED;
             writer.remove(stored, refutable ? TombstoneReason.EVICT : TombstoneReason.CANCEL, cause);
-        } else if (origin == RequestOrigin.CLIENT && state.hasOverrideOrValues(key)) {
+        } else if (origin == RequestOrigin.CLIENT
+                && (state.hasOverrideOrValues(key) || (cluster.seemsBehind() && couldRegister(key, admission)))) {
             writer.cancelAbsent(key);
         }
         // The instance is removed first. Other nodes may receive the second write much later. In the other order, they
@@ -204,6 +215,17 @@ public record ClientOperations(
         }
         notifier.changed(ClientChange.Kind.CANCELLED, before, origin);
         return RequestOutcome.DONE;
+    }
+
+    /** A caller must not store more by cancelling unknown keys than by registering them, nor a key that peers refuse. */
+    private static boolean couldRegister(InstanceKey key, GrowthLimits admission) {
+        try {
+            Namespace.requireStorable(key);
+            admission.admit(key, TOMBSTONE_BYTES, true, RequestOrigin.CLIENT);
+            return !Piece.isPiece(key);
+        } catch (InvalidInstanceException | RegistryFullException refused) {
+            return false;
+        }
     }
 
     public RequestOutcome disconnect(InstanceKey key, long dirty) {

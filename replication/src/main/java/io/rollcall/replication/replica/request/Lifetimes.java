@@ -206,7 +206,7 @@ public final class Lifetimes {
         }
     }
 
-    /** @param cancel the tombstone, if the instance was cancelled or became persistent. What was set later stays */
+    /** @param cancel the tombstone, if the instance was cancelled or became persistent. Later settings stay */
     private void returns(InstanceKey key, long goneNanos, EncodedInstance statement, @Nullable InstanceRecord cancel) {
         boolean isLate = goneNanos >= LINGER_NANOS;
         // A Nacos instance goes with its connection, or after a lease of seconds, also while its process runs.

@@ -73,7 +73,7 @@ public record Overrides(
         confirm(stored, isUndrain ? null : shown, origin);
     }
 
-    /** Gives the override or its absence a new stamp, if a client asks for what this node already has. */
+    /** Gives the override or its absence a new stamp, if a client's request leaves it unchanged. */
     private void confirm(LiveInstance stored, @Nullable InstanceStatus wanted, RequestOrigin origin) {
         StatusState present = statusOf(stored);
         // With a new stamp, Reports would trust the statement of a lost report, and an override would stop lingering.

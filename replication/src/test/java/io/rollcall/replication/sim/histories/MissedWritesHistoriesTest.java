@@ -10,6 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.replication.replica.state.GrowthLimits;
+import io.rollcall.replication.replica.state.RegistryFullException;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.replication.sim.Machine;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -168,6 +172,41 @@ class MissedWritesHistoriesTest {
         });
 
         assertEverywhere(UP);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "SLOW_LINK", mode = EnumSource.Mode.EXCLUDE)
+    void an_unchanged_registration_at_its_home_wins_against_a_missed_cancel(Lag lag) {
+        register(b, 1);
+        play(lag, () -> story.cancel(a, "x"), () -> register(b, 1));
+
+        assertEverywhere(UP);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "SLOW_LINK", mode = EnumSource.Mode.EXCLUDE)
+    void a_cancel_removes_an_instance_that_its_node_has_never_seen(Lag lag) {
+        play(lag, () -> story.register(a, up("new")), () -> story.cancel(b, "new"));
+
+        assertThat(story.shownNowhere("new")).isTrue();
+    }
+
+    @Test
+    void the_cancel_of_an_id_that_could_not_register_writes_nothing() {
+        story.cutOff(b);
+        story.pass(15);
+        for (String id : Set.of("x".repeat(256), "a/b", "a\nb", "rollcall.value:1")) {
+            story.cancel(b, id);
+        }
+        b.replica().limitBy(new GrowthLimits() {
+            @Override
+            public void admit(InstanceKey key, long bytes, boolean isNew, RequestOrigin origin) {
+                throw new RegistryFullException(RegistryFullException.Limit.HEAP, "full");
+            }
+        });
+        story.cancel(b, "new");
+
+        assertThat(b.replica().peering().lastSeq()).isZero();
     }
 
     private void setAllAtA() {

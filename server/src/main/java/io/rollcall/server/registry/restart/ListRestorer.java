@@ -109,12 +109,11 @@ public final class ListRestorer {
 
     /** No peer has the list of a single node, however long it has run. */
     private static boolean ranAlone(RecordFormat.Commit commit) {
-        return commit.checkpoint().homes().stream()
-                                .map(each -> each.home().name())
-                                .distinct()
-                                .count()
-                        == 1
-                || commit.peers().isEmpty();
+        long nodes = commit.checkpoint().homes().stream()
+                .map(each -> each.home().name())
+                .distinct()
+                .count();
+        return nodes == 1 || commit.peers().isEmpty();
     }
 
     private void importAll(SavedList saved, Predicate<Namespace> isProvided) throws IOException {
