@@ -58,7 +58,7 @@ public final class ListRestorer {
                     && list.load(commit.checkpoint(), saved::forEachKey, saved.downtime(), leastStay);
             if (hasAll) {
                 log.info("this node has loaded its last list {}", file.path());
-            } else if (peers.isEmpty()) {
+            } else if (peers.isEmpty() || (commit != null && ranAlone(commit))) {
                 importAll(saved, namespace -> false);
             } else {
                 needsImport = true;
@@ -93,9 +93,7 @@ public final class ListRestorer {
         }
         try (SavedList saved = file.open(address)) {
             boolean isOfThisCluster = saved.commit().map(this::isOfThisCluster).orElse(true);
-            if (!peerKnows
-                    || saved.commit().filter(ListRestorer::ranAlone).isPresent()
-                    || (isOfThisCluster && list.mayCompletePeers(saved.downtime()))) {
+            if (!peerKnows || (isOfThisCluster && list.mayCompletePeers(saved.downtime()))) {
                 importAll(saved, isProvided);
             } else if (!isOfThisCluster) {
                 log.warn(
@@ -107,7 +105,10 @@ public final class ListRestorer {
         }
     }
 
-    /** No peer has the list of a single node, however long it has run. */
+    /**
+     * No peer has the list of a single node. Its import must precede all requests, or the peers would list a client that
+     * registers again without its drain.
+     */
     private static boolean ranAlone(RecordFormat.Commit commit) {
         long nodes = commit.checkpoint().homes().stream()
                 .map(each -> each.home().name())

@@ -164,6 +164,20 @@ class ClusterRestartTest {
     }
 
     @Test
+    void a_drained_client_that_registers_while_its_single_node_joins_a_peer_gets_no_calls() {
+        LocalNode single = start("a", "peers=");
+        single.override(single.register("SHOP", "one"), OUT_OF_SERVICE);
+        stop(single);
+        cluster.member("a").unset("peers");
+
+        LocalNode a = begin("a");
+        a.register("SHOP", "one");
+
+        assertThat(a.node.mayBeRead()).isFalse();
+        assertThat(a.stored(ONE).status()).isEqualTo(OUT_OF_SERVICE);
+    }
+
+    @Test
     void a_node_from_another_cluster_logs_why_it_skips_its_list() {
         cluster.member("a").useOtherPeerUrls();
         startAndStopBoth();
