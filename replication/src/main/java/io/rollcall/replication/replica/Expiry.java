@@ -127,6 +127,14 @@ public final class Expiry {
     }
 
     /**
+     * Whether a listed instance is remembered, and its home is not a silent node that may still receive its renewals.
+     * Takes no lock.
+     */
+    public boolean isOnlyRemembered(InstanceKey key) {
+        return parts.silentHomes.isOnlyRemembered(key);
+    }
+
+    /**
      * Returns the silent nodes whose instances stay listed. Each value says when that node last vouched for its
      * instances, in nanoseconds of this node's {@code ActiveClock}. Takes no lock.
      */

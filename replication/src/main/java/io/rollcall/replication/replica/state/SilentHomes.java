@@ -343,6 +343,14 @@ public final class SilentHomes {
         return Optional.of(Duration.ofNanos(Math.max(0, aliveUntil + 1 - state.now())));
     }
 
+    /** Whether a listed instance is remembered, and its home is not silent. Any thread may call this. */
+    public boolean isOnlyRemembered(InstanceKey key) {
+        LiveInstance instance = state.live().listed(key);
+        InstanceRecord record =
+                instance != null && instance.isRemembered() ? state.table().live(key) : null;
+        return record != null && heldUntil(record.version().home()) == 0;
+    }
+
     /** The instances that are listed only because their home is silent. Any thread may call this. */
     public List<Protection.SilentHome> report() {
         List<NodeId> held = held();
