@@ -8,6 +8,7 @@ import io.rollcall.raft.PersistentStore;
 import io.rollcall.replication.eureka.EurekaTransport;
 import io.rollcall.replication.peer.PeerTransport;
 import io.rollcall.server.platform.discovery.Dns;
+import io.rollcall.server.platform.network.PortConnector;
 import java.net.ProxySelector;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -92,6 +93,9 @@ public interface Environment extends AutoCloseable {
 
     /** The resolver for the host names that clients register. */
     Dns dns();
+
+    /** Creates a connector to the ports of instances, which ends with the node. */
+    PortConnector connector(Loop loop);
 
     HttpTuning httpTuning();
 

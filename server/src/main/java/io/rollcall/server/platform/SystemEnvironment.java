@@ -6,6 +6,8 @@ import io.rollcall.client.loop.Loop;
 import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.server.platform.discovery.Dns;
 import io.rollcall.server.platform.discovery.JdkDns;
+import io.rollcall.server.platform.network.PortConnector;
+import io.rollcall.server.platform.network.SocketConnector;
 import java.net.ProxySelector;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -114,6 +116,13 @@ public class SystemEnvironment implements Environment {
     @Override
     public Dns dns() {
         return new JdkDns();
+    }
+
+    @Override
+    public PortConnector connector(Loop loop) {
+        SocketConnector connector = new SocketConnector(loop);
+        endings.add(connector::close);
+        return connector;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.rollcall.server.registry;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.network.ClientConnection;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.OptionalLong;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param protocol a name for the history, such as {@code Nacos}
  * @param request describes the request for the audit log; called only before {@link Registry#apply} returns
  * @param registration the newest lastDirtyTimestamp of a client that changes its own instance; see {@link LateWriteGuard}
+ * @param connection null if crash detection does not cover the protocol
  */
 public record Caller(
         RequestOrigin origin,
@@ -24,7 +26,8 @@ public record Caller(
         @Nullable InetAddress address,
         String protocol,
         Supplier<String> request,
-        OptionalLong registration) {
+        OptionalLong registration,
+        @Nullable ClientConnection connection) {
 
     public static final String HTTP = "HTTP";
 
@@ -38,11 +41,15 @@ public record Caller(
             @Nullable InetAddress address,
             String protocol,
             Supplier<String> request) {
-        this(origin, identity, address, protocol, request, OptionalLong.empty());
+        this(origin, identity, address, protocol, request, OptionalLong.empty(), null);
     }
 
     public Caller withRegistration(OptionalLong timestamp) {
-        return new Caller(origin, identity, address, protocol, request, timestamp);
+        return new Caller(origin, identity, address, protocol, request, timestamp, connection);
+    }
+
+    public Caller withConnection(ClientConnection used) {
+        return new Caller(origin, identity, address, protocol, request, registration, used);
     }
 
     /** A client of a protocol whose requests have no path. */

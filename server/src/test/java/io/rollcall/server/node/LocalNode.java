@@ -80,6 +80,7 @@ public class LocalNode implements HttpTarget, AutoCloseable {
     public final DeliveryTracker drains;
     public final TlsFiles tls;
     public final ScriptedDns resolver;
+    public final VirtualPorts ports;
     public final SteeredState state = new SteeredState();
     /** The clock and the store. A node in real time uses neither. */
     public final VirtualTime time;
@@ -204,6 +205,7 @@ public class LocalNode implements HttpTarget, AutoCloseable {
                         time, setup.heapBytes, setup.tuning, setup.onDisk ? null : store, setup.simulation);
 
         resolver = environment.dns();
+        ports = environment.ports;
         node = new Node(
                 Config.resolve(Features.keys(features), Optional.empty(), setup.variables, settings),
                 environment,
