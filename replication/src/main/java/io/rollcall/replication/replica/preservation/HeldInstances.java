@@ -196,9 +196,15 @@ public final class HeldInstances {
         return replaced;
     }
 
-    /** A replacement first registered after the held instance, and at most one lease before its last renewal. */
+    /**
+     * A replacement first registered at most one lease before the last renewal of the held instance. One that started
+     * together with it is a sibling: before its first renewal was overdue, or in its first lease while it still renewed.
+     */
     private long earliestReplacement(Lease held) {
-        return Math.max(state.leases().lastRenewal(held) - held.duration().toNanos(), held.arrivedAt() + 1);
+        long renewedAt = state.leases().lastRenewal(held);
+        long duration = held.duration().toNanos();
+        long siblingsWithin = Math.min(duration, Math.max(renewedAt - held.arrivedAt(), held.renewalWithinNanos()));
+        return Math.max(renewedAt - duration, held.arrivedAt() + siblingsWithin);
     }
 
     /** Takes candidates until one replaces the held instance, or until the verdict of another home is outstanding. */

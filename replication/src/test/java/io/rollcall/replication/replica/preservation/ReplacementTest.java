@@ -103,6 +103,22 @@ class ReplacementTest {
         assertThat(held()).isEqualTo(held);
     }
 
+    @ParameterizedTest(name = "starts {0} s later, and the others die after {1} s more")
+    @CsvSource({"0, 0, 20", "0, 60, 20", "60, 20, 20", "60, 0, 19", "100, 20, 19"})
+    void a_sibling_in_a_young_fleet_replaces_nothing(int later, int together, int held) {
+        for (int i = 0; i < OLD; i++) {
+            start(up("old-" + i));
+        }
+        live(later);
+        start(up("new"));
+        live(together);
+        killOld();
+
+        live(600);
+
+        assertThat(held()).isEqualTo(held);
+    }
+
     @Test
     void a_replacement_counts_while_renewals_are_doubled() {
         node = TestNode.withEurekaDouble();
