@@ -50,6 +50,11 @@ public final class Evictor {
         default boolean maySpareAny() {
             return true;
         }
+
+        /** Whether a lease must not end yet, although it counts as expired for self-preservation. */
+        default boolean postpones(Lease lease) {
+            return false;
+        }
     }
 
     public Evictor(LeaseBook book, boolean selfPreservation, Sparing sparing) {
@@ -83,10 +88,11 @@ public final class Evictor {
                 continue;
             }
             namespaces
-                    .computeIfAbsent(Namespace.of(due.key()), first -> new NamespaceEvictor(book, selfPreservation))
+                    .computeIfAbsent(
+                            Namespace.of(due.key()), first -> new NamespaceEvictor(book, selfPreservation, sparing))
                     .add(due);
         }
-        namespaces.values().forEach(each -> each.setAside(sparing));
+        namespaces.values().forEach(NamespaceEvictor::setAside);
         boolean isAnyOverdue = namespaces.values().stream().anyMatch(NamespaceEvictor::hasOverdue);
         lastLook = isAnyOverdue ? now : lastLook;
         boolean needsMissing = namespaces.entrySet().stream()
@@ -118,7 +124,7 @@ public final class Evictor {
         }
         active = now;
         List<HeldKeys> parts = Stream.concat(
-                        Stream.of(all.held()), namespaces.values().stream().map(NamespaceEvictor::spared))
+                        Stream.of(all.held()), namespaces.values().stream().flatMap(NamespaceEvictor::spared))
                 .toList();
         if (!parts.equals(expiredParts)) {
             expired = HeldKeys.joined(parts);

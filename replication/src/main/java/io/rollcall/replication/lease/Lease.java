@@ -65,6 +65,12 @@ public final class Lease {
     /** Accessed only by the owner of the book. */
     private List<RenewalRoute> routes = List.of();
 
+    /** Null unless a renewal has made this node the home. Accessed only by the owner of the book. */
+    private @Nullable Takeover takeover;
+
+    /** The former home of an instance, and the time of the renewal by which this node replaced it. */
+    public record Takeover(NodeId from, long at) {}
+
     Lease(
             InstanceKey key,
             long durationNanos,
@@ -245,7 +251,16 @@ public final class Lease {
         return routes;
     }
 
+    public @Nullable Takeover takeover() {
+        return takeover;
+    }
+
+    public void takenOver(NodeId from, long renewedAt) {
+        takeover = new Takeover(from, renewedAt);
+    }
+
     void copySendersFrom(Lease before) {
+        takeover = before.takeover;
         routes = before.routes;
         if (before.forwardedBefore) {
             lastForwardAt = before.lastForwardAt;

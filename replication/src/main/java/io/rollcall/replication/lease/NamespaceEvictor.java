@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Decides which expired leases of one namespace end.
@@ -32,6 +33,7 @@ public final class NamespaceEvictor {
 
     private final LeaseBook book;
     private final boolean selfPreservation;
+    private final Evictor.Sparing sparing;
 
     private final OverdueLeases overdue = new OverdueLeases();
     /** Expired leases whose renewals may go to a silent node. */
@@ -51,9 +53,10 @@ public final class NamespaceEvictor {
     private long lastTooMany;
     private Protection protection = Protection.NONE;
 
-    NamespaceEvictor(LeaseBook book, boolean selfPreservation) {
+    NamespaceEvictor(LeaseBook book, boolean selfPreservation, Evictor.Sparing sparing) {
         this.book = book;
         this.selfPreservation = selfPreservation;
+        this.sparing = sparing;
     }
 
     /** Begins a tick, and forgets the evictions that are older than {@link #WINDOW}. */
@@ -82,7 +85,7 @@ public final class NamespaceEvictor {
      * Sets aside the expired leases that {@code sparing} protects, so that this tick does not end them. Takes back
      * those that it no longer protects.
      */
-    void setAside(Evictor.Sparing sparing) {
+    void setAside() {
         for (Lease lease :
                 waiting.stream().filter(each -> !sparing.spares(each)).toList()) {
             waiting.remove(lease);
@@ -96,8 +99,9 @@ public final class NamespaceEvictor {
         }
     }
 
-    HeldKeys spared() {
-        return waiting.keys();
+    /** The expired leases that stay, but are not part of the {@link #protection()}. */
+    Stream<HeldKeys> spared() {
+        return Stream.of(waiting.keys(), protection.active() ? HeldKeys.NONE : overdue.keys());
     }
 
     boolean hasOverdue() {
@@ -149,7 +153,11 @@ public final class NamespaceEvictor {
             }
         }
         List<InstanceKey> evicted = evict(now);
-        hold(KEPT_REASON, wallMillis);
+        if (overdue.stream().anyMatch(kept::contains)) {
+            hold(KEPT_REASON, wallMillis);
+        } else {
+            protection = Protection.NONE;
+        }
         return evicted;
     }
 
@@ -165,7 +173,7 @@ public final class NamespaceEvictor {
     }
 
     void release() {
-        released = protection.active();
+        released = hasOverdue();
     }
 
     boolean isReleased() {
@@ -215,7 +223,9 @@ public final class NamespaceEvictor {
             kept.clear();
         }
         List<InstanceKey> evicted = new ArrayList<>();
-        for (Lease lease : overdue.stream().filter(each -> !kept.contains(each)).toList()) {
+        for (Lease lease : overdue.stream()
+                .filter(each -> released || !(kept.contains(each) || sparing.postpones(each)))
+                .toList()) {
             overdue.remove(lease);
             if (book.expire(lease, now)) {
                 evicted.add(lease.key());

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Removes the expired records of a {@link Replica}, unless self-preservation holds them. Thread-safe. */
 public final class Expiry {
@@ -101,7 +102,7 @@ public final class Expiry {
         }
     }
 
-    /** Releases the instances of all silent nodes, in every namespace. */
+    /** Releases the instances of all silent and stopped nodes, in every namespace. */
     public void releaseSilentHomes() {
         synchronized (replica) {
             parts.preservation.releaseSilentHomes();
@@ -119,11 +120,11 @@ public final class Expiry {
     }
 
     /**
-     * If the node that keeps an instance's lease is silent, returns the time until the instance counts as held because
-     * of that silence. Otherwise returns empty. Takes no lock.
+     * If the node that keeps an instance's lease is silent or has stopped, returns the time until the instance counts as
+     * held for that reason. Returns empty if it will not. Takes no lock.
      */
     public Optional<Duration> untilHeldForSilence(InstanceKey key) {
-        return parts.silentHomes.untilHeld(key);
+        return parts.holds.untilHeld(key);
     }
 
     /**
@@ -131,16 +132,26 @@ public final class Expiry {
      * Takes no lock.
      */
     public boolean isOnlyRemembered(InstanceKey key) {
-        return parts.silentHomes.isOnlyRemembered(key);
+        return parts.holds.isOnlyRemembered(key);
+    }
+
+    /** Limits the hold of remembered instances to the namespaces in which this node can skip them. Call it before the start. */
+    public void holdRememberedIn(Predicate<Namespace> namespaces) {
+        parts.holds.holdRememberedIn(namespaces);
+    }
+
+    /** Whether a node is silent, and not known to have stopped. Takes no lock. */
+    public boolean hasSilentNode() {
+        return !parts.silentHomes.held().isEmpty();
     }
 
     /**
-     * Returns the silent nodes whose instances stay listed. Each value says when that node last vouched for its
-     * instances, in nanoseconds of this node's {@code ActiveClock}. Takes no lock.
+     * Returns the silent nodes, and the stopped ones whose instances are still listed. Each value says when that node last
+     * vouched for its instances, in nanoseconds of this node's {@code ActiveClock}. Takes no lock.
      */
     public Map<NodeId, Long> silences() {
         Map<NodeId, Long> silences = new HashMap<>();
-        for (NodeId home : parts.silentHomes.held()) {
+        for (NodeId home : parts.holds.homes()) {
             silences.put(home, parts.state.vouches().vouchedAt(home));
         }
 

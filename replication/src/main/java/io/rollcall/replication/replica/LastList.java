@@ -200,6 +200,8 @@ public final class LastList {
     public int importAll(Source<SavedInstance> instances, Duration downtime, Duration leastStay) throws IOException {
         NodeId author = replica.peering().callLocked(same -> parts.identity.unusedIncarnation());
         locked(() -> parts.loader.remember(justAlive(author, IMPORTED_BEAT).after(downtime), leastStay));
+        // An import does not know for how long its instances have been held, so each one would begin the hold again.
+        locked(() -> state.stays().endHold(author));
         instances.forEach(saved -> withoutEvents(() -> parts.loader.importSettings(author, saved)));
         AtomicInteger leftOut = new AtomicInteger();
         instances.forEach(

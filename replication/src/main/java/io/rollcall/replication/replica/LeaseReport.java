@@ -3,6 +3,8 @@ package io.rollcall.replication.replica;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.state.HomeHolds;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicaState;
 import java.time.Duration;
 import java.util.List;
@@ -11,8 +13,10 @@ import java.util.Optional;
 /** Reports when instances last renewed, and whether directly or through Eureka servers. Any thread may call it. */
 public final class LeaseReport {
     private final ReplicaState state;
+    private final HomeHolds holds;
 
-    LeaseReport(ReplicaState state) {
+    LeaseReport(ReplicaState state, HomeHolds holds) {
+        this.holds = holds;
         this.state = state;
     }
 
@@ -40,9 +44,10 @@ public final class LeaseReport {
         if (lease.isPermanent()) {
             return lease.duration();
         }
+        LiveInstance listed = state.live().listed(lease.key());
         long end = recordedHome(lease)
                 .filter(state.stays()::has)
-                .map(home -> state.stays().aliveUntil(home, lease))
+                .map(home -> listed == null ? state.stays().aliveUntil(home, lease) : holds.aliveUntil(home, listed))
                 .orElseGet(() -> aliveAt(lease) + lease.duration().toNanos());
         return Duration.ofNanos(Math.max(end - state.now(), 0));
     }

@@ -84,7 +84,7 @@ public final class Replica {
             PersistentKeys persistent) {
         parts = new ReplicaParts(self, settings, wall, nanos, digestKey, listener, persistent);
         state = parts.state;
-        leaseReport = new LeaseReport(state);
+        leaseReport = new LeaseReport(state, parts.holds);
         snapshot = new LockedReplica(state, parts.coverage);
         peering = new Peering(this, parts);
         expiry = new Expiry(this, parts);

@@ -35,6 +35,7 @@ import io.rollcall.replication.replica.restart.UnsavedChanges;
 import io.rollcall.replication.replica.state.ChangeListener;
 import io.rollcall.replication.replica.state.GrowthLimits;
 import io.rollcall.replication.replica.state.HomeCounts;
+import io.rollcall.replication.replica.state.HomeHolds;
 import io.rollcall.replication.replica.state.InstanceEvents;
 import io.rollcall.replication.replica.state.InstancePublisher;
 import io.rollcall.replication.replica.state.LiveInstances;
@@ -63,6 +64,7 @@ public final class ReplicaParts {
     public final SilentHomes silentHomes;
     public final RecordWriter writer;
     final InstancePublisher publisher;
+    final HomeHolds holds;
     final VisibilityScan visibility;
     final RecordExpiry expiry;
 
@@ -134,7 +136,8 @@ public final class ReplicaParts {
                 events);
 
         silentHomes = new SilentHomes(state);
-        visibility = new VisibilityScan(state, silentHomes);
+        holds = new HomeHolds(state, silentHomes);
+        visibility = new VisibilityScan(state, silentHomes, holds);
         expiry = new RecordExpiry(state);
         publisher = new InstancePublisher(state, visibility, expiry, new CutLeases(settings.longestLease()));
         writer = new RecordWriter(state, publisher);
@@ -144,10 +147,10 @@ public final class ReplicaParts {
         identity = new NodeIdentity(state, publisher, writer, coverage);
         cluster = new ClusterStatus(state, silentHomes, coverage, identity);
         values = new ValueOperations(state, writer, publisher);
-        loader = new ListLoader(state, publisher, writer, coverage, shortfall);
+        loader = new ListLoader(state, publisher, writer, coverage, shortfall, holds);
         stayEnds = new StayEnds(state, writer, cluster);
-        SilentRoutes routes = new SilentRoutes(state, silentHomes);
-        lifetimes = new Lifetimes(state, writer, values, publisher, cluster, routes);
+        SilentRoutes routes = new SilentRoutes(state, silentHomes, holds);
+        lifetimes = new Lifetimes(state, writer, values, publisher, cluster, routes, holds);
         merger = new RecordMerger(state, publisher, writer, coverage, identity, lifetimes::takenOver);
         streams = new PeerStreams(state, publisher, coverage, cluster, identity, merger, shortfall);
         takeovers = new TakeoverRules(state, publisher, writer, cluster, identity);
@@ -155,7 +158,7 @@ public final class ReplicaParts {
         Evictor evictor = new Evictor(leases, settings.selfPreservation(), routes);
         HeldInstances held = new HeldInstances(state, writer, evictor, claims);
         live.onChange(held::changed);
-        preservation = new SelfPreservation(state, writer, silentHomes, cluster, evictor, held);
+        preservation = new SelfPreservation(state, writer, silentHomes, holds, cluster, evictor, held);
 
         renewals = new Renewals(state, writer, identity, takeovers, notifier);
         clients = new ClientOperations(

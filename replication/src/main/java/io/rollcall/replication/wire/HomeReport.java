@@ -19,11 +19,19 @@ public record HomeReport(Vector heard, List<Stay> stays) {
      * @param least the shortest time for which the home's instances stay listed
      * @param elapsed how much of their time has passed; null while no node that remembers the home answers reads
      */
-    public record Stay(RememberedHome of, Duration least, @Nullable Duration elapsed) {
+    public record Stay(RememberedHome of, Duration least, @Nullable Duration elapsed, Hold hold) {
+        public Stay(RememberedHome of, Duration least, @Nullable Duration elapsed) {
+            this(of, least, elapsed, Hold.USUAL);
+        }
+
         private static Stay read(MessageReader in) throws IOException {
             RememberedHome of =
                     new RememberedHome(in.node("home"), in.natural("beat"), duration(in), duration(in), duration(in));
-            return new Stay(of, duration(in), in.isNull("elapsed time") ? null : duration(in));
+            return new Stay(
+                    of,
+                    duration(in),
+                    in.isNull("elapsed time") ? null : duration(in),
+                    in.added(Hold::read, Hold.USUAL));
         }
 
         private static Duration duration(MessageReader in) throws IOException {
@@ -42,6 +50,31 @@ public record HomeReport(Vector heard, List<Stay> stays) {
             } else {
                 out.nanos("elapsed", elapsed);
             }
+            out.since(8, hold::write);
+        }
+    }
+
+    /**
+     * The exceptions to the rule that a remembered instance is held after its stay.
+     *
+     * @param isOver whether the instances of the home are no longer held
+     * @param hiddenLeases a running node had hidden the instances with a shorter lease than this, so they get no stay
+     */
+    public record Hold(boolean isOver, Duration hiddenLeases) {
+        public static final Hold USUAL = new Hold(false, Duration.ZERO);
+
+        public Hold mergedWith(Hold other) {
+            return new Hold(
+                    isOver || other.isOver,
+                    hiddenLeases.compareTo(other.hiddenLeases) < 0 ? other.hiddenLeases : hiddenLeases);
+        }
+
+        private static Hold read(MessageReader in) throws IOException {
+            return new Hold(in.flag("end of the hold"), Duration.ofNanos(in.natural("hidden leases")));
+        }
+
+        private void write(MessageWriter out) throws IOException {
+            out.flag("holdIsOver", isOver).nanos("hiddenLeases", hiddenLeases);
         }
     }
 

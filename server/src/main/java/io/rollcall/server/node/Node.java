@@ -235,7 +235,7 @@ public final class Node implements NodeContext, AutoCloseable {
                 .start(
                         this::isSynchronized,
                         standing::mayBeCutOff,
-                        () -> !core.replica().expiry().silences().isEmpty());
+                        core.replica().expiry()::hasSilentNode);
         Loop holdLoop = environment.loop("held-instances");
         new ClusterVerdicts(updates, peers.questions(), config).follow(holds, sequence, holdLoop);
         holds.start(peers, sequence, holdLoop);

@@ -126,8 +126,11 @@ public record RegistryCore(
                 new AddressGuard(config.get(Keys.ADDRESSES_ALLOW), replica, history, sources),
                 budget);
         budget.report(Share.REGISTRY, registry.lastingDrains()::bytes);
-        registry.replicatesToEureka(!config.get(Keys.EUREKA_PEERS).isEmpty());
-        views.replicatesToEureka(!config.get(Keys.EUREKA_PEERS).isEmpty());
+        boolean hasEurekaPeers = !config.get(Keys.EUREKA_PEERS).isEmpty();
+        boolean skipsHeld = config.get(Keys.SKIP_HELD);
+        registry.replicatesToEureka(hasEurekaPeers);
+        views.replicatesToEureka(hasEurekaPeers);
+        replica.expiry().holdRememberedIn(namespace -> skipsHeld && !(hasEurekaPeers && namespace.isPublic()));
         registry.permissions().protectCopies(views::isInRemote);
         WatchSource source = new WatchSource(publisher, reader, replica, entries, mayBeRead);
         CallerTable callers = new CallerTable(env.nanos, budget);

@@ -10,6 +10,7 @@ import io.rollcall.replication.replica.state.SilentHomes;
 import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerAnswer.Part.HomeAge;
+import io.rollcall.replication.wire.Silence;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -101,6 +102,8 @@ public final class ClusterStatus {
             if (heard.contains(each.home())) {
                 vouches.correct(each.home(), each.beat(), vouchedAt(each));
                 silentHomes.reported(each.home(), each.silence(), each.beat());
+            } else if (part.report().heard().reached().containsKey(each.home())) {
+                state.stays().missedFor(each.home(), each.sinceVouched(), each.silence() == Silence.RELEASED);
             }
         }
         return heard;

@@ -12,6 +12,7 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RecordTable;
 import io.rollcall.replication.record.TombstoneReason;
 import io.rollcall.replication.replica.cluster.ClusterStatus;
+import io.rollcall.replication.replica.state.HomeHolds;
 import io.rollcall.replication.replica.state.LiveInstances;
 import io.rollcall.replication.replica.state.RecordWriter;
 import io.rollcall.replication.replica.state.ReplicaState;
@@ -42,6 +43,7 @@ public final class SelfPreservation {
     private final RecordTable table;
     private final RecordWriter writer;
     private final SilentHomes silentHomes;
+    private final HomeHolds holds;
     private final ClusterStatus cluster;
     private final Evictor evictor;
     private final HeldInstances held;
@@ -64,12 +66,14 @@ public final class SelfPreservation {
             ReplicaState state,
             RecordWriter writer,
             SilentHomes silentHomes,
+            HomeHolds holds,
             ClusterStatus cluster,
             Evictor evictor,
             HeldInstances held) {
         this.state = state;
         this.writer = writer;
         this.silentHomes = silentHomes;
+        this.holds = holds;
         this.cluster = cluster;
         this.evictor = evictor;
         this.held = held;
@@ -99,7 +103,7 @@ public final class SelfPreservation {
 
     public void releaseSilentHomes() {
         released.addAll(preserved);
-        silentHomes.release();
+        holds.release();
     }
 
     /** The held instances whose leases this node keeps. Any thread may call this. */
@@ -108,14 +112,14 @@ public final class SelfPreservation {
     }
 
     public Protection report() {
-        return evictor.protection().with(heldHere(), silentHomes.report());
+        return evictor.protection().with(heldHere(), holds.report());
     }
 
     public Protection report(Namespace namespace) {
         return evictor.protection(namespace)
                 .with(
                         heldHere().in(namespace),
-                        silentHomes.report().stream()
+                        holds.report().stream()
                                 .map(home -> new Protection.SilentHome(
                                         home.node(),
                                         home.since(),
@@ -128,7 +132,7 @@ public final class SelfPreservation {
                                 .toList());
     }
 
-    /** Homes whose instances this node holds. */
+    /** Homes whose instances this node holds. A stop alone does not count, because each restart is one. */
     public Set<NodeId> homes() {
         TreeSet<NodeId> homes = new TreeSet<>(preserved);
         homes.addAll(silentHomes.held());

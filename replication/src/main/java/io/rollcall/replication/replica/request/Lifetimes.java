@@ -8,6 +8,7 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.OverrideRecord;
 import io.rollcall.replication.record.Version;
 import io.rollcall.replication.replica.cluster.ClusterStatus;
+import io.rollcall.replication.replica.state.HomeHolds;
 import io.rollcall.replication.replica.state.InstancePublisher;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.LiveInstances;
@@ -43,6 +44,7 @@ public final class Lifetimes {
     private final InstancePublisher publisher;
     private final ClusterStatus cluster;
     private final SilentRoutes routes;
+    private final HomeHolds holds;
     private Map<InstanceKey, Absence> absences = Map.of();
     private long nextSweep;
 
@@ -67,13 +69,15 @@ public final class Lifetimes {
             ValueOperations values,
             InstancePublisher publisher,
             ClusterStatus cluster,
-            SilentRoutes routes) {
+            SilentRoutes routes,
+            HomeHolds holds) {
         this.state = state;
         this.writer = writer;
         this.values = values;
         this.publisher = publisher;
         this.cluster = cluster;
         this.routes = routes;
+        this.holds = holds;
     }
 
     void cancelled(InstanceKey key) {
@@ -250,9 +254,13 @@ public final class Lifetimes {
             long overdue = state.now() - present.lease().dueAt();
             return overdue < 0 || routes.spares(present.lease()) ? NOT_GONE : overdue;
         }
-        LiveInstances.Hidden hidden = state.live().allHidden().get(key);
+        NodeId home = state.table().requireInstance(key).version().home();
         // A home that has not stopped may still get the renewals, beyond a partition.
-        return hidden == null || !cluster.hasStopped(hidden.home()) ? NOT_GONE : state.now() - hidden.since();
+        if (!cluster.hasStopped(home)) {
+            return NOT_GONE;
+        }
+        LiveInstances.Hidden hidden = state.live().allHidden().get(key);
+        return hidden == null ? holds.heldAfterStopNanos(home, present) : state.now() - hidden.since();
     }
 
     /** Ends the values of instances that have been gone for long enough. Each node does so, with the same result. */

@@ -4,6 +4,7 @@ import io.rollcall.replication.lease.Evictor;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.RenewalRoute;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.state.HomeHolds;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.SilentHomes;
 import java.time.Duration;
@@ -12,7 +13,7 @@ import java.time.Duration;
  * Finds the expired leases that must not end, because their renewals may go to a silent node: the client waits for that
  * node, or reaches it across a split. Guarded by the {@code Replica}'s lock.
  */
-public record SilentRoutes(ReplicaState state, SilentHomes silentHomes) implements Evictor.Sparing {
+public record SilentRoutes(ReplicaState state, SilentHomes silentHomes, HomeHolds holds) implements Evictor.Sparing {
     /**
      * A route counts if it was used within this many leases before the silence. A client that picks one of three nodes
      * for each of its 30 renewals in that time omits a given node once in 200,000 times.
@@ -35,6 +36,11 @@ public record SilentRoutes(ReplicaState state, SilentHomes silentHomes) implemen
         // A node that falls silent again and again must not keep a dead instance.
         return state.now() - lease.dueAt() < state.settings().silentHome().toNanos()
                 && (mayHaveMoved(lease) || lease.routes().stream().anyMatch(route -> spares(lease, route)));
+    }
+
+    @Override
+    public boolean postpones(Lease lease) {
+        return holds.isHeldForFormerHome(lease);
     }
 
     /** Whether the renewals ended around this node's request to move. A client that moves does not report that. */

@@ -12,6 +12,7 @@ import io.rollcall.replication.record.OverrideRecord;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.Version;
 import io.rollcall.replication.replica.cluster.Coverage;
+import io.rollcall.replication.replica.state.HomeHolds;
 import io.rollcall.replication.replica.state.InstancePublisher;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.RecordWriter;
@@ -30,7 +31,12 @@ import org.jspecify.annotations.Nullable;
  * a peer has heard their home. Guarded by the replica's lock.
  */
 public record ListLoader(
-        ReplicaState state, InstancePublisher publisher, RecordWriter writer, Coverage coverage, Shortfall shortfall) {
+        ReplicaState state,
+        InstancePublisher publisher,
+        RecordWriter writer,
+        Coverage coverage,
+        Shortfall shortfall,
+        HomeHolds holds) {
 
     // Loading: the records keep their dots, as if the node had only been cut off.
 
@@ -65,7 +71,12 @@ public record ListLoader(
         if (record != null) {
             store(record);
             if (instance != null) {
-                publish(record.version().home(), instance);
+                NodeId home = record.version().home();
+                publish(home, instance);
+                // Only a hidden instance shows in a list that the hold of its home was released or over.
+                if (!saved.isListed() && holds.isHoldable(home, state.live().require(instance.key()))) {
+                    state.stays().endHold(home);
+                }
             }
         }
     }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Evicts the remembered instances of this node's earlier runs after their stay, without self-preservation. Those of other
+ * Evicts the remembered instances of this node's earlier runs after their stay and their hold. Those of other
  * homes are only hidden, because such a home may run beyond a partition. Guarded by the replica's lock.
  */
 public final class StayEnds {

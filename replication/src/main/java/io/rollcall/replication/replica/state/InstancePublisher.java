@@ -44,7 +44,7 @@ public record InstancePublisher(
         LiveInstance now = instance(key, kind, record.requireEncoded(), lease, action);
         if (state.table().isHome(record)) {
             state.leases().setDrained(lease, now.isDrained());
-        } else if (!visibility.scheduleHiding(home, lease)) {
+        } else if (!visibility.scheduleHiding(home, now)) {
             visibility.hide(now, home);
             if (before == null && state.persistent().isPersistent(key)) {
                 state.persistent().duplicateHidden(key);
@@ -133,6 +133,7 @@ public record InstancePublisher(
         for (HomeReport.Stay stay : stays) {
             if (state.stays().merge(stay)) {
                 added.add(stay.of().home());
+                visibility.stayAdded(stay.of().home());
             }
             visibility.stayChanged(stay.of().home());
         }

@@ -101,6 +101,7 @@ public final class RecordWriter {
 
     public void takeOver(InstanceRecord stored, Lease lease, ReplicationCounter why) {
         state.count(why, stored.key());
+        lease.takenOver(stored.version().home(), state.leases().lastRenewal(lease));
         writeNextEpoch(stored, lease);
     }
 

@@ -30,7 +30,7 @@ public record ReplicaSettings(
                         min = "1s",
                         max = "1h",
                         meaning =
-                                "Longest time for which the instances of a silent node stay listed without a renewal.")
+                                "Longest time for which the instances of a silent or stopped node stay listed without a renewal.")
                 Duration silentHome,
         @Setting(
                         key = "self-preservation.longest-hold",

@@ -1,44 +1,31 @@
 package io.rollcall.replication.replica.state;
 
-import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.lease.Lease;
-import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.lease.Vouches;
-import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.Silence;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides whether a home (the node that keeps an instance's lease) is dead or only silent, once it has stopped
  * confirming its instances. It counts as dead only if it refused a connection or was restarted right after its last
  * confirmation. After any other fault it counts as silent. Its clients may then still renew there, or wait for an
- * answer, which takes minutes with Spring's defaults. The instances of a silent home therefore stay listed for
- * {@link ReplicaSettings#silentHome} after its last confirmation.
+ * answer, which takes minutes with Spring's defaults. {@link HomeHolds} keeps the instances listed.
  *
  * <p>A node judges only the homes among its peers. Every node also adopts the judgements of other nodes, so that nodes
  * without a link to the home, and nodes that start later, list the same instances.
  *
- * <p>Guarded by the {@code Replica}'s lock, but any thread may ask for the {@link #report}.
+ * <p>Guarded by the {@code Replica}'s lock, but any thread may ask which homes are silent, and for their time limits.
  */
 public final class SilentHomes {
     public static final long NOT_SILENT = Long.MIN_VALUE;
-
-    private static final Logger log = LoggerFactory.getLogger(SilentHomes.class);
 
     /**
      * How long other nodes may still relay the beats of a home that has stopped. A beat within this time does not prove
@@ -55,8 +42,8 @@ public final class SilentHomes {
     private final ConcurrentSkipListMap<NodeId, Found> found = new ConcurrentSkipListMap<>();
     /** The last silence of each home that has answered again, until its time limit is over. */
     private final Map<NodeId, Ended> ended = new TreeMap<>();
-    /** Homes that the log has reported, because some instances are listed only due to their silence. */
-    private final Set<NodeId> reported = new TreeSet<>();
+    /** When an operator released the instances of each home. A later confirmation by the home ends that. */
+    private final Map<NodeId, Long> released = new TreeMap<>();
     /**
      * For each node, when the evidence arrived that it has stopped. A later sign of life cancels that evidence, because
      * a refused connection may also come from a firewall.
@@ -101,7 +88,7 @@ public final class SilentHomes {
 
     private void stop(NodeId home) {
         stopped.put(home, state.now());
-        end(home, "its process has ended");
+        end(home);
     }
 
     /** Whether there is evidence that the process of a home has ended, and its beats have ceased. */
@@ -114,9 +101,15 @@ public final class SilentHomes {
     public void reported(NodeId home, Silence silence, long beat) {
         Found known = found.get(home);
         long now = state.now();
+        if (silence == Silence.RELEASED && known == null && now <= heldAfterStopUntil(home)) {
+            // The beat does not matter here: a node that started after the home's end has heard none.
+            release(home);
+            return;
+        }
         if (silence == Silence.NONE
                 || limitNanos == 0
                 || stopped.containsKey(home)
+                || (silence != Silence.STOPPED && isReleased(home))
                 || (known != null && known.silence.compareTo(silence) >= 0)
                 || beat + SAME_BEAT < vouches.beat(home)
                 || now > limitOf(home)
@@ -124,7 +117,7 @@ public final class SilentHomes {
             return;
         }
         if (silence == Silence.RELEASED) {
-            release(home, now, "an operator released them at another node");
+            release(home);
         } else if (silence == Silence.HELD) {
             find(home, silence, now);
         } else if (!linked.answering().contains(home) && !missedItsEnd(home, beat)) {
@@ -145,6 +138,9 @@ public final class SilentHomes {
         Found known = found.get(home);
         if (known != null) {
             return known.silence;
+        }
+        if (isReleased(home)) {
+            return Silence.RELEASED;
         }
         return hasStopped(home) && state.now() <= limitOf(home) ? Silence.STOPPED : Silence.NONE;
     }
@@ -208,24 +204,49 @@ public final class SilentHomes {
         return known != null && known.silence == Silence.HELD ? limitOf(home) : 0;
     }
 
-    /** Returns until when an instance is listed if nothing changes: while it counts as alive, or its home is silent. */
-    long listedUntil(NodeId home, Lease lease) {
-        return Math.max(state.stays().aliveUntil(home, lease), heldUntil(home));
+    /** Until when the instances of a stopped or remembered home may be held; 0 for any other, and after a release. */
+    long heldAfterStopUntil(NodeId home) {
+        return limitNanos > 0
+                        && isGone(home)
+                        && !isReleased(home)
+                        && state.stays().mayHold(home)
+                ? limitAfterStop(home)
+                : 0;
+    }
+
+    /** Whether a home is remembered, has stopped, or has a successor. */
+    private boolean isGone(NodeId home) {
+        if (state.stays().has(home)) {
+            return true;
+        }
+        NodeId self = state.table().self();
+        return !home.equals(self)
+                && !vouches.isAlive(home, state.now(), state.settings().homeDeadAfter())
+                && (stopped.containsKey(home)
+                        || home.name().equals(self.name())
+                        || vouches.newest(home.name()) > home.incarnation());
+    }
+
+    long limitAfterStop(NodeId home) {
+        return state.stays().holdBeganAt(home) + limitNanos;
     }
 
     private long limitOf(NodeId home) {
         return vouches.vouchedAt(home) + limitNanos;
     }
 
-    /** Stops listing the instances of all silent homes until the home is alive again. */
-    public void release() {
-        long now = state.now();
-        held().forEach(home -> release(home, now, "an operator released them"));
+    /** Stops holding the instances of a home until it is alive again. */
+    void release(NodeId home) {
+        if (found.containsKey(home) || !isGone(home)) {
+            find(home, Silence.RELEASED, state.now());
+        }
+        released.putIfAbsent(home, state.now());
+        state.stays().endHold(home);
+        changed = true;
     }
 
-    private void release(NodeId home, long now, String why) {
-        find(home, Silence.RELEASED, now);
-        logEnd(home, why);
+    boolean isReleased(NodeId home) {
+        return released.containsKey(home);
     }
 
     private void find(NodeId home, Silence silence, long asOf) {
@@ -233,11 +254,8 @@ public final class SilentHomes {
         changed = true;
     }
 
-    private void end(NodeId home, String why) {
-        if (found.remove(home) != null) {
-            changed = true;
-            logEnd(home, why);
-        }
+    private void end(NodeId home) {
+        changed |= found.remove(home) != null;
     }
 
     /** The earliest time at which a home may become silent. Returns the current time while a silence is tracked. */
@@ -257,13 +275,14 @@ public final class SilentHomes {
                 if (known.silence == Silence.HELD) {
                     ended.put(home, new Ended(known.since, now));
                 }
-                end(home, "the node answers again");
+                end(home);
             } else if (now > limitOf(home)) {
-                end(home, "the time of self-preservation.silent-home is over, and they are hidden");
-            } else if (reported.contains(home) && state.homes().of(home) == 0) {
-                logEnd(home, "all have renewed at another node or were cancelled");
+                end(home);
             }
         });
+        released.entrySet()
+                .removeIf(each ->
+                        vouches.vouchedAt(each.getKey()) > each.getValue() || now > limitAfterStop(each.getKey()));
         stopped.entrySet()
                 .removeIf(each -> vouches.heardAt(each.getKey()) > each.getValue() + LATE_BEATS.toNanos()
                         || (now > limitOf(each.getKey()) && state.homes().of(each.getKey()) == 0));
@@ -290,85 +309,8 @@ public final class SilentHomes {
         if (vouches.newest(home.name()) > home.incarnation() || linked.hasSuccessorOf(home)) {
             seemsStopped(home);
         }
-        if (!stopped.containsKey(home) && !found.containsKey(home)) {
+        if (!stopped.containsKey(home) && !found.containsKey(home) && !isReleased(home)) {
             find(home, Silence.HELD, now);
         }
-    }
-
-    void logListed(HomeCounts listed) {
-        for (NodeId home : listed.all()) {
-            if (reported.add(home)) {
-                state.count(ReplicationCounter.HOME_HELD);
-                log.warn(
-                        "{}. Instances that stay listed until {}, unless they renew at another node: {}."
-                                + " If they are gone, rollcall evict --all-namespaces hides them at once",
-                        reason(home),
-                        wall(limitOf(home)),
-                        listed.of(home));
-            }
-        }
-    }
-
-    private void logEnd(NodeId home, String why) {
-        if (reported.remove(home)) {
-            int left = state.homes().of(home) - state.live().hiddenOf(home);
-            log.info(
-                    "this node no longer holds the instances of node {}, of which {} are left: {}",
-                    home.name(),
-                    left,
-                    why);
-        }
-    }
-
-    private String reason(NodeId home) {
-        return "node " + home.name() + " has been silent since " + wall(vouches.vouchedAt(home))
-                + " and is not known to be dead, so its clients may still use it or wait for it";
-    }
-
-    private Instant wall(long nanos) {
-        return state.wall().instant().plusNanos(nanos - state.now()).truncatedTo(ChronoUnit.SECONDS);
-    }
-
-    /**
-     * The time until an instance appears as held in the {@link #report}; empty if its home is not silent. Any thread
-     * may call this.
-     */
-    public Optional<Duration> untilHeld(InstanceKey key) {
-        LiveInstance instance = found.isEmpty() ? null : state.live().listed(key);
-        InstanceRecord record = instance == null ? null : state.table().live(key);
-        if (instance == null || record == null || heldUntil(record.version().home()) == 0) {
-            return Optional.empty();
-        }
-        long aliveUntil = state.stays().aliveUntil(record.version().home(), instance.lease());
-        return Optional.of(Duration.ofNanos(Math.max(0, aliveUntil + 1 - state.now())));
-    }
-
-    /** Whether a listed instance is remembered, and its home is not silent. Any thread may call this. */
-    public boolean isOnlyRemembered(InstanceKey key) {
-        LiveInstance instance = state.live().listed(key);
-        InstanceRecord record =
-                instance != null && instance.isRemembered() ? state.table().live(key) : null;
-        return record != null && heldUntil(record.version().home()) == 0;
-    }
-
-    /** The instances that are listed only because their home is silent. Any thread may call this. */
-    public List<Protection.SilentHome> report() {
-        List<NodeId> held = held();
-        if (held.isEmpty()) {
-            return List.of();
-        }
-        long now = state.now();
-        TreeMap<NodeId, List<InstanceKey>> listed = new TreeMap<>();
-        for (LiveInstance instance : state.live().allListed()) {
-            InstanceRecord record = state.table().live(instance.key());
-            NodeId home = record == null ? null : record.version().home();
-            if (home != null && held.contains(home) && state.stays().aliveUntil(home, instance.lease()) < now) {
-                listed.computeIfAbsent(home, first -> new ArrayList<>()).add(instance.key());
-            }
-        }
-        List<Protection.SilentHome> report = new ArrayList<>();
-        listed.forEach((home, keys) -> report.add(new Protection.SilentHome(
-                home.name(), wall(vouches.vouchedAt(home)), wall(limitOf(home)), reason(home), keys)));
-        return report;
     }
 }

@@ -59,7 +59,8 @@ public final class Stays {
     private long readyAt;
 
     /** A {@link RememberedHome} by this node's clock. */
-    private record Stay(long beat, long vouchedAt, long aliveAt, long endedLeases, long least, long beganAt) {
+    private record Stay(
+            long beat, long vouchedAt, long aliveAt, long endedLeases, long least, long beganAt, HomeReport.Hold hold) {
         /** The earliest beginning wins, or each node that returns would list the dead instances again. */
         Stay mergedWith(Stay other) {
             Stay later = other.beat > beat ? other : this;
@@ -71,11 +72,16 @@ public final class Stays {
                     Math.max(aliveAt, other.aliveAt),
                     Math.min(later.endedLeases, equal.endedLeases),
                     first.least,
-                    first.beganAt);
+                    first.beganAt,
+                    hold.mergedWith(other.hold));
         }
 
         Stay begunBy(long time) {
-            return new Stay(beat, vouchedAt, aliveAt, endedLeases, least, Math.min(beganAt, time));
+            return new Stay(beat, vouchedAt, aliveAt, endedLeases, least, Math.min(beganAt, time), hold);
+        }
+
+        Stay with(HomeReport.Hold more) {
+            return new Stay(beat, vouchedAt, aliveAt, endedLeases, least, beganAt, hold.mergedWith(more));
         }
 
         RememberedHome describe(NodeId home, long ended, long now) {
@@ -139,7 +145,8 @@ public final class Stays {
                 now - of.sinceAlive().toNanos(),
                 of.endedLeases().toNanos(),
                 told.least().toNanos(),
-                elapsed == null ? NOT_YET : now - elapsed.toNanos());
+                elapsed == null ? NOT_YET : now - elapsed.toNanos(),
+                told.hold());
         boolean isNew = !has(of.home());
         stays.merge(of.home(), arePostponed() ? stay : stay.begunBy(now), Stay::mergedWith);
         if (isNew && heardBeat(of.home()).isEmpty()) {
@@ -194,7 +201,8 @@ public final class Stays {
         stays.forEach((home, stay) -> all.add(new HomeReport.Stay(
                 stay.describe(home, stay.endedLeases, now),
                 Duration.ofNanos(stay.least),
-                stay.beganAt == NOT_YET ? null : Duration.ofNanos(now - stay.beganAt))));
+                stay.beganAt == NOT_YET ? null : Duration.ofNanos(now - stay.beganAt),
+                stay.hold)));
         return new HomeReport(new Vector(heard), all);
     }
 
@@ -207,7 +215,10 @@ public final class Stays {
         long now = clock.now();
         Stay stay = stays.get(home);
         if (stay != null) {
-            return stay.describe(home, now - stay.least > stay.beganAt ? now - stay.vouchedAt : stay.endedLeases, now);
+            // Runs that are each shorter than a stay must not begin new stays for ever.
+            long limit = settings.silentHome().toNanos();
+            long since = limit == 0 ? stay.beganAt : Math.min(stay.beganAt, stay.vouchedAt + limit);
+            return stay.describe(home, now - stay.least > since ? now - stay.vouchedAt : stay.endedLeases, now);
         }
         vouches.add(home, now);
         Duration age = Duration.ofNanos(now - vouches.vouchedAt(home));
@@ -225,6 +236,38 @@ public final class Stays {
     public long beganAt(NodeId home) {
         Stay stay = stays.get(home);
         return Math.min(clock.now(), stay == null ? NOT_YET : stay.beganAt);
+    }
+
+    // The hold after a stay
+
+    /** From when the hold of any home counts. Neither a further restart nor a node that returns late begins it again. */
+    long holdBeganAt(NodeId home) {
+        return Math.min(vouchedAt(home), beganAt(home));
+    }
+
+    /** False for a remembered home whose stay has not begun, or whose hold has ended early. */
+    boolean mayHold(NodeId home) {
+        Stay stay = stays.get(home);
+        return stay == null || (stay.beganAt != NOT_YET && !stay.hold.isOver());
+    }
+
+    public void endHold(NodeId home) {
+        stays.computeIfPresent(home, (same, stay) -> stay.with(new HomeReport.Hold(true, Duration.ZERO)));
+    }
+
+    /**
+     * Records how a running node treated a home before it learned of the stay. If that node had hidden the instances, the
+     * return of their home alone must not send calls to them.
+     */
+    public void missedFor(NodeId home, Duration silence, boolean isReleased) {
+        if (isReleased || silence.compareTo(settings.silentHome()) > 0) {
+            stays.computeIfPresent(home, (same, stay) -> stay.with(new HomeReport.Hold(isReleased, silence)));
+        }
+    }
+
+    boolean wasHiddenByPeer(NodeId home, Lease lease) {
+        Stay stay = stays.get(home);
+        return stay != null && lease.duration().compareTo(stay.hold.hiddenLeases()) < 0;
     }
 
     // Instances
@@ -258,8 +301,12 @@ public final class Stays {
             return vouches.aliveUntil(home, lease);
         }
         boolean isListed = stay.beganAt != NOT_YET && leases.lifetime(lease).toNanos() >= stay.endedLeases;
-        long confirmedUntil = Math.max(lease.dueAt(), awaitedTakeovers.getOrDefault(lease.key(), 0L));
-        return Math.max(confirmedUntil, isListed ? end(home, stay, stay.beganAt, lease) : 0);
+        return Math.max(confirmedUntil(lease), isListed ? end(home, stay, stay.beganAt, lease) : 0);
+    }
+
+    /** Until when an instance of a remembered home counts as alive without its stay. */
+    long confirmedUntil(Lease lease) {
+        return Math.max(lease.dueAt(), awaitedTakeovers.getOrDefault(lease.key(), 0L));
     }
 
     /**

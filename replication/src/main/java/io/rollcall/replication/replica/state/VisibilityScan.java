@@ -1,11 +1,11 @@
 package io.rollcall.replication.replica.state;
 
-import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.Vouches;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RecordTable;
 import io.rollcall.replication.replica.state.InstanceEventListener.Cause;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -26,19 +26,21 @@ public final class VisibilityScan {
     private final LiveInstances live;
     private final Vouches vouches;
     private final SilentHomes silentHomes;
-    /** The earliest time at which an instance of a silent home may have to be hidden. */
+    private final HomeHolds holds;
+    /** The earliest time at which an instance of a silent home may have to be held or hidden. */
     private long nextScan = Long.MAX_VALUE;
     /** The same for the next scan, as far as the running scan has determined it. */
     private long nextAfterThis;
 
     /** The instances that the running scan has not examined yet; null if none is running. */
     private @Nullable Iterator<LiveInstance> scan;
-    /** Instances that the running scan found to be listed only because their home is silent, counted by home. */
+    /** Instances that the running scan found to be held, counted by home. */
     private HomeCounts listedNevertheless = new HomeCounts();
     /** For each home of hidden instances, until when it kept them listed at the last check. */
     private final Map<NodeId, Long> aliveUntil = new HashMap<>();
 
-    public VisibilityScan(ReplicaState state, SilentHomes silentHomes) {
+    public VisibilityScan(ReplicaState state, SilentHomes silentHomes, HomeHolds holds) {
+        this.holds = holds;
         this.state = state;
         this.silentHomes = silentHomes;
         this.table = state.table();
@@ -48,13 +50,14 @@ public final class VisibilityScan {
     }
 
     /** Schedules the hiding of an instance unless its home vouches again. Returns false if it must be hidden now. */
-    boolean scheduleHiding(NodeId home, Lease lease) {
+    boolean scheduleHiding(NodeId home, LiveInstance instance) {
         vouches.add(home, state.now());
-        long until = silentHomes.listedUntil(home, lease);
+        long until = holds.nextChange(home, instance);
         if (state.now() > until) {
             return false;
         }
         nextScan = Math.min(nextScan, until);
+        holds.lists(home);
         return true;
     }
 
@@ -70,6 +73,17 @@ public final class VisibilityScan {
         nextScan = Long.MIN_VALUE;
     }
 
+    /** Tells the new stay of a home whether this node had hidden its instances. */
+    void stayAdded(NodeId home) {
+        if (state.stays().heardBeat(home).isPresent()) {
+            state.stays()
+                    .missedFor(
+                            home,
+                            Duration.ofNanos(state.now() - vouches.vouchedAt(home)),
+                            silentHomes.isReleased(home));
+        }
+    }
+
     /** Makes {@link #revived} examine the hidden instances of a home, although the home has not vouched. */
     void stayChanged(NodeId home) {
         aliveUntil.remove(home);
@@ -81,7 +95,8 @@ public final class VisibilityScan {
     }
 
     public void tick() {
-        if (silentHomes.tick()) {
+        boolean hasChanged = silentHomes.tick();
+        if (holds.tick() || hasChanged) {
             scanSoon();
         }
         long now = state.now();
@@ -97,7 +112,7 @@ public final class VisibilityScan {
             } else {
                 scan = null;
                 nextScan = Math.min(nextScan, nextAfterThis);
-                silentHomes.logListed(listedNevertheless);
+                holds.logHeld(listedNevertheless);
             }
         }
     }
@@ -108,16 +123,15 @@ public final class VisibilityScan {
             return;
         }
         NodeId home = record.version().home();
-        long until = silentHomes.listedUntil(home, instance.lease());
+        long until = holds.nextChange(home, instance);
         if (until < now) {
             hide(instance, home);
             return;
         }
-        long aliveUntil = state.stays().aliveUntil(home, instance.lease());
-        if (aliveUntil < now) {
+        if (holds.aliveUntil(home, instance) < now) {
             listedNevertheless.add(home);
         }
-        nextAfterThis = Math.min(nextAfterThis, aliveUntil < now ? until : aliveUntil);
+        nextAfterThis = Math.min(nextAfterThis, until);
     }
 
     private boolean isSilent(NodeId home, long now) {
@@ -145,9 +159,7 @@ public final class VisibilityScan {
         }
         long now = state.now();
         return live.allHidden().values().stream()
-                .filter(hidden -> now
-                        <= silentHomes.listedUntil(
-                                hidden.home(), hidden.instance().lease()))
+                .filter(hidden -> now <= holds.nextChange(hidden.home(), hidden.instance()))
                 .map(LiveInstances.Hidden::instance)
                 .toList();
     }
@@ -157,7 +169,7 @@ public final class VisibilityScan {
         aliveUntil.keySet().retainAll(live.hiddenHomes());
         boolean news = false;
         for (NodeId home : live.hiddenHomes()) {
-            long until = Math.max(vouches.aliveUntil(home), silentHomes.heldUntil(home));
+            long until = Math.max(vouches.aliveUntil(home), holds.heldUntil(home));
             Long before = aliveUntil.put(home, until);
             news |= before == null || before != until;
         }

@@ -141,7 +141,7 @@ public record EvictionResource(NodeContext node) {
     /** A silent node can be released only as a whole, so no other namespace may depend on its silence. */
     private SilentNodes silentNodes(@Nullable Identity sender, Predicate<Namespace> isIncluded, Holds holds) {
         Expiry expiry = node.core().replica().expiry();
-        if (expiry.silences().isEmpty()) {
+        if (!expiry.hasSilentNode() && expiry.protection().silentHomes().isEmpty()) {
             return SilentNodes.NONE;
         }
         if (sender != null && !sender.operatesWholeNode()) {

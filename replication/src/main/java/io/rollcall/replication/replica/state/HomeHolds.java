@@ -1,0 +1,268 @@
+package io.rollcall.replication.replica.state;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.lease.Protection;
+import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.values.Marks;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Holds the instances of homes that no longer confirm them, for up to {@link ReplicaSettings#silentHome}. The clients of
+ * a silent home may still use it or wait for it. Those of a stopped or remembered home may be cut off, or may back off
+ * for minutes. {@link SilentHomes} decides in which state a home is.
+ *
+ * <p>Guarded by the {@code Replica}'s lock, except where stated.
+ */
+public final class HomeHolds {
+    private static final Logger log = LoggerFactory.getLogger(HomeHolds.class);
+
+    private final ReplicaState state;
+    private final SilentHomes silentHomes;
+
+    /** The stopped and remembered homes that have listed instances, until their hold ends. */
+    private final Set<NodeId> stopped = new ConcurrentSkipListSet<>();
+
+    /** The homes whose hold the log has reported. */
+    private final Set<NodeId> logged = new TreeSet<>();
+
+    private volatile Predicate<Namespace> canSkip = namespace -> true;
+
+    public HomeHolds(ReplicaState state, SilentHomes silentHomes) {
+        this.state = state;
+        this.silentHomes = silentHomes;
+    }
+
+    public void holdRememberedIn(Predicate<Namespace> namespaces) {
+        canSkip = namespaces;
+    }
+
+    /**
+     * Whether an instance is held if its home has stopped. A Nacos client returns within seconds. A remembered instance has
+     * often stopped together with the nodes, so it stays only where this node can keep calls from it.
+     */
+    public boolean isHoldable(NodeId home, LiveInstance instance) {
+        return !state.settings().silentHome().isZero()
+                && (!state.stays().has(home) || canSkip.test(Namespace.of(instance.key())))
+                && !Marks.isOfNacos(instance.encoded());
+    }
+
+    /** Until when an instance of another home is listed without a hold. Any thread may call this. */
+    public long aliveUntil(NodeId home, LiveInstance instance) {
+        Lease lease = instance.lease();
+        return state.stays().wasHiddenByPeer(home, lease) && isHoldable(home, instance)
+                ? state.stays().confirmedUntil(lease)
+                : state.stays().aliveUntil(home, lease);
+    }
+
+    /** When the instance's present state ends: its lease or stay, or else its hold. After both, it must be hidden. */
+    long nextChange(NodeId home, LiveInstance instance) {
+        long aliveUntil = aliveUntil(home, instance);
+        return state.now() <= aliveUntil
+                ? aliveUntil
+                : Math.max(silentHomes.heldUntil(home), heldAfterStopUntil(home, instance));
+    }
+
+    /** Until when any instance of a home may be held; 0 if none is. */
+    long heldUntil(NodeId home) {
+        return Math.max(silentHomes.heldUntil(home), silentHomes.heldAfterStopUntil(home));
+    }
+
+    private long heldAfterStopUntil(NodeId home, LiveInstance instance) {
+        long until = silentHomes.heldAfterStopUntil(home);
+        return state.now() <= until && isHoldable(home, instance) ? until : 0;
+    }
+
+    /**
+     * Whether an expired lease of this node still has the hold of its former home. One renewal does not show that a client
+     * has stopped backing off, because the client may have given that request up.
+     */
+    public boolean isHeldForFormerHome(Lease lease) {
+        Lease.Takeover takeover = lease.takeover();
+        return takeover != null
+                && state.leases().lastRenewal(lease) - takeover.at()
+                        < lease.duration().toNanos()
+                && heldAfterStopUntil(takeover.from(), state.live().require(lease.key())) != 0;
+    }
+
+    /** For how long a listed instance has been held only because its home has stopped; negative if it is not. */
+    public long heldAfterStopNanos(NodeId home, LiveInstance instance) {
+        return silentHomes.heldUntil(home) == 0 && heldAfterStopUntil(home, instance) != 0
+                ? state.now() - aliveUntil(home, instance)
+                : -1;
+    }
+
+    /** Must precede the listing of an instance, so that a reader never finds the instance without its hold. */
+    void lists(NodeId home) {
+        if (state.now() <= silentHomes.heldAfterStopUntil(home)) {
+            stopped.add(home);
+        }
+    }
+
+    /** Returns whether the hold of a stopped home has ended. */
+    boolean tick() {
+        long now = state.now();
+        for (NodeId home : state.homes().all()) {
+            if (listedOf(home) > 0) {
+                lists(home);
+            }
+        }
+        for (NodeId home : List.copyOf(logged)) {
+            if (now > heldUntil(home) || listedOf(home) == 0) {
+                logEnd(home);
+            }
+        }
+        return stopped.removeIf(home -> listedOf(home) == 0 || now > silentHomes.heldAfterStopUntil(home));
+    }
+
+    private int listedOf(NodeId home) {
+        return state.homes().of(home) - state.live().hiddenOf(home);
+    }
+
+    /** Releases all silent homes, and the stopped ones that have a held instance. */
+    public void release() {
+        Set<NodeId> homes = new TreeSet<>(heldByHome().keySet());
+        homes.addAll(silentHomes.held());
+        homes.forEach(silentHomes::release);
+    }
+
+    // For any thread
+
+    /** The homes whose instances are held once their lease or stay has ended. */
+    public Set<NodeId> homes() {
+        Set<NodeId> homes = new TreeSet<>(silentHomes.held());
+        homes.addAll(stopped);
+        return homes;
+    }
+
+    private boolean holds(NodeId home, LiveInstance instance) {
+        return silentHomes.heldUntil(home) != 0
+                || (stopped.contains(home)
+                        && aliveUntil(home, instance) < silentHomes.limitAfterStop(home)
+                        && isHoldable(home, instance));
+    }
+
+    /** The time until an instance appears in the {@link #report}; empty if the state of its home does not hold it. */
+    public Optional<Duration> untilHeld(InstanceKey key) {
+        LiveInstance instance = state.live().listed(key);
+        InstanceRecord record = state.table().live(key);
+        if (instance == null || record == null || !holds(record.version().home(), instance)) {
+            return Optional.empty();
+        }
+        long aliveUntil = aliveUntil(record.version().home(), instance);
+        return Optional.of(Duration.ofNanos(Math.max(0, aliveUntil + 1 - state.now())));
+    }
+
+    /** Whether a listed instance is remembered, and its home is not silent. */
+    public boolean isOnlyRemembered(InstanceKey key) {
+        LiveInstance instance = state.live().listed(key);
+        InstanceRecord record =
+                instance != null && instance.isRemembered() ? state.table().live(key) : null;
+        return record != null && silentHomes.heldUntil(record.version().home()) == 0;
+    }
+
+    /** The instances that are listed only because of the state of their home. */
+    public List<Protection.SilentHome> report() {
+        List<Protection.SilentHome> report = new ArrayList<>();
+        heldByHome()
+                .forEach((home, keys) -> report.add(
+                        new Protection.SilentHome(home.name(), since(home), until(home), reason(home), keys)));
+        return report;
+    }
+
+    private Map<NodeId, List<InstanceKey>> heldByHome() {
+        Set<NodeId> homes = homes();
+        Map<NodeId, List<InstanceKey>> held = new TreeMap<>();
+        if (homes.isEmpty()) {
+            return held;
+        }
+        long now = state.now();
+        for (LiveInstance instance : state.live().allListed()) {
+            InstanceRecord record = state.table().live(instance.key());
+            NodeId home = record == null ? null : record.version().home();
+            if (home != null && homes.contains(home) && aliveUntil(home, instance) < now && holds(home, instance)) {
+                held.computeIfAbsent(home, first -> new ArrayList<>()).add(instance.key());
+            }
+        }
+        return held;
+    }
+
+    // Messages
+
+    void logHeld(HomeCounts held) {
+        for (NodeId home : held.all()) {
+            if (logged.add(home)) {
+                state.count(ReplicationCounter.HOME_HELD);
+                log.warn(
+                        "{}. Instances that stay listed until {}, unless they renew at {} node: {}."
+                                + " If they are gone, rollcall evict --all-namespaces hides them at once",
+                        reason(home),
+                        until(home),
+                        silentHomes.heldUntil(home) == 0 ? "a running" : "another",
+                        held.of(home));
+            }
+        }
+    }
+
+    private void logEnd(NodeId home) {
+        logged.remove(home);
+        log.info(
+                "this node no longer holds the instances of node {}, of which {} are left: {}",
+                home.name(),
+                listedOf(home),
+                whyEnded(home));
+    }
+
+    private String whyEnded(NodeId home) {
+        if (silentHomes.isReleased(home)) {
+            return "an operator released them";
+        }
+        if (state.vouches().aliveUntil(home) > state.now()) {
+            return "the node answers again";
+        }
+        return state.now() <= heldUntil(home)
+                ? "all have renewed at another node or were cancelled"
+                : "the time of self-preservation.silent-home is over, and they are hidden";
+    }
+
+    private String reason(NodeId home) {
+        if (silentHomes.heldUntil(home) != 0) {
+            return "node " + home.name() + " has been silent since " + since(home)
+                    + " and is not known to be dead, so its clients may still use it or wait for it";
+        }
+        return state.stays().has(home)
+                ? "clients of node " + home.name() + " have not returned since a restart, but may still retry"
+                : "node " + home.name() + " stopped at " + since(home)
+                        + ", and some of its clients have not renewed since, but may still retry";
+    }
+
+    private Instant since(NodeId home) {
+        return wall(
+                silentHomes.heldUntil(home) != 0
+                        ? state.vouches().vouchedAt(home)
+                        : state.stays().holdBeganAt(home));
+    }
+
+    private Instant until(NodeId home) {
+        return wall(stopped.contains(home) ? silentHomes.limitAfterStop(home) : silentHomes.heldUntil(home));
+    }
+
+    private Instant wall(long nanos) {
+        return state.wall().instant().plusNanos(nanos - state.now()).truncatedTo(ChronoUnit.SECONDS);
+    }
+}
