@@ -82,6 +82,18 @@ public final class Expiry {
         }
     }
 
+    /** Evicts an instance of this home before its lease ends, on an operator's request. */
+    public void evictEarly(InstanceKey key) {
+        synchronized (replica) {
+            parts.preservation.evictEarly(key);
+        }
+    }
+
+    /** Makes the peers ask this node for its held instances, even if no lease has expired. Takes no lock. */
+    public void announceFindings(boolean hasFindings) {
+        parts.preservation.announceFindings(hasFindings);
+    }
+
     /**
      * Records that this node has asked an instance's client to move. The instance then stays listed while a peer is
      * silent, because the client may be renewing there.

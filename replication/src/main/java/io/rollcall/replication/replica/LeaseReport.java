@@ -75,7 +75,8 @@ public final class LeaseReport {
         return recordedHome(lease).filter(home -> !state.stays().has(home));
     }
 
-    private Optional<NodeId> recordedHome(Lease lease) {
+    /** Like {@link #otherHome}, but also for a remembered instance. */
+    public Optional<NodeId> recordedHome(Lease lease) {
         return lease.isHome() || lease.isPermanent()
                 ? Optional.empty()
                 : Optional.ofNullable(state.table().live(lease.key()))

@@ -1,33 +1,37 @@
 package io.rollcall.server.cluster;
 
 import io.rollcall.client.loop.Loop;
-import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.peer.ClusterView;
-import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.cluster.KnownNode;
+import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.holds.Holds;
+import io.rollcall.server.registry.holds.PortFindings;
 import io.rollcall.server.registry.holds.Skipping;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the held instances of the whole cluster to the registry once a second, and then calls the followers. The loop
- * sleeps while no instance is held, nothing changes, and no follower has work. After {@link #start}, this class is confined
- * to that loop, except for {@link #wake}.
+ * Passes the held instances of the whole cluster to the registry: once a second, and as soon as a report or a finding
+ * arrives. Each second, it also calls the followers. The loop sleeps while no instance is held, nothing changes, and no
+ * follower has work. Thread-safe; the monitor guards the tracker and the reports.
  */
 public final class ClusterHolds {
     private static final Duration TICK = Duration.ofSeconds(1);
@@ -35,29 +39,57 @@ public final class ClusterHolds {
     /**
      * A starting node sends this question to learn which instances are held. A peer answers with the held instances of
      * all nodes, because the starting node may itself have held some before its restart.
-     * The answer's stamp is the peer's longest wait for a skip, in seconds.
      */
-    private static final PeerQuestion<PeerQuestion.None, HeldReport> QUESTION =
-            PeerQuestion.withoutParameters("held-anywhere", HeldReport.CODEC);
+    private static final PeerQuestion<PeerQuestion.None, KnownHolds> QUESTION =
+            PeerQuestion.withoutParameters("held-anywhere", KnownHolds.CODEC);
 
     private final RegistryCore core;
     private final boolean skipsHeld;
-    private final BooleanSupplier isCutOff;
-    private final List<Consumer<Set<StoredName>>> followers = new ArrayList<>();
-
     private final boolean hasPeers;
+    private final BooleanSupplier isCutOff;
+    private final Supplier<Peers> peers;
+    private final InstantSource wall;
+    private final Loop loop;
+    private final Optional<HoldFile> file;
+    private final HeldReports reports;
+    private final HoldTracker tracker;
+    private final List<Consumer<Set<StoredName>>> followers = new ArrayList<>();
     private final List<BooleanSupplier> followersHaveWork = new ArrayList<>();
+    private final AtomicBoolean isSleeping = new AtomicBoolean();
 
-    /** What {@link #wake} needs to resume the loop; null while the loop is running. */
-    private volatile @Nullable Sleep sleep;
+    /** The applications that the followers get at the next tick. */
+    private final Set<StoredName> changed = new HashSet<>();
 
-    private record Sleep(HoldTracker tracker, Loop loop) {}
+    private volatile PortFindings findings = PortFindings.NONE;
+    private volatile long changedAtMillis;
 
-    public ClusterHolds(RegistryCore core, Config config, BooleanSupplier isCutOff) {
+    /** The content of the file; null once the node has listed its remembered instances. */
+    private volatile @Nullable KnownHolds saved;
+
+    /** @param file empty on a node that keeps no last list */
+    public ClusterHolds(
+            RegistryCore core,
+            Config config,
+            Environment environment,
+            Supplier<Peers> peers,
+            BooleanSupplier isCutOff,
+            Optional<HoldFile> file) {
         this.core = core;
+        this.peers = peers;
         this.isCutOff = isCutOff;
+        this.file = file;
+        wall = environment.wall();
+        loop = environment.loop("held-instances");
         skipsHeld = config.get(Keys.SKIP_HELD);
         hasPeers = !config.get(Keys.PEERS).isEmpty();
+        reports = new HeldReports(peers);
+        tracker = new HoldTracker(core, reports);
+        saved = file.map(HoldFile::read).orElse(KnownHolds.NONE);
+    }
+
+    /** The loop that calls the followers. */
+    Loop loop() {
+        return loop;
     }
 
     /**
@@ -69,22 +101,84 @@ public final class ClusterHolds {
         followersHaveWork.add(hasWork);
     }
 
-    /** Resumes the sleeping loop if there is work. One thread must call this once a second. */
-    public void wake(ClusterView view) {
-        Sleep current = sleep;
-        if (current != null && (hasWork(current.tracker) || isAnyPreserved(view))) {
-            sleep = null;
-            current.loop.execute(() -> tick(current.tracker, current.loop, Duration.ZERO));
+    /** Call this before the node listens, because a starting peer asks only once. */
+    public void answerPeers() {
+        peers.get().questions().answer(HeldReports.QUESTION, reports::answer);
+        peers.get().questions().answer(QUESTION, none -> Optional.of(
+                        Objects.requireNonNullElseGet(saved, () -> KnownHolds.of(core, changedAtMillis)))
+                .filter(known -> known.changedAtMillis() > 0 || !known.holds().isEmpty()));
+    }
+
+    /** A node with peers must first learn which instances are held, or it would treat them as living. */
+    public void start(StartSequence start) {
+        // Both sources are needed: the replica reports when a lease moves to another node, and the feed reports changes
+        // of persistent entries.
+        core.replica().expiry().onChange(tracker::note);
+        core.reader().changes().subscribe(tracker::note);
+        if (hasPeers) {
+            start.beforeReads(StartSequence.Step.of(
+                    "which instances are held", QUESTION, loop, answers -> inherit(answers.values())));
+        } else {
+            inherit(List.of());
         }
     }
 
-    private boolean hasWork(HoldTracker tracker) {
+    private synchronized void inherit(Collection<KnownHolds> answers) {
+        List<KnownHolds> sources = KnownHolds.current(
+                Stream.concat(answers.stream(), Stream.ofNullable(saved)).toList());
+        changedAtMillis =
+                sources.stream().mapToLong(KnownHolds::changedAtMillis).reduce(0, Math::max);
+        tracker.inherit(sources);
+        update();
+        loop.execute(this::tick);
+    }
+
+    /** Gives the remembered instances their holds. Call it once, after they are listed and before the first read. */
+    public synchronized void endStart() {
+        update();
+        tracker.inherit(List.of());
+        saved = null;
+        if (changedAtMillis > 0 || !core.reader().holds().equals(Holds.NONE)) {
+            save();
+        }
+        resume();
+    }
+
+    /** Replaces what this node knows from the connections and ports of instances. It does not block. */
+    public void found(PortFindings now) {
+        findings = now;
+        loop.execute(() -> {
+            update();
+            resume();
+        });
+    }
+
+    /** Evicts the instances of a namespace that this node holds for a finding, on an operator's request. */
+    public void evictFound(Namespace namespace) {
+        findings.held().keySet().stream()
+                .filter(namespace::contains)
+                .forEach(core.replica().expiry()::evictEarly);
+    }
+
+    /** Resumes the sleeping loop if there is work. One thread must call this once a second. */
+    public void wake(ClusterView view) {
+        if (isSleeping.get() && (hasWork() || isAnyPreserved(view))) {
+            resume();
+        }
+    }
+
+    private void resume() {
+        if (isSleeping.getAndSet(false)) {
+            loop.execute(this::tick);
+        }
+    }
+
+    private boolean hasWork() {
         for (BooleanSupplier follower : followersHaveWork) {
             if (follower.getAsBoolean()) {
                 return true;
             }
         }
-
         return tracker.hasWork();
     }
 
@@ -94,74 +188,44 @@ public final class ClusterHolds {
                 return true;
             }
         }
-
         return false;
     }
 
-    /** A node with peers must first learn which instances are held, or it would treat them as living. */
-    public void start(Peers peers, StartSequence start, Loop loop) {
-        HeldReports reports = new HeldReports(peers, loop);
-        HoldTracker tracker = new HoldTracker(core, reports);
-        // Both sources are needed: the replica reports when a lease moves to another node, and the feed reports changes
-        // of persistent entries.
-        core.replica().expiry().onChange(tracker::note);
-        core.reader().changes().subscribe(tracker::note);
-        peers.questions().answer(HeldReports.QUESTION, reports::answer);
-        peers.questions().answer(QUESTION, none -> answer(tracker));
-
-        if (hasPeers) {
-            start.beforeReads(StartSequence.Step.of("which instances are held", QUESTION, loop, answers -> {
-                assume(answers.values(), reports, tracker);
-                tick(tracker, loop, longestWait(answers.values()));
-            }));
-        } else {
-            loop.execute(() -> tick(tracker, loop, Duration.ZERO));
-        }
-    }
-
-    /** A report without instances still has the wait for those of silent homes. */
-    private Optional<HeldReport> answer(HoldTracker tracker) {
-        if (core.reader().holds().equals(Holds.NONE)) {
-            return Optional.empty();
-        }
-        String waited = Long.toString(core.reader().longestWait().toSeconds());
-        return Optional.of(HeldReport.of(waited, tracker.heldByHomes(), any -> false));
-    }
-
-    private static void assume(Collection<HeldReport> answers, HeldReports reports, HoldTracker tracker) {
-        Map<NodeId, Set<InstanceKey>> byHome = new HashMap<>();
-        answers.stream().flatMap(report -> report.keys().stream()).forEach(key -> tracker.home(key)
-                .ifPresent(home ->
-                        byHome.computeIfAbsent(home, first -> new HashSet<>()).add(key)));
-        byHome.forEach(reports::assume);
-    }
-
-    private static Duration longestWait(Collection<HeldReport> answers) {
-        return Duration.ofSeconds(answers.stream()
-                .map(HeldReport::stamp)
-                .filter(stamp -> stamp.matches("[0-9]{1,9}"))
-                .mapToLong(Long::parseLong)
-                .max()
-                .orElse(0));
-    }
-
-    /** @param peersWaited how long the peers had waited for a skip when this node started; zero after the first tick */
-    private void tick(HoldTracker tracker, Loop loop, Duration peersWaited) {
-        Loop.Timer next = loop.after(TICK, () -> tick(tracker, loop, Duration.ZERO));
-        Set<StoredName> changed = tracker.update(loop.nanos());
-        core.reader().updateHolds(tracker.evidence(), skipping(peersWaited));
+    private synchronized void tick() {
+        Loop.Timer next = loop.after(TICK, this::tick);
+        update();
+        reports.ask(merge -> loop.execute(() -> updateAfter(merge)));
         followers.forEach(follower -> follower.accept(changed));
-        if (!hasWork(tracker)) {
+        changed.clear();
+        if (!hasWork() && !reports.hasWork()) {
             next.cancel();
-            sleep = new Sleep(tracker, loop);
+            isSleeping.set(true);
         }
     }
 
-    /** A node that is cut off skips nothing, because the held instances probably renew at the other nodes. */
-    private Skipping skipping(Duration peersWaited) {
-        if (!skipsHeld || isCutOff.getAsBoolean()) {
+    private synchronized void updateAfter(Runnable mergeAnswers) {
+        mergeAnswers.run();
+        update();
+    }
+
+    private synchronized void update() {
+        changed.addAll(tracker.update(findings, loop.nanos()));
+        if (core.reader().updateHolds(tracker.evidence(), skipping(), tracker.takeInheritedWaits()) && saved == null) {
+            changedAtMillis = wall.millis();
+            save();
+        }
+    }
+
+    /** The other holds of a cut-off node are probably wrong, and would start a failover after a restart. */
+    private void save() {
+        file.ifPresent(it -> it.save(() ->
+                KnownHolds.of(core, changedAtMillis).saved(hold -> hold.isSkipped() || !isCutOff.getAsBoolean())));
+    }
+
+    private Skipping skipping() {
+        if (!skipsHeld) {
             return Skipping.NEVER;
         }
-        return new Skipping(true, peersWaited);
+        return isCutOff.getAsBoolean() ? Skipping.CUT_OFF : Skipping.ON;
     }
 }

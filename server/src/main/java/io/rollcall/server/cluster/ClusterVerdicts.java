@@ -1,6 +1,5 @@
 package io.rollcall.server.cluster;
 
-import io.rollcall.client.loop.Loop;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
@@ -48,14 +47,15 @@ public final class ClusterVerdicts {
     /**
      * Subscribes to the held instances, and begins to answer the peers. Call this before {@link ClusterHolds#start}.
      */
-    public void follow(ClusterHolds holds, StartSequence start, Loop loop) {
+    public void follow(ClusterHolds holds, StartSequence start) {
         questions.answer(KNOWN, none -> Optional.of(updates.known()));
         questions.answer(NEWS, news -> {
             updates.hear(news);
             return Optional.empty();
         });
         holds.follow(this::update, () -> updates.isDue() || !answers.isEmpty());
-        start.afterReads(StartSequence.Step.of("for their outages", KNOWN, loop, all -> answers.addAll(all.values())));
+        start.afterReads(
+                StartSequence.Step.of("for their outages", KNOWN, holds.loop(), all -> answers.addAll(all.values())));
     }
 
     private void update(Set<StoredName> changed) {

@@ -2,6 +2,7 @@ package io.rollcall.server.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.client.model.InstanceKey;
@@ -12,42 +13,52 @@ import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.replication.lease.HeldKeys;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.registry.holds.HoldReason;
+import io.rollcall.server.registry.holds.IdSets;
+import io.rollcall.server.registry.holds.PortFindings;
+import java.io.IOException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * The instances that self-preservation holds at one node. It travels between nodes as JSON, so later releases may only
+ * The instances that one node holds as their home. It travels between nodes as JSON, so later releases may only
  * add fields.
  *
  * @param stamp identifies the report; a peer that sends this stamp does not get the report again
  * @param isTooLong whether the node holds more instances than a report may name; it then names only applications
  * @param applications in a report that is too long, the applications whose UP instances at this home are all held
+ * @param findings has the reasons of those {@code keys} that have not merely expired
  */
-record HeldReport(String stamp, HeldKeys keys, boolean isTooLong, Set<StoredName> applications) {
+record HeldReport(String stamp, HeldKeys keys, boolean isTooLong, Set<StoredName> applications, PortFindings findings) {
     /** The empty report. As an answer, it means that the asking node's copy is up to date. */
-    static final HeldReport NONE = new HeldReport("", HeldKeys.NONE, false, Set.of());
+    static final HeldReport NONE = new HeldReport("", HeldKeys.NONE, false, Set.of(), PortFindings.NONE);
 
     private static final String UNCHANGED = "unchanged";
 
-    static final TextCodec<HeldReport> CODEC =
-            TextCodec.of(report -> report.equals(NONE) ? UNCHANGED : report.text(), HeldReport::decode);
+    static final TextCodec<HeldReport> CODEC = TextCodec.of(
+            report -> report.equals(NONE) ? UNCHANGED : report.text(),
+            text -> TextCodec.firstLine(text).equals(UNCHANGED) ? Optional.of(NONE) : decode(text, HeldReport::parse));
 
-    /** The limit on the total length of the names in a report. It is enough for about 20,000 instances. */
-    private static final int MAX_CHARACTERS = 1_000_000;
+    /** The limit on the total length of the names in a report. It is enough for 20,000 instances with long ids. */
+    private static final int MAX_CHARACTERS = 2_000_000;
 
     /**
      * Creates a report of the held instances. If they are too many, the report names only the applications that pass
      * {@code isHeldWhole}.
      */
-    static HeldReport of(String stamp, HeldKeys held, Predicate<StoredName> isHeldWhole) {
-        if (fits(held)) {
-            return new HeldReport(stamp, held, false, Set.of());
+    static HeldReport of(String stamp, HeldKeys held, PortFindings findings, Predicate<StoredName> isHeldWhole) {
+        if (characters(held) + characters(findings.accepting()) <= MAX_CHARACTERS) {
+            return new HeldReport(stamp, held, false, Set.of(), findings);
         }
         Set<StoredName> whole = new HashSet<>();
         long characters = 0;
@@ -60,64 +71,88 @@ record HeldReport(String stamp, HeldKeys keys, boolean isTooLong, Set<StoredName
                 whole.add(application);
             }
         }
-        return new HeldReport(stamp, HeldKeys.NONE, true, whole);
+        return new HeldReport(stamp, HeldKeys.NONE, true, whole, PortFindings.NONE);
     }
 
-    private static boolean fits(HeldKeys held) {
-        long characters = 0;
-        for (InstanceKey key : held) {
-            characters += 10 + key.app().length() + key.id().length();
-            if (characters > MAX_CHARACTERS) {
-                return false;
-            }
-        }
-        return true;
+    private static long characters(Set<InstanceKey> keys) {
+        return keys.stream()
+                .mapToLong(key -> 10L + key.app().length() + key.id().length())
+                .sum();
     }
 
     /** The applications for which the two reports differ. */
     Stream<StoredName> changedSince(HeldReport before) {
-        Stream<StoredName> whole = applications.equals(before.applications)
-                ? Stream.empty()
-                : Stream.concat(applications.stream(), before.applications.stream())
-                        .filter(name -> applications.contains(name) != before.applications.contains(name));
-        return Stream.concat(keys.changedSince(before.keys).map(StoredName::new), whole);
+        Stream<InstanceKey> found = Stream.concat(
+                IdSets.differing(
+                                findings.held().entrySet(),
+                                before.findings.held().entrySet())
+                        .stream()
+                        .map(Map.Entry::getKey),
+                IdSets.differing(findings.accepting(), before.findings.accepting()).stream());
+        return Stream.of(
+                        keys.changedSince(before.keys).map(StoredName::new),
+                        IdSets.differing(applications, before.applications).stream(),
+                        found.map(StoredName::of))
+                .flatMap(Function.identity());
     }
 
-    /** Whether this report lists an instance as held. The report must come from the instance's home. */
-    boolean holds(LiveInstance instance) {
-        return keys.contains(instance.key())
+    /** Why this report lists an instance as held; null if it does not. The report must come from the instance's home. */
+    @Nullable
+    HoldReason reason(LiveInstance instance) {
+        boolean isHeld = keys.contains(instance.key())
                 || (instance.status() == InstanceStatus.UP && applications.contains(StoredName.of(instance.key())));
+        return isHeld ? findings.held().getOrDefault(instance.key(), HoldReason.EXPIRED) : null;
     }
 
     boolean hasContentOf(HeldReport other) {
-        return isTooLong == other.isTooLong && keys.equals(other.keys) && applications.equals(other.applications);
+        return isTooLong == other.isTooLong
+                && keys.equals(other.keys)
+                && applications.equals(other.applications)
+                && findings.equals(other.findings);
     }
 
-    private static Optional<HeldReport> decode(String text) {
+    /** Returns empty unless the text is a JSON object with valid keys. */
+    static <T> Optional<T> decode(String text, Function<JsonNode, T> parser) {
         try {
-            return Optional.of(TextCodec.firstLine(text).equals(UNCHANGED) ? NONE : parse(text));
+            return Optional.of(parser.apply(Json.<JsonNode>readObject(text.getBytes(UTF_8), Trees.MAPPER::readTree)));
         } catch (MalformedDocumentException | InvalidInstanceException unknown) {
-            LoggerFactory.getLogger(HeldReport.class)
-                    .debug("a peer reported its held instances in an unknown form", unknown);
+            LoggerFactory.getLogger(HeldReport.class).debug("a list of held instances has an unknown form", unknown);
             return Optional.empty();
         }
     }
 
-    /** Throws {@link MalformedDocumentException} unless the text is a JSON object. */
-    static HeldReport parse(String text) {
-        JsonNode report = Json.<JsonNode>readObject(text.getBytes(UTF_8), Trees.MAPPER::readTree);
-        JsonNode held = report.path("held");
-        List<InstanceKey> keys = IntStream.range(0, held.size() / 2)
-                .mapToObj(pair -> new InstanceKey(
-                        held.path(2 * pair).asText(), held.path(2 * pair + 1).asText()))
-                .toList();
+    private static HeldReport parse(JsonNode report) {
+        List<InstanceKey> keys = readKeys(report.path("held"));
+        Map<InstanceKey, HoldReason> reasons = new HashMap<>();
+        for (int i = 0; i < keys.size(); i++) {
+            reasons.put(
+                    keys.get(i), HoldReason.named(report.path("reasons").path(i).asText()));
+        }
+        reasons.values().removeIf(HoldReason.EXPIRED::equals);
         Set<StoredName> applications = new HashSet<>();
         report.path("applications").forEach(name -> applications.add(new StoredName(name.asText())));
         return new HeldReport(
                 report.path("stamp").asText(),
                 HeldKeys.copyOf(keys),
                 report.path("tooLong").asBoolean(),
-                applications);
+                applications,
+                new PortFindings(reasons, new HashSet<>(readKeys(report.path("accepting")))));
+    }
+
+    static List<InstanceKey> readKeys(JsonNode pairs) {
+        return IntStream.range(0, pairs.size() / 2)
+                .mapToObj(pair -> new InstanceKey(
+                        pairs.path(2 * pair).asText(), pairs.path(2 * pair + 1).asText()))
+                .toList();
+    }
+
+    static void writeKeys(JsonGenerator json, String field, Set<InstanceKey> keys) throws IOException {
+        json.writeArrayFieldStart(field);
+        for (InstanceKey key : keys) {
+            json.writeString(key.app());
+            json.writeString(key.id());
+        }
+        json.writeEndArray();
     }
 
     /** A lazy holder, so that the JSON mapper is loaded only when the first report of a peer arrives. */
@@ -125,23 +160,28 @@ record HeldReport(String stamp, HeldKeys keys, boolean isTooLong, Set<StoredName
         static final ObjectMapper MAPPER = new ObjectMapper();
     }
 
-    String text() {
+    private String text() {
         return new String(
                 Json.write(json -> {
                     json.writeStartObject();
                     json.writeStringField("stamp", stamp);
                     json.writeBooleanField("tooLong", isTooLong);
-                    json.writeArrayFieldStart("held");
-                    for (InstanceKey key : keys) {
-                        json.writeString(key.app());
-                        json.writeString(key.id());
-                    }
-                    json.writeEndArray();
+                    writeKeys(json, "held", keys);
                     json.writeArrayFieldStart("applications");
                     for (StoredName application : applications) {
                         json.writeString(application.text());
                     }
                     json.writeEndArray();
+                    if (!findings.equals(PortFindings.NONE)) {
+                        json.writeArrayFieldStart("reasons");
+                        for (InstanceKey key : keys) {
+                            json.writeString(findings.held()
+                                    .getOrDefault(key, HoldReason.EXPIRED)
+                                    .name());
+                        }
+                        json.writeEndArray();
+                        writeKeys(json, "accepting", findings.accepting());
+                    }
                     json.writeEndObject();
                 }),
                 UTF_8);

@@ -1,33 +1,31 @@
 package io.rollcall.server.cluster;
 
-import io.rollcall.client.loop.Loop;
-import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.lease.HeldKeys;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.cluster.KnownNode;
 import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.registry.holds.PortFindings;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiPredicate;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
  * Exchanges {@link HeldReport}s with the peers, because only an instance's home knows that it holds it. Nothing is sent
- * unless the summaries say that some node holds instances. Confined to its loop, except for {@link #answer}.
+ * unless the summaries say that some node holds instances. Guarded by {@link ClusterHolds}, except for {@link #answer}.
  */
 final class HeldReports {
 
     /** A node whose last beat is older may have ended, and its summaries say nothing. */
     private static final Duration RECENT = Duration.ofSeconds(2);
 
-    /** The summaries of all peers have reached a new node after this many updates. */
-    private static final int FIRST_UPDATES = 5;
+    /** The links of a new node are up after this many ticks. Earlier questions may go unanswered. */
+    private static final int FIRST_TICKS = 5;
 
     /**
      * Asks a peer for its report. The parameter lists the stamps of the reports that the asking node already has.
@@ -48,69 +46,83 @@ final class HeldReports {
     enum Contact {
         /** Each lease that the home does not report is running. */
         CURRENT,
+
+        /** The home runs, but has not reported since its silence or this node's start. Its instances keep their holds. */
+        AWAITED,
         /** The home runs and may hold instances, but its report is outdated or incomplete. */
         UNREPORTED,
         SILENT
     }
 
-    private final Peers peers;
-    private final Loop loop;
+    private final Supplier<Peers> peers;
 
-    /** The report of a home that is silent or has ended stays while this node lists its instances. */
-    private final Map<NodeId, HeldReport> others = new HashMap<>();
-
-    /** For each other node that may hold instances, the questions in a row that it has not answered although it ran. */
-    private final Map<NodeId, Integer> unanswered = new HashMap<>();
+    /** The other nodes that have been heard lately. */
+    private final Map<NodeId, Home> homes = new HashMap<>();
 
     private Map<NodeId, Contact> contacts = Map.of();
     private volatile HeldReport own = HeldReport.NONE;
     private long reports;
-    private long updates;
+    private long ticks;
     private boolean isAsking;
 
-    HeldReports(Peers peers, Loop loop) {
+    private static final class Home {
+        HeldReport report = HeldReport.NONE;
+        boolean isAwaited = true;
+        boolean mustBeAsked;
+
+        /** The questions in a row that the node has not answered although it ran. */
+        int unanswered;
+
+        /** A report ends only by a newer one or after failed questions, because a summary may be older than the report. */
+        void update(boolean mayHold, boolean isAnyHeld) {
+            if (!mayHold && unanswered >= OUTDATED_AFTER) {
+                report = HeldReport.NONE;
+            }
+            isAwaited &= isAnyHeld && unanswered < OUTDATED_AFTER;
+            mustBeAsked = mayHold || isAwaited || !report.hasContentOf(HeldReport.NONE);
+            unanswered = mustBeAsked ? unanswered : 0;
+        }
+
+        Contact contact() {
+            if (report.isTooLong() || unanswered >= OUTDATED_AFTER) {
+                return Contact.UNREPORTED;
+            }
+            return isAwaited ? Contact.AWAITED : Contact.CURRENT;
+        }
+    }
+
+    HeldReports(Supplier<Peers> peers) {
         this.peers = peers;
-        this.loop = loop;
     }
 
     /** Updates this node's report of its held instances, if they have changed. */
-    void report(HeldKeys heldHere, Predicate<StoredName> isHeldWhole) {
-        HeldReport now = HeldReport.of(stampStart(peers.view().self()) + ++reports + ">", heldHere, isHeldWhole);
+    void report(HeldKeys heldHere, PortFindings findings, Predicate<StoredName> isHeldWhole) {
+        HeldReport now =
+                HeldReport.of(stampStart(peers.get().view().self()) + ++reports + ">", heldHere, findings, isHeldWhole);
         if (!now.hasContentOf(own)) {
             own = now;
         }
     }
 
     /**
-     * Asks the peers for newer reports without waiting, and returns the latest known report of each home.
+     * Returns the latest known report of each home that is not silent.
      *
-     * @param isInUse tests whether a node is still the home of any instance in its report
+     * @param isAnyHeld whether this node knows of a hold, which only the report of its home can end
      */
-    Map<NodeId, HeldReport> update(BiPredicate<NodeId, HeldReport> isInUse) {
-        ClusterView view = peers.view();
-        updates++;
-        others.entrySet().removeIf(known -> {
-            Optional<KnownNode> home = view.nodes().stream()
-                    .filter(node -> node.id().equals(known.getKey()) && isHeard(node))
-                    .findFirst();
-            return !home.map(node -> mayHold(node, view))
-                    .orElseGet(() -> isInUse.test(known.getKey(), known.getValue()));
-        });
-        List<NodeId> holding = view.nodes().stream()
-                .filter(node -> mayHold(node, view)
-                        && !node.id().name().equals(view.self().name()))
-                .map(KnownNode::id)
-                .toList();
-        unanswered.keySet().retainAll(holding);
-        holding.forEach(node -> unanswered.putIfAbsent(node, 0));
-        if (!isAsking && !holding.isEmpty()) {
-            ask();
+    Map<NodeId, HeldReport> update(boolean isAnyHeld) {
+        ClusterView view = peers.get().view();
+        Map<NodeId, HeldReport> all = new HashMap<>(Map.of(view.self(), own));
+        contacts = new HashMap<>(Map.of(view.self(), own.isTooLong() ? Contact.UNREPORTED : Contact.CURRENT));
+        for (KnownNode node : view.nodes()) {
+            if (isHeardWithin(SILENT_AFTER, node)
+                    && !node.id().name().equals(view.self().name())) {
+                Home home = homes.computeIfAbsent(node.id(), first -> new Home());
+                home.update(mayHold(node, view), isAnyHeld);
+                all.put(node.id(), home.report);
+                contacts.put(node.id(), home.contact());
+            }
         }
-        Map<NodeId, HeldReport> all = new HashMap<>(others);
-        all.put(view.self(), own);
-        contacts = view.nodes().stream()
-                .collect(Collectors.toMap(
-                        KnownNode::id, node -> contact(node, all.getOrDefault(node.id(), HeldReport.NONE))));
+        homes.keySet().retainAll(all.keySet());
         return all;
     }
 
@@ -127,61 +139,53 @@ final class HeldReports {
                                         peer.link() == ClusterView.Link.UP || peer.life() == ClusterView.Life.CALLING));
     }
 
-    /** As of the last update. A node without an entry has ended. */
+    /** As of the last update. A node without an entry is silent, or has ended. */
     Map<NodeId, Contact> contacts() {
         return contacts;
     }
 
-    private Contact contact(KnownNode node, HeldReport report) {
-        if (node.sinceVouched().orElse(SILENT_AFTER).compareTo(SILENT_AFTER) >= 0) {
-            return Contact.SILENT;
-        }
-        return report.isTooLong() || unanswered.getOrDefault(node.id(), 0) >= OUTDATED_AFTER
-                ? Contact.UNREPORTED
-                : Contact.CURRENT;
-    }
-
-    /** Whether updates are needed even if no peer's summary announces held instances. */
+    /** Whether ticks are needed even if no peer's summary announces held instances. */
     boolean hasWork() {
-        return updates <= FIRST_UPDATES || isAsking || !others.isEmpty() || !unanswered.isEmpty();
+        return ticks <= FIRST_TICKS || isAsking;
     }
 
-    private boolean isHeard(KnownNode node) {
-        return updates > FIRST_UPDATES
-                && node.sinceVouched().filter(age -> age.compareTo(RECENT) < 0).isPresent();
+    private static boolean isHeardWithin(Duration time, KnownNode node) {
+        return node.sinceVouched().filter(age -> age.compareTo(time) < 0).isPresent();
     }
 
     private static String stampStart(NodeId node) {
         return "<" + node.name().hashCode() + "." + node.incarnation() + ".";
     }
 
-    /** Takes what a third node knows of a home, until that home reports itself. */
-    void assume(NodeId home, Set<InstanceKey> held) {
-        others.putIfAbsent(home, new HeldReport("", HeldKeys.copyOf(held), false, Set.of()));
-    }
-
-    private void ask() {
-        isAsking = true;
-        String known = others.values().stream().map(HeldReport::stamp).sorted().collect(Collectors.joining());
-        peers.questions().ask(QUESTION, known, loop::execute, this::received);
+    /** Asks the peers for newer reports if necessary, without waiting. Call it once a second. */
+    void ask(Executor mergesAnswers) {
+        ticks++;
+        if (!isAsking && homes.values().stream().anyMatch(home -> home.mustBeAsked)) {
+            isAsking = true;
+            String known = homes.values().stream()
+                    .map(home -> home.report.stamp())
+                    .sorted()
+                    .collect(Collectors.joining());
+            peers.get().questions().ask(QUESTION, known, mergesAnswers, this::received);
+        }
     }
 
     private void received(PeerAnswers<HeldReport> answers) {
         isAsking = false;
-        List<KnownNode> nodes = peers.view().nodes();
-        for (KnownNode node : nodes) {
-            if (answers.byNode().containsKey(node.id().name())) {
-                unanswered.replace(node.id(), 0);
-            } else if (isHeard(node)) {
-                // The last report of a node that has stopped stays valid.
-                unanswered.computeIfPresent(node.id(), (same, count) -> count + 1);
+        ClusterView view = peers.get().view();
+        for (KnownNode node : view.nodes()) {
+            Home home = homes.get(node.id());
+            HeldReport answer = answers.byNode().get(node.id().name());
+            if (home != null && answer != null) {
+                // The answer may come from a later incarnation.
+                boolean isNew = answer.stamp().startsWith(stampStart(node.id()));
+                home.report = isNew ? answer : home.report;
+                home.isAwaited &= !isNew
+                        && view.peers().stream().noneMatch(peer -> peer.node().equals(Optional.of(node.id())));
+                home.unanswered = 0;
+            } else if (home != null && ticks > FIRST_TICKS && isHeardWithin(RECENT, node)) {
+                home.unanswered++;
             }
-        }
-        for (HeldReport report : answers.byNode().values()) {
-            nodes.stream()
-                    .map(KnownNode::id)
-                    .filter(node -> report.stamp().startsWith(stampStart(node)))
-                    .forEach(node -> others.put(node, report));
         }
     }
 

@@ -6,12 +6,16 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.HeldKeys;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Expiry;
-import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.cluster.HeldReports.Contact;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.holds.HoldEvidence;
+import io.rollcall.server.registry.holds.HoldReason;
+import io.rollcall.server.registry.holds.PortFindings;
+import io.rollcall.server.registry.holds.SkipWait;
 import io.rollcall.server.registry.read.OwnInstances;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,14 +24,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Computes which instances are held: those that their home reports as held, and those that stay listed only because
- * their home is silent. An update examines only the applications for which something has changed. Confined to the loop
- * of {@link ClusterHolds}, except for {@link #note}, {@link #heldByHomes} and {@link #hasWork}.
+ * Computes which instances are held: those that their home reports as held, and those that stay listed although their
+ * home is silent or has stopped. While a home cannot report, its instances keep their holds until they move to another
+ * home. An update examines only the applications for which something has changed. Guarded by {@link ClusterHolds}, except
+ * for {@link #note} and {@link #hasWork}.
  */
 final class HoldTracker {
     /** Limits {@link #noted} to a few MiB. If more applications change, the next update examines all applications. */
@@ -49,9 +54,23 @@ final class HoldTracker {
     private final Map<StoredName, Long> dueAt = new HashMap<>();
 
     private final Map<StoredName, HoldEvidence> evidence = new HashMap<>();
+    /** The home of each instance in {@link #evidence}, by application and id. */
+    private final Map<StoredName, Map<String, NodeId>> homes = new HashMap<>();
+
+    /** What was held before this node's start, and the keys in it that have not been listed yet. */
+    private List<KnownHolds> inherited = List.of();
+
+    private Set<InstanceKey> unlisted = new HashSet<>();
+    private Map<StoredName, Map<String, SkipWait>> inheritedWaits = new HashMap<>();
+    private HeldKeys expired = HeldKeys.NONE;
+    private PortFindings findings = PortFindings.NONE;
+
+    /** The keys of {@link #expired} and {@link #findings}. */
     private HeldKeys here = HeldKeys.NONE;
-    private volatile Map<NodeId, HeldReport> byHome = Map.of();
+
+    private Map<NodeId, HeldReport> byHome = Map.of();
     private Map<NodeId, Long> silences = Map.of();
+    private volatile boolean isTracking;
 
     HoldTracker(RegistryCore core, HeldReports reports) {
         this.core = core;
@@ -68,20 +87,31 @@ final class HoldTracker {
         }
     }
 
-    /** Whether an update could find any change. Another thread may call this while the loop sleeps. */
+    /** Whether an update could find any change. */
     boolean hasWork() {
-        return !noted.isEmpty()
+        return isTracking
+                || !noted.isEmpty()
                 || lacksNotes.get()
-                || !here.isEmpty()
-                || !evidence.isEmpty()
                 || !expiry.heldHere().isEmpty()
-                || !silences.isEmpty()
-                || !expiry.silences().isEmpty()
-                || reports.hasWork();
+                || !expiry.silences().isEmpty();
+    }
+
+    /** Each instance of these sources gets its hold once, at the first update that finds it listed. */
+    void inherit(List<KnownHolds> sources) {
+        inherited = sources;
+        unlisted = sources.stream()
+                .flatMap(source -> source.holds().keySet().stream())
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    Map<StoredName, Map<String, SkipWait>> takeInheritedWaits() {
+        var waits = inheritedWaits;
+        inheritedWaits = new HashMap<>();
+        return waits;
     }
 
     /** Returns the applications that it has examined. */
-    Set<StoredName> update(long nanos) {
+    Set<StoredName> update(PortFindings nowFound, long nanos) {
         Set<StoredName> changed = new HashSet<>(noted);
         changed.forEach(noted::remove);
         Map<NodeId, Long> silencesBefore = silences;
@@ -94,43 +124,88 @@ final class HoldTracker {
                 changed.add(application);
             }
         });
-        updateOwnReport(changed);
+        unlisted.forEach(key -> changed.add(StoredName.of(key)));
+        updateOwnReport(nowFound, changed);
         updateReports(changed);
-
-        for (StoredName application : changed) {
-            dueAt.remove(application);
-            List<LiveInstance> instances =
-                    mayBeHeld(application) ? core.reader().own().instances(application) : List.of();
-            Set<String> reported = ids(instances, this::isReported);
-            Set<String> held = silences.isEmpty() ? reported : withSilentHomes(reported, instances, nanos);
-            HoldEvidence now = new HoldEvidence(
-                    held, held.isEmpty() ? Set.of() : ids(instances, each -> isUncertain(each.key(), held)));
-            // Unchanged sets stay the same objects, so that comparing them is free.
-            evidence.compute(application, (same, old) -> held.isEmpty() ? null : now.equals(old) ? old : now);
-        }
+        changed.forEach(application -> examine(application, nanos));
+        isTracking = !here.isEmpty() || !evidence.isEmpty() || !silences.isEmpty();
         return changed;
+    }
+
+    private void examine(StoredName application, long nanos) {
+        dueAt.remove(application);
+        Map<String, HoldReason> held = new HashMap<>();
+        Map<String, NodeId> heldAt = new HashMap<>();
+        Set<String> uncertain = new HashSet<>();
+        List<LiveInstance> instances =
+                mayBeHeld(application) ? core.reader().own().instances(application) : List.of();
+        for (LiveInstance instance : instances) {
+            home(instance.key()).ifPresent(home -> {
+                String id = instance.key().id();
+                Contact contact = reports.contacts().getOrDefault(home, Contact.SILENT);
+                HoldReason reason = reason(instance, home, contact, nanos);
+                if (reason != null) {
+                    held.put(id, reason);
+                    heldAt.put(id, home);
+                }
+                if (contact == Contact.UNREPORTED || (contact == Contact.SILENT && reason == null)) {
+                    uncertain.add(id);
+                }
+            });
+        }
+        HoldEvidence now = new HoldEvidence(held, uncertain);
+        // Unchanged sets stay the same objects, so that comparing them is free.
+        evidence.compute(application, (same, old) -> held.isEmpty() ? null : now.equals(old) ? old : now);
+        homes.compute(application, (same, old) -> held.isEmpty() ? null : heldAt);
+    }
+
+    /** Returns null if the instance is not held. Only the report of its present home counts, because it may have moved. */
+    private @Nullable HoldReason reason(LiveInstance instance, NodeId home, Contact contact, long nanos) {
+        HoldReason earlier = earlierReason(instance, home);
+        HoldReason known = contact == Contact.SILENT || contact == Contact.AWAITED
+                ? earlier
+                : byHome.getOrDefault(home, HeldReport.NONE).reason(instance);
+        boolean hasExpired = !silences.isEmpty() && hasExpiredWithoutHome(instance.key(), nanos);
+        if (known == HoldReason.CRASHED || known == HoldReason.ADDRESS_REUSED) {
+            return known;
+        }
+        if (known == HoldReason.NOT_RETURNED || (hasExpired && expiry.isOnlyRemembered(instance.key()))) {
+            boolean mayAccept = (known == HoldReason.EXPIRED
+                            && reports.contacts().containsValue(Contact.AWAITED))
+                    || byHome.values().stream()
+                            .anyMatch(report -> report.findings().accepting().contains(instance.key()));
+            return mayAccept ? HoldReason.EXPIRED : HoldReason.NOT_RETURNED;
+        }
+        return known == null && hasExpired ? HoldReason.EXPIRED : known;
+    }
+
+    /** Returns the reason of the last update, or the inherited one; null if the instance has moved since. */
+    private @Nullable HoldReason earlierReason(LiveInstance instance, NodeId home) {
+        StoredName application = StoredName.of(instance.key());
+        String id = instance.key().id();
+        if (unlisted.remove(instance.key())) {
+            Optional<KnownHolds.Hold> hold = KnownHolds.find(inherited, instance);
+            hold.map(KnownHolds.Hold::skipWait).ifPresent(wait -> inheritedWaits
+                    .computeIfAbsent(application, first -> new HashMap<>())
+                    .put(id, wait));
+            return hold.map(KnownHolds.Hold::reason).orElse(null);
+        }
+        return home.equals(homes.getOrDefault(application, Map.of()).get(id))
+                ? evidence.getOrDefault(application, HoldEvidence.NONE).held().get(id)
+                : null;
+    }
+
+    /** If the instance will expire later, this also records that time in {@link #dueAt}. */
+    private boolean hasExpiredWithoutHome(InstanceKey key, long nanos) {
+        Optional<Duration> left = expiry.untilHeldForSilence(key);
+        left.filter(time -> !time.isZero())
+                .ifPresent(time -> dueAt.merge(StoredName.of(key), nanos + time.toNanos(), Math::min));
+        return left.filter(Duration::isZero).isPresent();
     }
 
     /** Has an entry for each application with held instances. The next update changes this map. */
     Map<StoredName, HoldEvidence> evidence() {
         return evidence;
-    }
-
-    /** The instances that their present home reports as held. */
-    HeldKeys heldByHomes() {
-        return HeldKeys.copyOf(byHome.entrySet().stream()
-                .flatMap(home -> keysAt(home.getKey(), home.getValue()))
-                .toList());
-    }
-
-    private boolean isUncertain(InstanceKey key, Set<String> held) {
-        return home(key)
-                .map(home -> switch (reports.contacts().getOrDefault(home, HeldReports.Contact.SILENT)) {
-                    case CURRENT -> false;
-                    case UNREPORTED -> true;
-                    case SILENT -> !held.contains(key.id());
-                })
-                .orElse(false);
     }
 
     private void addAllApplications(Set<StoredName> changed) {
@@ -142,18 +217,25 @@ final class HoldTracker {
     }
 
     /** Updates this node's report, and adds the applications whose held instances have changed to {@code changed}. */
-    private void updateOwnReport(Set<StoredName> changed) {
-        HeldKeys before = here;
-        here = expiry.heldHere();
-        List<StoredName> differing =
-                here.changedSince(before).map(StoredName::new).toList();
-        changed.addAll(differing);
-        boolean isOutdated = !differing.isEmpty();
+    private void updateOwnReport(PortFindings nowFound, Set<StoredName> changed) {
+        HeldKeys nowExpired = expiry.heldHere();
+        boolean isOutdated = nowExpired.changedSince(expired).findAny().isPresent() || !nowFound.equals(findings);
+        expired = nowExpired;
+        findings = nowFound;
+        if (isOutdated) {
+            HeldKeys before = here;
+            here = findings.held().isEmpty()
+                    ? expired
+                    : HeldKeys.copyOf(Stream.concat(expired.stream(), findings.held().keySet().stream())
+                            .toList());
+            here.changedSince(before).map(StoredName::new).forEach(changed::add);
+        }
         for (StoredName application : changed) {
             isOutdated |= isHeldWhole(application) ? heldWhole.add(application) : heldWhole.remove(application);
         }
         if (isOutdated) {
-            reports.report(here, heldWhole::contains);
+            reports.report(here, findings, heldWhole::contains);
+            expiry.announceFindings(!findings.equals(PortFindings.NONE));
         }
     }
 
@@ -167,8 +249,8 @@ final class HoldTracker {
     /** Refreshes the reports of all homes, and adds each application whose holds have changed to {@code changed}. */
     private void updateReports(Set<StoredName> changed) {
         Map<NodeId, HeldReport> before = byHome;
-        Map<NodeId, HeldReports.Contact> contacts = reports.contacts();
-        byHome = reports.update((home, report) -> keysAt(home, report).findAny().isPresent());
+        Map<NodeId, Contact> contacts = reports.contacts();
+        byHome = reports.update(!evidence.isEmpty() || !unlisted.isEmpty());
         if (!contacts.equals(reports.contacts())) {
             changed.addAll(evidence.keySet());
         }
@@ -179,46 +261,13 @@ final class HoldTracker {
                 .forEach(changed::add);
     }
 
-    private Stream<InstanceKey> keysAt(NodeId home, HeldReport report) {
-        return Stream.concat(
-                        report.keys().stream(), report.applications().stream().flatMap(this::upInstances))
-                .filter(key -> isAt(key, home));
-    }
-
     private boolean mayBeHeld(StoredName application) {
         return !silences.isEmpty()
+                || !unlisted.isEmpty()
+                || evidence.containsKey(application)
                 || byHome.values().stream()
                         .anyMatch(report -> report.applications().contains(application)
                                 || report.keys().applications().contains(application.text()));
-    }
-
-    /**
-     * Whether the instance's current home reports it as held. Reports of other nodes do not count, because the instance
-     * may have moved away from them.
-     */
-    private boolean isReported(LiveInstance instance) {
-        return home(instance.key())
-                .map(byHome::get)
-                .filter(report -> report.holds(instance))
-                .isPresent();
-    }
-
-    /**
-     * Returns the reported ids, plus the ids of the instances that are held because their home is silent. Also records
-     * in {@link #dueAt} when the next instance will be held for that reason.
-     */
-    private Set<String> withSilentHomes(Set<String> reported, List<LiveInstance> instances, long nanos) {
-        Set<String> all = new HashSet<>(reported);
-        for (LiveInstance instance : instances) {
-            expiry.untilHeldForSilence(instance.key()).ifPresent(left -> {
-                if (left.isZero()) {
-                    all.add(instance.key().id());
-                } else {
-                    dueAt.merge(StoredName.of(instance.key()), nanos + left.toNanos(), Math::min);
-                }
-            });
-        }
-        return all;
     }
 
     private Stream<InstanceKey> upInstances(StoredName application) {
@@ -231,20 +280,13 @@ final class HoldTracker {
         return home(key).equals(Optional.of(node));
     }
 
-    /** Returns the node that keeps an instance's lease; empty if the instance is persistent, remembered or gone. */
-    Optional<NodeId> home(InstanceKey key) {
+    /** Returns the node that keeps or kept an instance's lease; empty if the instance is persistent or gone. */
+    private Optional<NodeId> home(InstanceKey key) {
         return Optional.ofNullable(core.registry().registered(key))
-                .filter(instance -> instance.kind() == InstanceKind.EPHEMERAL)
+                .filter(instance -> instance.kind().expires())
                 .map(LiveInstance::lease)
                 .flatMap(lease -> lease.isHome()
                         ? Optional.of(core.replica().self())
-                        : core.registry().leases().otherHome(lease));
-    }
-
-    private static Set<String> ids(List<LiveInstance> instances, Predicate<LiveInstance> wanted) {
-        return instances.stream()
-                .filter(wanted)
-                .map(instance -> instance.key().id())
-                .collect(Collectors.toSet());
+                        : core.registry().leases().recordedHome(lease));
     }
 }

@@ -8,6 +8,7 @@ import io.rollcall.server.cluster.ClusterHolds;
 import io.rollcall.server.cluster.ClusterReport;
 import io.rollcall.server.cluster.ClusterVerdicts;
 import io.rollcall.server.cluster.DrainPeers;
+import io.rollcall.server.cluster.HoldFile;
 import io.rollcall.server.cluster.OwnStanding;
 import io.rollcall.server.cluster.Peers;
 import io.rollcall.server.cluster.ReceiptRelay;
@@ -170,7 +171,16 @@ public final class Node implements NodeContext, AutoCloseable {
         }
 
         grace = new RestartGrace(config, environment::nanos);
-        holds = new ClusterHolds(core, config, standing::isCutOff);
+        Loop listLoop = environment.loop("last-list");
+        holds = new ClusterHolds(
+                core,
+                config,
+                environment,
+                this::peers,
+                standing::isCutOff,
+                grace.keepsList()
+                        ? Optional.of(new HoldFile(config.nodeFile("holds"), listLoop, unsaved))
+                        : Optional.empty());
         drains = new ClusterDrains(core.registry().lastingDrains(), config, environment, this::peers, unsaved);
         parts = this.features.stream().map(feature -> feature.open(this)).toList();
         peers = parts.stream()
@@ -179,8 +189,8 @@ public final class Node implements NodeContext, AutoCloseable {
                 .orElseThrow();
         drainPeers.answerWith(deliveries);
         receipts.answerPeers();
+        holds.answerPeers();
         drains.load();
-        Loop listLoop = environment.loop("last-list");
         sequence = new StartSequence(peers, !config.get(Keys.PEERS).isEmpty(), listLoop);
         restart = new Restart(this, parts, listLoop);
         restart.loadSoon();
@@ -236,9 +246,8 @@ public final class Node implements NodeContext, AutoCloseable {
                         this::isSynchronized,
                         standing::mayBeCutOff,
                         core.replica().expiry()::hasSilentNode);
-        Loop holdLoop = environment.loop("held-instances");
-        new ClusterVerdicts(updates, peers.questions(), config).follow(holds, sequence, holdLoop);
-        holds.start(peers, sequence, holdLoop);
+        new ClusterVerdicts(updates, peers.questions(), config).follow(holds, sequence);
+        holds.start(sequence);
         drains.addTo(sequence);
         restart.addTo(sequence);
         sequence.run(core.replica()::isSynced, this::hasCopiedAll, restart::beginReads);

@@ -151,7 +151,10 @@ final class Restart {
     void beginReads() {
         if (!settled) {
             settle();
-        } else if (grace.isInNetwork()) {
+            return;
+        }
+        node.holds().endStart();
+        if (grace.isInNetwork()) {
             assumeEarlierClients();
         }
     }
@@ -198,6 +201,7 @@ final class Restart {
                     "this node lists {} remembered instances until their clients return or their leases end",
                     list.rememberedCount());
         }
+        node.holds().endStart();
         knowsAtNanos = loop.nanos() + graceTime.toNanos();
         settled = true;
         Optional.ofNullable(keeper).ifPresent(ListKeeper::start);

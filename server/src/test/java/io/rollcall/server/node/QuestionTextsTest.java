@@ -144,7 +144,9 @@ class QuestionTextsTest {
         assertThat(report).matches("\\{\"stamp\":\"<97[.]\\d+[.]\\d+>" + rest);
         assertThat(answerOfSent("nacos-held " + report.replaceAll(".*(<.*>).*", "$1")))
                 .isEqualTo("unchanged");
-        assertThat(answer("held-anywhere")).matches("\\{\"stamp\":\"0" + rest);
+        assertThat(answer("held-anywhere"))
+                .matches("\\{\"stamp\":\"0\",\"held\":\\[(\"HELD\",\"held-\\d\",?)+],\"changedAt\":\\d+,"
+                        + "\"details\":\\[(\\[\"EXPIRED\",-1,false,\\d+],?)+]}");
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Evictor;
 import io.rollcall.replication.lease.HeldKeys;
 import io.rollcall.replication.lease.HoldLog;
+import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.NamespaceEvictor;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.record.InstanceRecord;
@@ -61,6 +62,7 @@ public final class SelfPreservation {
     private final TreeSet<NodeId> released = new TreeSet<>();
 
     private long lastTick;
+    private volatile boolean hasFindings;
 
     public SelfPreservation(
             ReplicaState state,
@@ -95,6 +97,22 @@ public final class SelfPreservation {
             state.count(ReplicationCounter.SELF_PRESERVATION);
         }
         held.tick(holdLog);
+    }
+
+    /** Keeps an instance that has lately renewed through a peer, because that peer would list it again as living. */
+    public void evictEarly(InstanceKey key) {
+        Lease lease = state.leases().get(key);
+        if (lease != null
+                && lease.routes().stream()
+                        .allMatch(route ->
+                                state.now() - route.lastAt() > lease.duration().toNanos())) {
+            held.evict(key);
+        }
+    }
+
+    /** Any thread may call this. */
+    public void announceFindings(boolean hasAny) {
+        hasFindings = hasAny;
     }
 
     public void release(Namespace namespace) {
@@ -136,7 +154,7 @@ public final class SelfPreservation {
     public Set<NodeId> homes() {
         TreeSet<NodeId> homes = new TreeSet<>(preserved);
         homes.addAll(silentHomes.held());
-        if (!heldHere().isEmpty()) {
+        if (hasFindings || !heldHere().isEmpty()) {
             homes.add(table.self());
         }
         return homes;

@@ -8,13 +8,14 @@ import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.registry.holds.Census;
 import io.rollcall.server.registry.holds.HoldEvidence;
 import io.rollcall.server.registry.holds.Holds;
+import io.rollcall.server.registry.holds.SkipWait;
 import io.rollcall.server.registry.holds.Skipping;
 import io.rollcall.server.registry.holds.SkippingViews;
+import io.rollcall.server.registry.view.ApplicationView;
 import io.rollcall.server.registry.view.Block;
 import io.rollcall.server.registry.view.Composition;
 import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.ViewPublisher;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The view that callers get of each namespace: its own instances, of which some may be skipped, with those of
@@ -84,8 +86,8 @@ public final class ComposedViews {
                 : Optional.empty();
     }
 
-    public Duration longestWait() {
-        return skipping.longestWait();
+    public @Nullable SkipWait waitOf(InstanceKey key) {
+        return skipping.waitOf(key);
     }
 
     public Holds holds() {
@@ -93,9 +95,18 @@ public final class ComposedViews {
     }
 
     /** See {@link SkippingViews#update}. */
-    public void updateHolds(Map<StoredName, HoldEvidence> evidence, Skipping when) {
-        skipping.update(evidence, when);
+    public boolean updateHolds(
+            Map<StoredName, HoldEvidence> evidence, Skipping when, Map<StoredName, Map<String, SkipWait>> inherited) {
+        boolean hasChanged = skipping.update(evidence, when, inherited, this::isReplaced);
         borrowed.doubt(before -> new Doubts(holds(), before.stale()));
+        return hasChanged;
+    }
+
+    private boolean isReplaced(StoredName name) {
+        ApplicationView shown = borrows(name.namespace())
+                ? current(name.namespace()).applications().get(name.text())
+                : null;
+        return shown != null && !shown.sources().containsKey(name.text());
     }
 
     /** The view {@link #forEureka}, together with all instances of some remotes. It has those of joined ones already. */

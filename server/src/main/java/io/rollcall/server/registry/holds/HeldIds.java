@@ -4,16 +4,21 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.StatusCounts;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.view.ApplicationView;
+import java.util.Map;
 import java.util.Set;
 
 /**
  * The held instances of one application. They are up to a second older than a list, so some may be gone. Immutable.
  *
- * @param all the ids of the instances that any node keeps beyond their lease, in any status
- * @param skipped those of {@code all} that get no calls
+ * @param reasons the instances that any node holds, in any status, by id
+ * @param skipped the ids of those that get no calls
  */
-public record HeldIds(Set<String> all, Set<String> skipped) {
-    static final HeldIds NONE = new HeldIds(Set.of(), Set.of());
+public record HeldIds(Map<String, HoldReason> reasons, Set<String> skipped) {
+    static final HeldIds NONE = new HeldIds(Map.of(), Set.of());
+
+    public Set<String> all() {
+        return reasons.keySet();
+    }
 
     /** Gives the same result for an own instance and for its form in the list of callers. */
     public Liveness liveness(LiveInstance instance) {
@@ -24,7 +29,7 @@ public record HeldIds(Set<String> all, Set<String> skipped) {
             return Liveness.NOT_UP;
         }
         String id = instance.key().id();
-        if (all.contains(id)) {
+        if (reasons.containsKey(id)) {
             return skipped.contains(id) ? Liveness.SKIPPED : Liveness.HELD;
         }
         return instance.isRemembered() ? Liveness.REMEMBERED : Liveness.CONFIRMED;
@@ -35,7 +40,7 @@ public record HeldIds(Set<String> all, Set<String> skipped) {
         int held = 0;
         int withoutCalls = 0;
         int shownAsUnknown = 0;
-        for (String id : all) {
+        for (String id : all()) {
             LiveInstance instance = application.get(id);
             if (instance != null && instance.key().app().equals(source)) {
                 Liveness liveness = liveness(instance);

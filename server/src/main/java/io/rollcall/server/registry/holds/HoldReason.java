@@ -1,5 +1,9 @@
 package io.rollcall.server.registry.holds;
 
+import io.rollcall.replication.replica.state.LiveInstance;
+import java.time.Duration;
+import java.util.stream.Stream;
+
 /** Why an instance is held. Nodes exchange and save these names, and read an unknown one as {@link #EXPIRED}. */
 public enum HoldReason {
     /** No known renewal came within its lease. */
@@ -20,5 +24,19 @@ public enum HoldReason {
     /** Whether the instance is skipped at once, even as the last one of its group. */
     public boolean isConclusive() {
         return this != EXPIRED && this != UNREACHABLE;
+    }
+
+    /** For how long half of its group must renew before an instance without a conclusive reason is skipped. */
+    public Duration waitBeforeSkip(LiveInstance instance) {
+        long halfLease = instance.lease().duration().toMillis() / 2;
+        long twoThirdsOfInterval = instance.encoded().lease().renewalSeconds() * 2_000L / 3;
+        return Duration.ofMillis(this == UNREACHABLE ? Math.min(twoThirdsOfInterval, halfLease) : halfLease);
+    }
+
+    public static HoldReason named(String name) {
+        return Stream.of(values())
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElse(EXPIRED);
     }
 }

@@ -5,6 +5,7 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.view.ApplicationView;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +18,14 @@ public record Holds(Map<StoredName, HeldIds> byApplication) {
         return byApplication.getOrDefault(application, HeldIds.NONE);
     }
 
-    /** Whether an instance stays listed although its lease has expired, whatever its status. */
+    /** Whether an instance is held, whatever its status. */
     public boolean contains(InstanceKey key) {
         return of(StoredName.of(key)).all().contains(key.id());
+    }
+
+    /** Empty unless the instance is held. */
+    public Optional<HoldReason> reason(InstanceKey key) {
+        return Optional.ofNullable(of(StoredName.of(key)).reasons().get(key.id()));
     }
 
     public Liveness liveness(LiveInstance instance) {

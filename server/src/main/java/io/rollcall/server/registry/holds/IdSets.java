@@ -3,13 +3,13 @@ package io.rollcall.server.registry.holds;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Compares sets of instance ids. */
-final class IdSets {
+/** Compares sets of ids or names. */
+public final class IdSets {
     private IdSets() {}
 
     /** Returns a new set of the ids that only one of the two sets has. */
-    static Set<String> differing(Set<String> one, Set<String> other) {
-        Set<String> ids = new HashSet<>();
+    public static <T> Set<T> differing(Set<T> one, Set<T> other) {
+        Set<T> ids = new HashSet<>();
         if (!one.equals(other)) {
             one.stream().filter(id -> !other.contains(id)).forEach(ids::add);
             other.stream().filter(id -> !one.contains(id)).forEach(ids::add);

@@ -6,7 +6,7 @@ public enum Liveness {
     CONFIRMED,
     /** UP in a last list. It counts as living, so that a restart of the nodes is no outage, but it may have stopped. */
     REMEMBERED,
-    /** UP, but its lease has expired. It still gets calls. */
+    /** UP, but it seems dead for a {@link HoldReason}. It still gets calls. */
     HELD,
     /** Held, and callers see it as UNKNOWN. */
     SKIPPED,

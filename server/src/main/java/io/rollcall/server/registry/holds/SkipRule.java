@@ -1,135 +1,162 @@
 package io.rollcall.server.registry.holds;
 
-import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.client.wire.EncodedInstance;
-import io.rollcall.client.wire.Sha256;
-import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.registry.view.ApplicationChange;
+import io.rollcall.server.registry.holds.Groups.Held;
 import io.rollcall.server.registry.view.ApplicationView;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.Locale;
+import java.util.HashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which held instances of one application get no calls.
  *
- * <p>A <i>group</i> is the UP instances with the same virtual addresses and metadata {@code version}, because only those
- * can take each other's calls. An instance is skipped once it has been held, with at least half of its group renewing, for
- * half its lease without a break. The wait is needed because leases end, and clients return, over one renewal interval.
- * Without it, a fault of all clients would double the load on half of them.
+ * <p>A {@linkplain HoldReason#isConclusive conclusive} reason skips an instance at once. Any other needs a wait, during
+ * which at least half of the instance's {@linkplain Groups group} renews without a break. Leases end, and clients return,
+ * over one renewal interval. So without the wait, a fault of all clients would double the load on half of them.
  *
- * <p>An update decodes only the instances that have changed. Guarded by {@link SkippingViews}.
+ * <p>After the wait, the skip lasts as long as the hold. It is only suspended while the whole group is held.
+ * Guarded by {@link SkippingViews}.
  */
 final class SkipRule {
-    private static final String VERSION = "version";
+    /** A skipped instance counts in its group for this long, or a spreading partition could leave one instance with all calls. */
+    private static final long COUNTED_NANOS = Duration.ofMinutes(10).toNanos();
 
-    /** By group, how many more instances renew than do not. A group with 0 has no entry. */
-    private final Map<Long, Integer> surplus = new HashMap<>();
+    private final Groups groups = new Groups();
 
-    /** The instances that are UP and certainly held, by id. */
-    private final Map<String, Candidate> candidates = new HashMap<>();
-
-    /** The start of the wait for each candidate whose group can do without it, in nanoseconds. */
+    /** When the wait of each instance began, in nanoseconds. */
     private final Map<String, Long> waitingSince = new HashMap<>();
 
-    private @Nullable ApplicationView application;
-    private HoldEvidence evidence = HoldEvidence.NONE;
-    private Set<String> skipped = Set.of();
+    /** The ids whose wait is over. */
+    private final Set<String> waited = new HashSet<>();
 
-    /** Whether the result stays the same until the instances or the evidence change. */
+    private Set<String> skipped = Set.of();
+    private Set<String> changed = new HashSet<>();
+    private Start start = Start.AFTER_WAIT;
+
+    /** Whether the result stays the same until an input changes. */
     private boolean isSettled;
 
-    private record Candidate(long group, long waitNanos) {}
+    /** When a skip without a conclusive reason begins. */
+    enum Start {
+        AT_ONCE,
+        AFTER_WAIT,
+        NEVER
+    }
 
     /** The result never changes, so callers may keep it. */
     Set<String> skipped() {
         return skipped;
     }
 
-    long longestWaitNanos(long nanos) {
-        return waitingSince.values().stream()
-                .mapToLong(since -> nanos - since)
-                .max()
-                .orElse(0);
+    /** Returns the ids whose skip has begun or ended since the last call, even if it has changed back. */
+    Set<String> takeChanged() {
+        Set<String> ids = changed;
+        changed = new HashSet<>();
+        return ids;
     }
 
-    /** Begins and ends waits and skips. */
-    void advance(@Nullable ApplicationView now, HoldEvidence nowKnown, long nanos, Duration waited) {
-        count(now, nowKnown);
-        if (isSettled) {
+    int finishedWaits() {
+        return waited.size();
+    }
+
+    @Nullable
+    SkipWait waitOf(String id, long nanos) {
+        Long since = waitingSince.get(id);
+        return since == null ? null : new SkipWait(Duration.ofNanos(nanos - since), waited.contains(id));
+    }
+
+    /**
+     * Begins and ends waits and skips.
+     *
+     * @param inherited the waits that began before this node's start, by id
+     */
+    void advance(
+            @Nullable ApplicationView now,
+            HoldEvidence known,
+            Start nowStart,
+            Map<String, SkipWait> inherited,
+            long nanos) {
+        if (!groups.update(now, known) && isSettled && start == nowStart && inherited.isEmpty()) {
             return;
         }
-        candidates.forEach((id, candidate) -> {
-            if (maySkip(id)) {
-                waitingSince.putIfAbsent(id, nanos - waited.toNanos());
+        start = nowStart;
+        inherited.forEach((id, wait) -> {
+            waitingSince.put(id, nanos - wait.elapsed().toNanos());
+            if (wait.isOver()) {
+                waited.add(id);
             }
         });
-        Set<String> due = waitingSince.entrySet().stream()
-                .filter(each ->
-                        nanos - each.getValue() >= Objects.requireNonNull(candidates.get(each.getKey())).waitNanos)
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
-        skipped = due.equals(skipped) ? skipped : due;
-        isSettled = skipped.size() == waitingSince.size();
-    }
-
-    /** Ends the skips that a changed list no longer allows, so that no reader gets less than half of a group. */
-    void recheck(@Nullable ApplicationView now) {
-        count(now, evidence);
-    }
-
-    private void count(@Nullable ApplicationView now, HoldEvidence nowKnown) {
-        if (!Objects.equals(now, application) || !nowKnown.equals(evidence)) {
-            Set<String> changed = IdSets.differing(evidence.held(), nowKnown.held());
-            changed.addAll(IdSets.differing(evidence.uncertain(), nowKnown.uncertain()));
-            changed.addAll(ApplicationChange.ids(application, now));
-            changed.forEach(candidates::remove);
-            changed.forEach(id -> count(id, -1));
-            application = now;
-            evidence = nowKnown;
-            changed.forEach(id -> count(id, 1));
-            if (waitingSince.keySet().removeIf(id -> !maySkip(id))) {
-                skipped = skipped.stream().filter(waitingSince::containsKey).collect(Collectors.toSet());
+        forgetUnheld();
+        Map<Long, Integer> counted = countHeld(nanos);
+        groups.held().forEach((id, held) -> {
+            if (!waited.contains(id)) {
+                advanceWait(id, held, counted.getOrDefault(held.group(), 0), nanos);
             }
+        });
+        isSettled = waited.size() == groups.held().size()
+                || groups.held().entrySet().stream()
+                        .allMatch(each -> !waitingSince.containsKey(each.getKey())
+                                || hasLeftGroup(each.getKey(), each.getValue(), nanos));
+        select();
+    }
+
+    /** Applies a changed list before a reader sees it: a group may have lost its last living instance, or gained one. */
+    void recheck(@Nullable ApplicationView now) {
+        if (groups.update(now)) {
             isSettled = false;
+            forgetUnheld();
+            select();
         }
     }
 
-    /** @param sign 1 to add the instance to its group, -1 to take it out */
-    private void count(String id, int sign) {
-        LiveInstance instance = application == null ? null : application.get(id);
-        if (instance == null || instance.status() != InstanceStatus.UP) {
-            return;
-        }
-        long group = group(instance.encoded());
-        boolean isCertain = !evidence.uncertain().contains(id);
-        boolean isHeld = instance.kind().expires() && evidence.held().contains(id);
-        boolean renews = isCertain && !isHeld && !instance.isRemembered();
-        surplus.merge(group, renews ? sign : -sign, (sum, more) -> sum + more == 0 ? null : sum + more);
-        if (sign > 0 && isCertain && isHeld) {
-            candidates.put(id, new Candidate(group, instance.lease().duration().toNanos() / 2));
+    private void forgetUnheld() {
+        waitingSince.keySet().retainAll(groups.held().keySet());
+        waited.retainAll(groups.held().keySet());
+    }
+
+    private Map<Long, Integer> countHeld(long nanos) {
+        Map<Long, Integer> counts = new HashMap<>();
+        groups.held().forEach((id, held) -> {
+            if (held.isUp() && !held.reason().isConclusive() && !hasLeftGroup(id, held, nanos)) {
+                counts.merge(held.group(), 1, Integer::sum);
+            }
+        });
+        return counts;
+    }
+
+    private boolean hasLeftGroup(String id, Held held, long nanos) {
+        return waited.contains(id) && nanos - waitingSince.getOrDefault(id, nanos) >= held.waitNanos() + COUNTED_NANOS;
+    }
+
+    private void advanceWait(String id, Held held, int heldInGroup, long nanos) {
+        int renewing = groups.renewing(held.group());
+        boolean mayWait =
+                switch (start) {
+                    case AT_ONCE -> true;
+                    case AFTER_WAIT -> renewing > 0 && 2 * renewing >= groups.living(held.group()) + heldInGroup;
+                    case NEVER -> false;
+                };
+        if (!mayWait || !held.isCertain() || held.reason().isConclusive()) {
+            waitingSince.remove(id);
+        } else if (nanos - waitingSince.computeIfAbsent(id, first -> nanos) >= held.waitNanos()
+                || start == Start.AT_ONCE) {
+            waited.add(id);
         }
     }
 
-    private boolean maySkip(String id) {
-        Candidate candidate = candidates.get(id);
-        return candidate != null && surplus.getOrDefault(candidate.group, 0) >= 0;
-    }
-
-    /** Returns a hash, because clients choose the length of these texts. Look-ups ignore the case of virtual addresses. */
-    private static long group(EncodedInstance statement) {
-        boolean mayHaveVersion =
-                new String(statement.members(), StandardCharsets.ISO_8859_1).contains('"' + VERSION + '"');
-        String text = (statement.vips() + "\n" + statement.secureVips() + "\n").toUpperCase(Locale.ROOT)
-                + (mayHaveVersion ? statement.instance().metadata().getOrDefault(VERSION, "") : "");
-        return ByteBuffer.wrap(Sha256.newDigest().digest(text.getBytes(StandardCharsets.UTF_8)))
-                .getLong();
+    private void select() {
+        Set<String> now = new HashSet<>();
+        groups.held().forEach((id, held) -> {
+            boolean isDue = held.reason().isConclusive() || (waited.contains(id) && groups.living(held.group()) > 0);
+            if (isDue && held.isUp() && held.isCertain()) {
+                now.add(id);
+            }
+        });
+        if (!now.equals(skipped)) {
+            changed.addAll(IdSets.differing(skipped, now));
+            skipped = now;
+        }
     }
 }

@@ -1,12 +1,11 @@
 package io.rollcall.server.registry.holds;
 
-import java.time.Duration;
+/** Whether a node may skip held instances now. */
+public enum Skipping {
+    ON,
 
-/**
- * Whether a node may skip held instances now.
- *
- * @param waited how much of each new wait counts as over. A starting node takes it from its peers
- */
-public record Skipping(boolean isOn, Duration waited) {
-    public static final Skipping NEVER = new Skipping(false, Duration.ZERO);
+    /** The held instances probably renew at other nodes. Skips go on, but only a conclusive reason begins one. */
+    CUT_OFF,
+
+    NEVER
 }

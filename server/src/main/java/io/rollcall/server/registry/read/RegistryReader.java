@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.read;
 
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.server.platform.StoredName;
@@ -12,17 +13,18 @@ import io.rollcall.server.registry.format.InstanceJson;
 import io.rollcall.server.registry.holds.Census;
 import io.rollcall.server.registry.holds.HoldEvidence;
 import io.rollcall.server.registry.holds.Holds;
+import io.rollcall.server.registry.holds.SkipWait;
 import io.rollcall.server.registry.holds.Skipping;
 import io.rollcall.server.registry.view.BlockCache;
 import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.server.registry.view.changes.ChangeFeed;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** The entry to all reads of the registry. It keeps their caches and pins within the heap budget. Thread-safe. */
 public final class RegistryReader {
@@ -84,18 +86,19 @@ public final class RegistryReader {
         return views.remotes();
     }
 
-    /** See {@code SkippingViews.longestWait}. */
-    public Duration longestWait() {
-        return views.longestWait();
+    /** See {@code SkippingViews.waitOf}. */
+    public @Nullable SkipWait waitOf(InstanceKey key) {
+        return views.waitOf(key);
+    }
+
+    /** See {@link ComposedViews#updateHolds}. */
+    public boolean updateHolds(
+            Map<StoredName, HoldEvidence> evidence, Skipping when, Map<StoredName, Map<String, SkipWait>> inherited) {
+        return views.updateHolds(evidence, when, inherited);
     }
 
     public Holds holds() {
         return views.holds();
-    }
-
-    /** See {@link ComposedViews#updateHolds}. */
-    public void updateHolds(Map<StoredName, HoldEvidence> evidence, Skipping when) {
-        views.updateHolds(evidence, when);
     }
 
     /** See {@link ComposedViews#joinedCensus}. */

@@ -190,15 +190,16 @@ class DeadHostsTest {
     @ParameterizedTest
     @ValueSource(strings = {"public", "dev"})
     @Tag("system")
-    void the_drain_that_leaves_less_than_half_ends_the_skips_in_the_same_list(String namespace) {
+    void only_the_drain_of_the_last_living_instance_suspends_the_skips(String namespace) {
         skipInstancesOfA("fallback=dev=public");
         fleet.read(namespace);
-        drain(atB);
-        fleet.assertAllOfferedExcept(both(atA, atB));
+        List<String> allButOne = both(atB, atC.subList(1, MANY));
+        drain(allButOne);
+        fleet.assertAllOfferedExcept(both(atA, allButOne));
 
         drain(atC.subList(0, 1));
 
-        fleet.assertAllOfferedExcept(both(atB, atC.subList(0, 1)));
+        fleet.assertAllOfferedExcept(both(atB, atC));
         fleet.assertOperatorsSee(HELD, atA);
     }
 
@@ -378,15 +379,12 @@ class DeadHostsTest {
 
     @Test
     @Tag("system")
-    void skips_pause_while_the_instances_that_make_up_the_half_have_no_home() {
+    void skips_go_on_while_the_instances_that_make_up_the_half_have_no_home() {
         skipInstancesOfA();
 
         node("b").stop();
         fleet.pass(9);
-        fleet.assertOperatorsSee(HELD, atA);
 
-        fleet.renewAt("c", atB);
-        fleet.pass(LEASE);
         fleet.assertOperatorsSee(SKIPPED, atA);
     }
 

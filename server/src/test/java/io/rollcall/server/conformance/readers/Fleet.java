@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 
 /**
  * Three nodes, instances that renew where a script tells them to, and readers of each kind. No list may ever leave out an
- * instance that the script has not {@linkplain #mayLoseCalls named}, or skip more than half. All times are seconds.
+ * instance that the script has not {@linkplain #mayLoseCalls named}. All times are seconds.
  */
 final class Fleet implements AutoCloseable {
     final VirtualCluster cluster;
@@ -105,10 +105,7 @@ final class Fleet implements AutoCloseable {
 
     private void check(ListReader reader, ListReader.Listing list) {
         lastLists.put(reader, list);
-        assertThat(list.addresses())
-                .as(describe(reader, list))
-                .containsAll(allExcept(mayLoseCalls))
-                .hasSizeGreaterThanOrEqualTo(list.skipped().size());
+        assertThat(list.addresses()).as(describe(reader, list)).containsAll(allExcept(mayLoseCalls));
     }
 
     /** Requires that the last list of each reader offers all instances but these. */

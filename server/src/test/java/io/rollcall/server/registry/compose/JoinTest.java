@@ -83,9 +83,7 @@ class JoinTest {
 
     /** Each instance is skipped at once if its group can do without it. */
     private void hold(String application, String... ids) {
-        views.updateHolds(
-                ViewFixtures.held(Map.of(new StoredName(application), Set.of(ids))),
-                new Skipping(true, Duration.ofHours(1)));
+        ViewFixtures.hold(views, Map.of(new StoredName(application), Set.of(ids)), Skipping.ON);
     }
 
     private void pass(int seconds) {

@@ -42,7 +42,7 @@ class MutualJoinTest {
             own = Backends.at("ORDERS", address, address, 80);
             publisher.changed(
                     ViewFixtures.shown("ORDERS", address, InstanceStatus.UP).withEncoded(EncodedInstance.of(own)));
-            views.updateHolds(ViewFixtures.held(Map.of(new StoredName("ORDERS"), Set.of(address))), Skipping.NEVER);
+            ViewFixtures.hold(views, Map.of(new StoredName("ORDERS"), Set.of(address)), Skipping.NEVER);
         }
 
         void read(Side other, int second) {

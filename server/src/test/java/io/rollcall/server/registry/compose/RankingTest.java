@@ -15,6 +15,7 @@ import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.holds.HeldIds;
 import io.rollcall.server.registry.holds.HoldEvidence;
+import io.rollcall.server.registry.holds.HoldReason;
 import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.holds.Skipping;
 import io.rollcall.server.registry.read.CallerList;
@@ -90,8 +91,7 @@ class RankingTest {
         put("public", at("ORDERS", "10.0.0.2"));
         put("west", at("ORDERS", "10.1.0.1"));
         put("north", at("ORDERS", "10.2.0.1"));
-        views.updateHolds(
-                ViewFixtures.held(Map.of(new StoredName("ORDERS"), Set.of("10.0.0.1", "gone"))), Skipping.NEVER);
+        ViewFixtures.hold(views, Map.of(new StoredName("ORDERS"), Set.of("10.0.0.1", "gone")), Skipping.NEVER);
         assertOrders(Rank.OWN, "10.0.0.1", "10.0.0.2");
 
         put("public", at("ORDERS", "10.0.0.2").withStatus(InstanceStatus.DOWN));
@@ -109,12 +109,13 @@ class RankingTest {
         put("public", at("ORDERS", "10.0.0.1"));
         put("public", at("DEV-B/ORDERS", "10.0.0.2"));
 
-        views.updateHolds(
-                ViewFixtures.held(Map.of(
+        ViewFixtures.hold(
+                views,
+                Map.of(
                         new StoredName("ORDERS"),
                         Set.of("10.0.0.1"),
                         new StoredName("DEV-B/ORDERS"),
-                        Set.of("10.0.0.2"))),
+                        Set.of("10.0.0.2")),
                 Skipping.NEVER);
 
         assertThat(reader.ranking(new Namespace("dev-b"), "orders"))
@@ -131,7 +132,7 @@ class RankingTest {
         assertThat(ids("canary")).containsExactly("10.1.0.3");
         assertThat(ranking("cart")).isEqualTo(new Ranking("NONE", null, false, 0, 0, 1, Map.of()));
 
-        views.updateHolds(ViewFixtures.held(Map.of(new StoredName("CART-V2"), Set.of("10.0.0.1"))), Skipping.NEVER);
+        ViewFixtures.hold(views, Map.of(new StoredName("CART-V2"), Set.of("10.0.0.1")), Skipping.NEVER);
 
         assertThat(ids("cart")).containsExactly("10.1.0.1");
         assertThat(ids("canary")).containsExactly("10.1.0.2", "10.1.0.3");
@@ -228,8 +229,9 @@ class RankingTest {
                 next.holds().byApplication().entrySet().stream()
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey,
-                                each -> new HoldEvidence(each.getValue().all(), Set.of()))),
-                Skipping.NEVER);
+                                each -> new HoldEvidence(each.getValue().reasons(), Set.of()))),
+                Skipping.NEVER,
+                Map.of());
         List.of(west, north).forEach(remote -> remote.setStale(next.stale().contains(remote.name())));
     }
 
@@ -240,7 +242,9 @@ class RankingTest {
             case 0 -> doubt(doubts.withStale(remote.name(), random.nextBoolean()));
             case 1 ->
                 doubt(new Doubts(
-                        new Holds(Map.of(new StoredName(instance.app()), new HeldIds(Set.of(instance.id()), Set.of()))),
+                        new Holds(Map.of(
+                                new StoredName(instance.app()),
+                                new HeldIds(Map.of(instance.id(), HoldReason.EXPIRED), Set.of()))),
                         doubts.stale()));
             case 2 -> remote.remove(instance.key());
             case 3, 4 -> publisher.changed(live(instance).deleted(1));

@@ -24,7 +24,7 @@ import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.ViewFixtures;
 import io.rollcall.server.registry.view.ViewPublisher;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +35,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The rule that skips held instances, and the lists that follow from it. Leases last 90 s. */
 class SkippingViewsTest {
@@ -47,9 +49,9 @@ class SkippingViewsTest {
             new ViewPublisher(() -> nanos, Duration.ofSeconds(30), new HeapBudget(1L << 30));
     private final ComposedViews views = ComposedViews.attach(publisher, Fallbacks.parse("dev=public"));
     private final RegistryReader reader = new RegistryReader(publisher, views, lease -> 7, 1 << 20);
-    private final Set<String> held = new HashSet<>();
+    private final Map<String, HoldReason> held = new HashMap<>();
     private final Set<String> uncertain = new HashSet<>();
-    private Skipping skipping = new Skipping(true, Duration.ZERO);
+    private Skipping skipping = Skipping.ON;
 
     private void put(InstanceStatus status, String... ids) {
         Stream.of(ids).forEach(id -> publisher.changed(ViewFixtures.shown("ORDERS", id, status)));
@@ -62,7 +64,11 @@ class SkippingViewsTest {
     }
 
     private void hold(String... ids) {
-        Collections.addAll(held, ids);
+        hold(HoldReason.EXPIRED, ids);
+    }
+
+    private void hold(HoldReason reason, String... ids) {
+        Stream.of(ids).forEach(id -> held.put(id, reason));
         pass(0);
     }
 
@@ -70,8 +76,9 @@ class SkippingViewsTest {
         nanos += Duration.ofSeconds(seconds).toNanos();
         publisher.expireChanges();
         views.updateHolds(
-                held.isEmpty() ? Map.of() : Map.of(ORDERS, new HoldEvidence(Set.copyOf(held), Set.copyOf(uncertain))),
-                skipping);
+                held.isEmpty() ? Map.of() : Map.of(ORDERS, new HoldEvidence(Map.copyOf(held), Set.copyOf(uncertain))),
+                skipping,
+                Map.of());
     }
 
     private List<String> unknown(Query query) {
@@ -125,31 +132,106 @@ class SkippingViewsTest {
     }
 
     @Test
-    void a_drain_ends_the_skips_at_once_and_the_wait_then_begins_again() {
+    void skips_are_suspended_only_while_the_whole_group_is_held() {
         skipHalf();
 
         put(OUT_OF_SERVICE, "c");
-        assertThat(skipped()).isEmpty();
-
-        put(UP, "c");
-        pass(0);
-        pass(HALF_LEASE - 1);
+        assertThat(skipped()).containsExactly("a", "b");
+        put(OUT_OF_SERVICE, "d");
         assertThat(skipped()).isEmpty();
         pass(1);
+        put(UP, "c");
         assertThat(skipped()).containsExactly("a", "b");
     }
 
     @Test
-    void an_uncertain_instance_is_not_skipped_and_does_not_count_as_renewing() {
-        skipHalf();
-
-        uncertain.add("a");
-        pass(0);
-        assertThat(skipped()).containsExactly("b");
-
-        uncertain.add("c");
-        pass(0);
+    void an_instance_that_was_held_while_drained_gets_no_calls_after_the_undrain() {
+        put(UP, "b");
+        put(OUT_OF_SERVICE, "a");
+        hold("a");
+        pass(HALF_LEASE);
         assertThat(skipped()).isEmpty();
+
+        put(UP, "a");
+
+        assertThat(skipped()).containsExactly("a");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CRASHED", "ADDRESS_REUSED", "NOT_RETURNED"})
+    void a_conclusive_reason_skips_the_last_instance_at_once_even_at_a_cut_off_node(HoldReason reason) {
+        skipping = Skipping.CUT_OFF;
+        put(UP, "a");
+
+        hold(reason, "a");
+
+        assertThat(unknown(Query.ALL)).containsExactly("a");
+    }
+
+    @Test
+    void an_unreachable_instance_waits_two_thirds_of_an_interval_and_crashed_ones_do_not_count() {
+        put(UP, "a", "b", "c", "d");
+        hold(HoldReason.CRASHED, "a", "b");
+        hold(HoldReason.UNREACHABLE, "c");
+
+        pass(19);
+        assertThat(skipped()).containsExactly("a", "b");
+        pass(1);
+        assertThat(skipped()).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void skipped_instances_count_in_their_group_for_ten_minutes() {
+        skipHalf();
+        hold("c");
+
+        pass(599);
+        pass(1);
+        pass(HALF_LEASE - 1);
+        assertThat(skipped()).containsExactly("a", "b");
+        pass(1);
+        assertThat(skipped()).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void a_cut_off_node_keeps_its_skips_and_begins_no_other() {
+        skipHalf();
+        put(UP, "e", "f");
+        skipping = Skipping.CUT_OFF;
+
+        hold("c");
+        pass(HALF_LEASE);
+
+        assertThat(skipped()).containsExactly("a", "b");
+    }
+
+    @Test
+    void instances_that_were_held_through_a_failover_stay_without_calls_after_it() {
+        put(UP, "spare");
+        Stream.of("a", "b").forEach(id -> publisher.changed(ViewFixtures.shown("DEV/ORDERS", id, UP)));
+        var evidence = Map.of(
+                new StoredName("DEV/ORDERS"),
+                new HoldEvidence(Map.of("a", HoldReason.EXPIRED, "b", HoldReason.EXPIRED), Set.of()));
+        views.updateHolds(evidence, skipping, Map.of());
+        views.updateHolds(evidence, skipping, Map.of());
+
+        publisher.changed(ViewFixtures.shown("DEV/ORDERS", "new", UP));
+
+        assertThat(unknown(new Query.All(BORROWER))).containsExactly("a", "b");
+    }
+
+    @Test
+    void an_uncertain_instance_is_not_skipped_and_does_not_count_as_renewing() {
+        put(UP, "a", "b", "c", "d");
+        uncertain.addAll(List.of("a", "c"));
+        hold("a", "b");
+
+        pass(HALF_LEASE);
+        assertThat(skipped()).isEmpty();
+        uncertain.remove("c");
+        pass(0);
+        pass(HALF_LEASE);
+        assertThat(skipped()).containsExactly("b");
     }
 
     @Test
@@ -170,15 +252,14 @@ class SkippingViewsTest {
         pass(0);
 
         assertThat(skipped()).isEmpty();
-        assertThat(reader.holds().of(ORDERS)).isEqualTo(new HeldIds(Set.of("a", "b"), Set.of()));
+        assertThat(reader.holds().of(ORDERS)).isEqualTo(new HeldIds(held, Set.of()));
     }
 
     @Test
     void with_eureka_peers_only_the_lists_of_eureka_skip_nothing() {
         views.replicatesToEureka(true);
-        skipping = new Skipping(true, Duration.ofHours(1));
         put(UP, "a", "b");
-        hold("a");
+        hold(HoldReason.CRASHED, "a");
 
         assertThat(unknown(Query.ALL)).isEmpty();
         assertThat(unknown(Query.DELTA)).isEmpty();
@@ -218,7 +299,7 @@ class SkippingViewsTest {
     @Test
     void after_random_changes_the_list_follows_the_rule_and_the_deltas_lead_to_it() {
         RandomGenerator random = ViewFixtures.seeded(1);
-        skipping = new Skipping(true, Duration.ofHours(1));
+        Set<String> waited = new HashSet<>();
         Set<String> up = new TreeSet<>();
         Map<InstanceKey, RegisteredInstance> cached = Map.of();
         for (int step = 0; step < 500; step++) {
@@ -232,18 +313,33 @@ class SkippingViewsTest {
                     up.remove(id);
                     put(OUT_OF_SERVICE, id);
                 }
-                case 2 -> held.add(id);
+                case 2 -> held.put(id, HoldReason.EXPIRED);
                 case 3 -> held.remove(id);
                 default -> {
                     up.add(id);
                     put(UP, id);
                 }
             }
-            assertThat(2 * skipped().size()).isLessThanOrEqualTo(up.size());
-            pass(10);
+            assertThat(skipped().size()).isLessThan(Math.max(1, up.size()));
+            pass(0);
+            cached = ViewFixtures.applied(ViewFixtures.read(reader, Query.DELTA, ViewFixtures.PLAIN), cached);
+            pass(HALF_LEASE);
 
-            List<String> dead = up.stream().filter(held::contains).toList();
-            assertThat(skipped()).isEqualTo(2 * dead.size() <= up.size() ? dead : List.of());
+            List<String> listedHeld = held.keySet().stream()
+                    .filter(each -> publisher.own(Namespace.PUBLIC).get(new InstanceKey("ORDERS", each)) != null)
+                    .toList();
+            List<String> dead = up.stream().filter(held::containsKey).toList();
+            waited.retainAll(listedHeld);
+            if (!up.isEmpty() && 2 * dead.size() <= up.size()) {
+                waited.addAll(listedHeld);
+            }
+            if (dead.size() == up.size()) {
+                assertThat(skipped()).isEmpty();
+            } else {
+                assertThat(skipped())
+                        .isSubsetOf(dead)
+                        .containsAll(dead.stream().filter(waited::contains).toList());
+            }
             cached = ViewFixtures.applied(ViewFixtures.read(reader, Query.DELTA, ViewFixtures.PLAIN), cached);
             assertThat(cached).isEqualTo(ViewFixtures.byKey(ViewFixtures.read(reader, Query.ALL, ViewFixtures.PLAIN)));
         }

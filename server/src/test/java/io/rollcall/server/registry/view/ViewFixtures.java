@@ -25,6 +25,9 @@ import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.server.registry.holds.HoldEvidence;
+import io.rollcall.server.registry.holds.HoldReason;
+import io.rollcall.server.registry.holds.SkipWait;
+import io.rollcall.server.registry.holds.Skipping;
 import io.rollcall.server.registry.read.Query;
 import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.testkit.Eventually;
@@ -36,6 +39,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -59,9 +63,19 @@ public final class ViewFixtures {
 
     private ViewFixtures() {}
 
-    public static Map<StoredName, HoldEvidence> held(Map<StoredName, Set<String>> ids) {
-        return ids.entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, each -> new HoldEvidence(each.getValue(), Set.of())));
+    /** Holds instances whose leases have expired. With {@link Skipping#ON}, their wait counts as elapsed. */
+    public static void hold(ComposedViews views, Map<StoredName, Set<String>> ids, Skipping skipping) {
+        Map<StoredName, HoldEvidence> evidence = new HashMap<>();
+        Map<StoredName, Map<String, SkipWait>> waits = new HashMap<>();
+        ids.forEach((name, held) -> {
+            evidence.put(name, new HoldEvidence(each(held, HoldReason.EXPIRED), Set.of()));
+            waits.put(name, each(held, new SkipWait(Duration.ofMinutes(1), false)));
+        });
+        views.updateHolds(evidence, skipping, waits);
+    }
+
+    private static <T> Map<String, T> each(Set<String> ids, T value) {
+        return ids.stream().collect(Collectors.toMap(id -> id, id -> value));
     }
 
     public static RandomGenerator seeded(long seed) {

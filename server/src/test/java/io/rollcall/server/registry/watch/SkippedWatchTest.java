@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.holds.Skipping;
 import io.rollcall.server.registry.view.ViewFixtures;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Set;
@@ -23,9 +22,7 @@ class SkippedWatchTest {
     }
 
     private void skip(String... ids) {
-        rig.views.updateHolds(
-                ViewFixtures.held(Map.of(new StoredName("ORDERS"), Set.of(ids))),
-                new Skipping(true, Duration.ofHours(1)));
+        ViewFixtures.hold(rig.views, Map.of(new StoredName("ORDERS"), Set.of(ids)), Skipping.ON);
         rig.settle();
     }
 

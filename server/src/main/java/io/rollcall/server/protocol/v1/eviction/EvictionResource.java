@@ -91,7 +91,10 @@ public record EvictionResource(NodeContext node) {
         if (release.silentNodes) {
             node.registry().releaseHeldForSilence();
         }
-        release.namespaces.forEach(name -> node.registry().releaseHeld(new Namespace(name)));
+        for (String name : release.namespaces) {
+            node.registry().releaseHeld(new Namespace(name));
+            node.holds().evictFound(new Namespace(name));
+        }
     }
 
     private EvictionDocument plan(Namespace namespace, Request request, @Nullable String all) {

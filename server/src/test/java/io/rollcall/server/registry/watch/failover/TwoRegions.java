@@ -71,13 +71,12 @@ final class TwoRegions {
 
     /** Marks the local instances of the first applications as held, and all other instances as not held. */
     void hold(int applications) {
-        core.reader()
-                .updateHolds(
-                        ViewFixtures.held(IntStream.range(0, applications)
-                                .boxed()
-                                .collect(Collectors.toMap(
-                                        each -> new StoredName("APP" + each), each -> Set.of("east" + each)))),
-                        Skipping.NEVER);
+        ViewFixtures.hold(
+                core.views(),
+                IntStream.range(0, applications)
+                        .boxed()
+                        .collect(Collectors.toMap(each -> new StoredName("APP" + each), each -> Set.of("east" + each))),
+                Skipping.NEVER);
     }
 
     ListCopy watch(WatchFilter filter, boolean polls) {

@@ -1,0 +1,153 @@
+package io.rollcall.server.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Json;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.registry.RegistryCore;
+import io.rollcall.server.registry.holds.HoldReason;
+import io.rollcall.server.registry.holds.SkipWait;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The holds and skips of the whole cluster, as one node passes them to a starting node or saves them for its own next
+ * start. The text is JSON, so later releases may only add fields. Release 7 reads and writes it as a {@link HeldReport}
+ * whose stamp is the longest wait in seconds.
+ *
+ * @param isSaved whether the holds come from a file, and not from a running node
+ * @param changedAtMillis the wall time of the last change of any hold, which tells the newest of several files
+ */
+record KnownHolds(boolean isSaved, long changedAtMillis, Map<InstanceKey, Hold> holds) {
+    static final KnownHolds NONE = new KnownHolds(true, 0, Map.of());
+    static final TextCodec<KnownHolds> CODEC =
+            TextCodec.of(KnownHolds::text, text -> HeldReport.decode(text, KnownHolds::parse));
+
+    /** Enough for about 25,000 instances, and less than a message may have even if each character is escaped. */
+    private static final int MAX_CHARACTERS = 2_500_000;
+
+    private static final int CHARACTERS_WITHOUT_NAMES = 50;
+    private static final int NO_WAIT = -1;
+
+    /** @param registration the instance's lastDirtyTimestamp */
+    record Hold(HoldReason reason, @Nullable SkipWait skipWait, long registration) {
+        private static final Comparator<Hold> PROGRESS = Comparator.comparing((Hold hold) -> hold.reason.isConclusive())
+                .thenComparing(Hold::isSkipped)
+                .thenComparingLong(Hold::waitedSeconds);
+
+        boolean isSkipped() {
+            return reason.isConclusive() || (skipWait != null && skipWait.isOver());
+        }
+
+        private long waitedSeconds() {
+            return skipWait == null ? NO_WAIT : skipWait.elapsed().toSeconds();
+        }
+    }
+
+    /** Collects what a running node knows. If that is too much, some instances are left out. */
+    static KnownHolds of(RegistryCore core, long changedAtMillis) {
+        Map<InstanceKey, Hold> holds = new LinkedHashMap<>();
+        long characters = 0;
+        for (var application : core.reader().holds().byApplication().entrySet()) {
+            for (var held : application.getValue().reasons().entrySet()) {
+                InstanceKey key = new InstanceKey(application.getKey().text(), held.getKey());
+                LiveInstance instance = core.registry().registered(key);
+                characters +=
+                        CHARACTERS_WITHOUT_NAMES + key.app().length() + key.id().length();
+                if (instance != null && characters <= MAX_CHARACTERS) {
+                    holds.put(
+                            key,
+                            new Hold(
+                                    held.getValue(),
+                                    core.reader().waitOf(key),
+                                    instance.encoded().lastDirtyTimestamp()));
+                }
+            }
+        }
+        return new KnownHolds(false, changedAtMillis, holds);
+    }
+
+    KnownHolds saved(Predicate<Hold> isWanted) {
+        Map<InstanceKey, Hold> wanted = new LinkedHashMap<>(holds);
+        wanted.values().removeIf(isWanted.negate());
+        return new KnownHolds(true, changedAtMillis, wanted);
+    }
+
+    /** Returns the sources that a starting node can trust: the running nodes, and a file if nothing else is as new. */
+    static List<KnownHolds> current(List<KnownHolds> all) {
+        Optional<KnownHolds> newest = all.stream()
+                .max(Comparator.comparingLong(KnownHolds::changedAtMillis).thenComparing(each -> !each.isSaved));
+        return Stream.concat(all.stream().filter(each -> !each.isSaved), newest.filter(KnownHolds::isSaved).stream())
+                .toList();
+    }
+
+    /** Returns the hold of an instance that is nearest to a skip. */
+    static Optional<Hold> find(List<KnownHolds> sources, LiveInstance instance) {
+        return sources.stream()
+                .flatMap(source -> source.find(instance).stream())
+                .max(Hold.PROGRESS);
+    }
+
+    /** A file says nothing about an instance that has renewed or registered since. */
+    private Optional<Hold> find(LiveInstance instance) {
+        return Optional.ofNullable(holds.get(instance.key()))
+                .filter(hold -> !isSaved
+                        || (instance.isRemembered()
+                                && hold.registration == instance.encoded().lastDirtyTimestamp()));
+    }
+
+    private static KnownHolds parse(JsonNode json) {
+        boolean isSaved = json.has("saved");
+        List<InstanceKey> keys = HeldReport.readKeys(json.path(isSaved ? "saved" : "held"));
+        Map<InstanceKey, Hold> holds = new LinkedHashMap<>();
+        for (int i = 0; i < keys.size(); i++) {
+            JsonNode detail = json.path("details").path(i);
+            int seconds = detail.path(1).asInt(json.path("stamp").asInt());
+            SkipWait wait = seconds < 0
+                    ? null
+                    : new SkipWait(Duration.ofSeconds(seconds), detail.path(2).asBoolean());
+            holds.put(
+                    keys.get(i),
+                    new Hold(
+                            HoldReason.named(detail.path(0).asText()),
+                            wait,
+                            detail.path(3).asLong()));
+        }
+        return new KnownHolds(isSaved, json.path("changedAt").asLong(), holds);
+    }
+
+    private String text() {
+        long longestWait = isSaved
+                ? 0
+                : holds.values().stream().mapToLong(Hold::waitedSeconds).reduce(0, Math::max);
+        return new String(
+                Json.write(json -> {
+                    json.writeStartObject();
+                    json.writeStringField("stamp", Long.toString(longestWait));
+                    // Release 7 must not take saved holds for those of a running node.
+                    HeldReport.writeKeys(json, isSaved ? "saved" : "held", holds.keySet());
+                    json.writeNumberField("changedAt", changedAtMillis);
+                    json.writeArrayFieldStart("details");
+                    for (Hold hold : holds.values()) {
+                        json.writeStartArray();
+                        json.writeString(hold.reason.name());
+                        json.writeNumber(hold.waitedSeconds());
+                        json.writeBoolean(hold.skipWait != null && hold.skipWait.isOver());
+                        json.writeNumber(hold.registration);
+                        json.writeEndArray();
+                    }
+                    json.writeEndArray();
+                    json.writeEndObject();
+                }),
+                UTF_8);
+    }
+}

@@ -1,0 +1,180 @@
+package io.rollcall.server.conformance.readers;
+
+import static io.rollcall.server.conformance.readers.clients.OperatorView.State.HELD;
+import static io.rollcall.server.conformance.readers.clients.OperatorView.State.SKIPPED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.server.cluster.ClusterHolds;
+import io.rollcall.server.node.VirtualNode;
+import io.rollcall.server.registry.holds.HoldReason;
+import io.rollcall.server.registry.holds.PortFindings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Only its client ends the skip of an instance, whatever happens to the nodes. All times are seconds. */
+@SuppressWarnings("NullAway.Init")
+class LastingSkipsTest {
+    private static final int LEASE = 15;
+
+    @TempDir
+    private Path folder;
+
+    @AutoClose
+    private Fleet fleet;
+
+    /** Their home is a. */
+    private List<String> dead;
+
+    private List<String> living;
+
+    @BeforeEach
+    void start() {
+        fleet = new Fleet(folder, LEASE);
+        living = fleet.add("b", 6);
+        dead = fleet.add("a", 6);
+        fleet.age();
+    }
+
+    private VirtualNode node(String name) {
+        return fleet.cluster.member(name);
+    }
+
+    private void skipDead() {
+        fleet.kill(dead);
+        fleet.pass(2 * LEASE);
+        fleet.assertOperatorsSee(SKIPPED, dead);
+    }
+
+    private void startAndAssertFirstList(String name, List<String> skipped) {
+        fleet.cluster.time.passUntil(node(name).start().node::mayBeRead);
+        fleet.assertOperatorsSee(SKIPPED, skipped, name);
+    }
+
+    private void assertSkippedFor(int seconds, String... nodes) {
+        for (int second = 0; second < seconds; second++) {
+            fleet.pass(1);
+            fleet.assertOperatorsSee(SKIPPED, dead, nodes);
+        }
+    }
+
+    @Test
+    void skips_survive_a_crash_of_all_nodes_until_a_renewal() {
+        skipDead();
+        fleet.cluster.members().forEach(VirtualNode::kill);
+
+        Stream.of("c", "b", "a").forEach(name -> startAndAssertFirstList(name, dead));
+        assertSkippedFor(3);
+
+        node("c").local().renew(Fleet.key(dead.get(0)));
+        fleet.pass(Truth.LAG);
+        fleet.assertOperatorsSee(SKIPPED, dead.subList(1, 6));
+    }
+
+    @Test
+    void an_outdated_node_takes_the_skips_from_the_files_of_peers_that_start_with_it() {
+        node("c").stop();
+        skipDead();
+        node("a").kill();
+        node("b").kill();
+
+        fleet.cluster.start();
+
+        fleet.assertOperatorsSee(SKIPPED, dead);
+    }
+
+    @Test
+    void an_outdated_file_hides_no_instance_that_has_renewed_since() {
+        skipDead();
+        node("c").stop();
+        fleet.renewAt("a", dead);
+        fleet.pass(LEASE);
+        node("a").kill();
+        node("b").kill();
+
+        Stream.of("a", "c").forEach(name -> startAndAssertFirstList(name, List.of()));
+    }
+
+    @Test
+    void a_node_with_a_damaged_file_starts_and_takes_the_skips_of_its_peers() throws IOException {
+        skipDead();
+        Path file = node("c").local().node.config().nodeFile("holds");
+        node("c").stop();
+        Files.writeString(file, Files.readString(file).substring(0, 40));
+
+        startAndAssertFirstList("c", dead);
+    }
+
+    @Test
+    @Tag("system")
+    void skips_survive_a_rolling_restart_while_less_than_half_renews() {
+        skipDead();
+        living.subList(1, 6)
+                .forEach(each -> node("b").local().override(Fleet.key(each), InstanceStatus.OUT_OF_SERVICE));
+
+        for (String name : List.of("a", "b", "c")) {
+            node(name).stop();
+            startAndAssertFirstList(name, dead);
+            assertSkippedFor(LEASE);
+        }
+    }
+
+    @ParameterizedTest(name = "it has restarted: {0}")
+    @ValueSource(booleans = {false, true})
+    void a_node_that_returns_from_a_partition_revives_no_instance(boolean restarts) {
+        fleet.cluster.isolate(node("a"));
+        fleet.kill(dead);
+        fleet.pass(2 * LEASE);
+
+        if (restarts) {
+            node("a").kill();
+            node("a").start();
+        }
+        fleet.cluster.heal();
+
+        assertSkippedFor(6, "b", "c");
+    }
+
+    @Test
+    void peers_skip_what_a_home_has_found_until_it_withdraws_the_finding() {
+        ClusterHolds home = node("a").local().node.holds();
+
+        home.found(new PortFindings(
+                Map.of(Fleet.key(dead.get(0)), HoldReason.CRASHED, Fleet.key(dead.get(1)), HoldReason.UNREACHABLE),
+                Set.of()));
+        fleet.pass(Truth.LAG);
+        fleet.assertOperatorsSee(SKIPPED, dead.subList(0, 1));
+        fleet.assertOperatorsSee(HELD, dead.subList(1, 2));
+
+        home.found(PortFindings.NONE);
+        fleet.pass(2);
+        fleet.assertOperatorsSee(SKIPPED, List.of());
+        fleet.assertOperatorsSee(HELD, List.of());
+    }
+
+    @Test
+    void evict_removes_a_crashed_instance_before_its_lease_ends() {
+        InstanceKey crashed = Fleet.key(dead.get(0));
+        fleet.kill(dead.subList(0, 1));
+        node("a").local().node.holds().found(new PortFindings(Map.of(crashed, HoldReason.CRASHED), Set.of()));
+        fleet.pass(Truth.LAG);
+
+        node("b").send("POST /api/v1/eviction").expect(200);
+        fleet.pass(1);
+
+        assertThat(fleet.cluster.nodes()).allMatch(each -> each.node.registry().registered(crashed) == null);
+    }
+}
