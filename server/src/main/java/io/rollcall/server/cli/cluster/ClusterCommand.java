@@ -128,7 +128,11 @@ public final class ClusterCommand extends NodeCommand {
         if (node.hidden() > 0) {
             return "silent, " + node.hidden() + " instances hidden";
         }
-        if (node.preserved()) {
+        // A node that runs has this flag too, after each crash of an instance.
+        if (node.preserved()
+                && peers.stream()
+                        .noneMatch(peer ->
+                                node.name().equals(peer.node()) && peer.link().equals("UP"))) {
             return "silent, instances kept";
         }
         for (ClusterDocument.Peer peer : peers) {

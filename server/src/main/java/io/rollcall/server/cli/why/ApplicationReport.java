@@ -123,7 +123,7 @@ record ApplicationReport(
                     .filter(each -> each.checkProblem() != null)
                     .count();
             return "Instances: " + instances.size() + " listed, " + up + " of them up"
-                    + (held == 0 ? "" : ", " + held + " held although the lease has expired")
+                    + (held == 0 ? "" : ", " + held + " held without renewals")
                     + (skipped == 0 ? "" : ", " + ListedInstance.countSkipped(skipped))
                     + (remembered == 0 ? "" : ", " + remembered + " remembered from before the node's restart")
                     + (unchecked == 0 ? "." : ", " + unchecked + " with a health check that cannot run.");

@@ -65,6 +65,7 @@ public final class InstanceReport {
                                 .orElse(null)
                         : null,
                 isHeld,
+                holds.reason(shown.key()).map(Enum::name).orElse(null),
                 holds.liveness(shown) == Liveness.SKIPPED,
                 // A hold begins only after the stay.
                 shown.isRemembered() && !isHeld,

@@ -20,6 +20,7 @@ import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.registry.Mode;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.health.CheckState;
+import io.rollcall.server.registry.holds.HoldReason;
 import io.rollcall.server.registry.holds.Liveness;
 import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.read.RegistryReader;
@@ -101,11 +102,15 @@ public final class InstanceResponses {
         if (!node.config().get(Keys.SKIP_HELD)) {
             return "It still gets calls, because self-preservation.skip-held is false.";
         }
+        HoldReason reason = reader.holds().reason(stored.key()).orElse(HoldReason.EXPIRED);
+        if (reason.isConclusive()) {
+            return "It still gets calls, because this node cannot ask its home whether it has renewed since.";
+        }
         if (node.standing().isCutOff()) {
             return "It still gets calls, because this node is cut off from most nodes.";
         }
         return "It still gets calls. They stop once it has been held for "
-                + Words.time(stored.lease().duration().dividedBy(2))
+                + Words.time(reason.waitBeforeSkip(stored))
                 + " while at least half of the instances with its version and virtual addresses renew."
                 + node.verdicts()
                         .of(StoredName.of(stored.key()))

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.server.CommandRun;
 import io.rollcall.server.cluster.ClusterHolds;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.registry.holds.HoldReason;
@@ -57,6 +58,14 @@ class LastingSkipsTest {
         fleet.kill(dead);
         fleet.pass(2 * LEASE);
         fleet.assertOperatorsSee(SKIPPED, dead);
+    }
+
+    private InstanceKey crashOne() {
+        InstanceKey crashed = Fleet.key(dead.get(0));
+        fleet.kill(dead.subList(0, 1));
+        node("a").local().node.holds().found(new PortFindings(Map.of(crashed, HoldReason.CRASHED), Set.of()));
+        fleet.pass(Truth.LAG);
+        return crashed;
     }
 
     private void startAndAssertFirstList(String name, List<String> skipped) {
@@ -166,11 +175,23 @@ class LastingSkipsTest {
     }
 
     @Test
+    void why_at_a_peer_gives_the_reason_and_the_home_does_not_look_silent() {
+        InstanceKey crashed = crashOne();
+        String at = node("b").url();
+
+        assertThat(CommandRun.of("why", "orders", crashed.id(), "--at", at).out())
+                .containsIgnoringWhitespaces(
+                        "is held, gets no calls: it has closed its connection, and its port refuses")
+                .doesNotContain("expired");
+        assertThat(CommandRun.of("why", "orders", "--at", at).out()).containsIgnoringWhitespaces("its port refuses");
+        assertThat(CommandRun.of("cluster", "--at", at).out())
+                .contains("up to date")
+                .doesNotContain("silent");
+    }
+
+    @Test
     void evict_removes_a_crashed_instance_before_its_lease_ends() {
-        InstanceKey crashed = Fleet.key(dead.get(0));
-        fleet.kill(dead.subList(0, 1));
-        node("a").local().node.holds().found(new PortFindings(Map.of(crashed, HoldReason.CRASHED), Set.of()));
-        fleet.pass(Truth.LAG);
+        InstanceKey crashed = crashOne();
 
         node("b").send("POST /api/v1/eviction").expect(200);
         fleet.pass(1);

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param renewedSecondsAgo null for a persistent entry and for the copy of a remote, like {@code leaseSecondsLeft}
  * @param vouchedBy the other node that keeps the lease
  * @param checkProblem why the health check that a persistent entry asks for cannot run
- * @param held whether any node keeps the instance beyond its lease
+ * @param held whether the instance seems dead, but stays listed
+ * @param holdReason the name of a {@code HoldReason}; null unless it is held, and before release 8
  * @param skipped whether it is held, and gets no calls
  * @param remembered whether the instance comes from a last list, and its client has not returned since the restart.
  *     {@code renewedSecondsAgo} then counts from the restart, and the instance goes after {@code leaseSecondsLeft}
@@ -35,6 +36,7 @@ public record ListedInstance(
         @Nullable String health,
         @Nullable String checkProblem,
         boolean held,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String holdReason,
         boolean skipped,
         boolean remembered,
         boolean onlyThroughEureka,

@@ -83,7 +83,8 @@ public record Diagnosis(String cause, String next) {
                     .map(home -> "at node " + home)
                     .orElse("for " + Words.time(facts.listed().sinceRenewal()));
             return new Diagnosis(
-                    hidden.map(words -> words + ", because").orElse(state) + " it has not renewed " + detail,
+                    hidden.map(words -> words + ", because").orElse(state) + " it "
+                            + HoldWords.of(facts.listed()).orElse("has not renewed " + detail),
                     "See whether its process runs. If it does not: rollcall cancel" + command);
         }
         String own = Words.words(facts.document().stated());

@@ -44,9 +44,11 @@ public final class InstanceStory {
         } else if (facts.listed().remembered()) {
             story.add("It is " + facts.whyRemembered() + ".");
         } else if (facts.listed().held()) {
-            story.add(ofHeld(key, facts, protection));
+            story.add(HoldWords.of(facts.listed())
+                    .map(words -> "It " + words + ".")
+                    .orElseGet(() -> ofHeld(key, facts, protection)));
             if (facts.listed().skipped()) {
-                story.add("Callers get it as UNKNOWN until its next renewal, because enough other instances renew.");
+                story.add("Callers get it as UNKNOWN until it renews or registers.");
             }
             Optional.ofNullable(facts.document().stillOffered()).ifPresent(story::add);
         } else if (facts.vouchedBy().isPresent()) {

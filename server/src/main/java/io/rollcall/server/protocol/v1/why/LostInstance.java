@@ -8,6 +8,7 @@ import io.rollcall.server.protocol.v1.document.OutageDocument;
 import io.rollcall.server.registry.history.EventDetail;
 import io.rollcall.server.registry.history.InstanceAddress;
 import io.rollcall.server.registry.history.InstanceEvent;
+import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.holds.Liveness;
 import java.time.Instant;
 import java.util.List;
@@ -31,16 +32,18 @@ record LostInstance(
         String says,
         boolean isFailure) {
 
-    static LostInstance held(LiveInstance listed, Liveness liveness, @Nullable Instant since) {
+    static LostInstance held(LiveInstance listed, Holds holds, @Nullable Instant since) {
+        Optional<String> evidence = holds.reason(listed.key()).flatMap(HoldWords::of);
         return new LostInstance(
                 listed.key(),
                 address(listed),
                 since,
                 null,
                 "HELD",
-                liveness == Liveness.SKIPPED
-                        ? "has stopped renewing: held, gets no calls"
-                        : "has stopped renewing, and self-preservation still lists it",
+                holds.liveness(listed) == Liveness.SKIPPED
+                        ? evidence.orElse("has stopped renewing") + ": held, gets no calls"
+                        : evidence.map(words -> words + ": held")
+                                .orElse("has stopped renewing, and self-preservation still lists it"),
                 !listed.isDrained());
     }
 

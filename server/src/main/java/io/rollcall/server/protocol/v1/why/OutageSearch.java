@@ -91,7 +91,7 @@ final class OutageSearch {
         for (LiveInstance each : own.instances(app)) {
             listed.add(each.key());
             if (holds.contains(each.key())) {
-                lost.add(LostInstance.held(each, holds.liveness(each), lastRenewal(each)));
+                lost.add(LostInstance.held(each, holds, lastRenewal(each)));
             } else if (holds.liveness(each).isLiving()) {
                 living.add(each);
             } else {

@@ -323,6 +323,7 @@ export const heldAt = (nodes) => nodes.flatMap(({ holds }) => holds.flatMap(({ h
 /** @param {string} app @param {InstanceName[]} held @returns {Action} */
 export function release(app, held) {
   const summaries = inNamespace("page/nodes");
+  const page = inNamespace("page.json");
   const paths = new Map(held.map((instance) => [keyOf(instance), `${pathOf(instance)}?ephemeral=true`]));
   /** @param {unknown} failure */
   const unlessGone = (failure) => {
@@ -335,8 +336,8 @@ export function release(app, held) {
     isDestructive: true,
     commands: held.map(({ id }) => command("cancel", app, id)),
     run: async () => {
-      // An instance may have renewed while the question was open.
-      const still = new Set(heldAt((await read(summaries)).nodes).map(keyOf));
+      // An instance may have renewed while the question was open. The summaries lack those whose lease still runs.
+      const still = new Set([...heldAt((await read(summaries)).nodes), ...(await read(page)).held].map(keyOf));
       const due = [...paths].filter(([key]) => still.has(key));
       await runAll(due.map(([, path]) => () => change("DELETE", path).catch(unlessGone)));
       return `${app}: removed ${count(due.length, "instance")}.`;
