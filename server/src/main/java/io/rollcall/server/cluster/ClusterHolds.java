@@ -1,9 +1,11 @@
 package io.rollcall.server.cluster;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.replica.cluster.KnownNode;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Config;
@@ -18,9 +20,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -36,13 +40,6 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterHolds {
     private static final Duration TICK = Duration.ofSeconds(1);
 
-    /**
-     * A starting node sends this question to learn which instances are held. A peer answers with the held instances of
-     * all nodes, because the starting node may itself have held some before its restart.
-     */
-    private static final PeerQuestion<PeerQuestion.None, KnownHolds> QUESTION =
-            PeerQuestion.withoutParameters("held-anywhere", KnownHolds.CODEC);
-
     private final RegistryCore core;
     private final boolean skipsHeld;
     private final boolean hasPeers;
@@ -53,6 +50,7 @@ public final class ClusterHolds {
     private final Optional<HoldFile> file;
     private final HeldReports reports;
     private final HoldTracker tracker;
+    private final ReturningPeers returning;
     private final List<Consumer<Set<StoredName>>> followers = new ArrayList<>();
     private final List<BooleanSupplier> followersHaveWork = new ArrayList<>();
     private final AtomicBoolean isSleeping = new AtomicBoolean();
@@ -83,6 +81,7 @@ public final class ClusterHolds {
         skipsHeld = config.get(Keys.SKIP_HELD);
         hasPeers = !config.get(Keys.PEERS).isEmpty();
         reports = new HeldReports(peers);
+        returning = new ReturningPeers(peers);
         tracker = new HoldTracker(core, reports);
         saved = file.map(HoldFile::read).orElse(KnownHolds.NONE);
     }
@@ -104,7 +103,7 @@ public final class ClusterHolds {
     /** Call this before the node listens, because a starting peer asks only once. */
     public void answerPeers() {
         peers.get().questions().answer(HeldReports.QUESTION, reports::answer);
-        peers.get().questions().answer(QUESTION, none -> Optional.of(
+        peers.get().questions().answer(KnownHolds.QUESTION, none -> Optional.of(
                         Objects.requireNonNullElseGet(saved, () -> KnownHolds.of(core, changedAtMillis)))
                 .filter(known -> known.changedAtMillis() > 0 || !known.holds().isEmpty()));
     }
@@ -117,7 +116,7 @@ public final class ClusterHolds {
         core.reader().changes().subscribe(tracker::note);
         if (hasPeers) {
             start.beforeReads(StartSequence.Step.of(
-                    "which instances are held", QUESTION, loop, answers -> inherit(answers.values())));
+                    "which instances are held", KnownHolds.QUESTION, loop, answers -> inherit(answers.values())));
         } else {
             inherit(List.of());
         }
@@ -194,13 +193,37 @@ public final class ClusterHolds {
     private synchronized void tick() {
         Loop.Timer next = loop.after(TICK, this::tick);
         update();
-        reports.ask(merge -> loop.execute(() -> updateAfter(merge)));
+        Executor merger = merge -> loop.execute(() -> updateAfter(merge));
+        reports.ask(merger);
+        if (saved == null) {
+            boolean mayLackSkips =
+                    !tracker.evidence().isEmpty() || core.replica().lastList().rememberedCount() > 0;
+            returning.tick(reports.heard(), mayLackSkips, merger, this::adoptSkips);
+        }
         followers.forEach(follower -> follower.accept(changed));
         changed.clear();
         if (!hasWork() && !reports.hasWork()) {
             next.cancel();
             isSleeping.set(true);
         }
+    }
+
+    /** A peer's skip counts only if this node does not see the instance renew either. */
+    private void adoptSkips(Collection<KnownHolds> answers) {
+        KnownHolds own = new KnownHolds(false, changedAtMillis, Map.of());
+        tracker.inherit(KnownHolds.current(
+                        Stream.concat(answers.stream(), Stream.of(own)).toList())
+                .stream()
+                .map(source -> source.only((key, hold) -> hold.isSkipped() && isHeldOrRemembered(key)))
+                .toList());
+        update();
+        tracker.inherit(List.of());
+    }
+
+    private boolean isHeldOrRemembered(InstanceKey key) {
+        LiveInstance instance = core.registry().registered(key);
+        return instance != null
+                && (instance.isRemembered() || core.reader().holds().contains(key));
     }
 
     private synchronized void updateAfter(Runnable mergeAnswers) {
@@ -218,8 +241,9 @@ public final class ClusterHolds {
 
     /** The other holds of a cut-off node are probably wrong, and would start a failover after a restart. */
     private void save() {
-        file.ifPresent(it -> it.save(() ->
-                KnownHolds.of(core, changedAtMillis).saved(hold -> hold.isSkipped() || !isCutOff.getAsBoolean())));
+        file.ifPresent(it -> it.save(() -> KnownHolds.of(core, changedAtMillis)
+                .only((key, hold) -> hold.isSkipped() || !isCutOff.getAsBoolean())
+                .saved()));
     }
 
     private Skipping skipping() {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -142,6 +143,11 @@ final class HeldReports {
     /** As of the last update. A node without an entry is silent, or has ended. */
     Map<NodeId, Contact> contacts() {
         return contacts;
+    }
+
+    /** The other nodes that were not silent at the last update. */
+    Set<NodeId> heard() {
+        return homes.keySet();
     }
 
     /** Whether ticks are needed even if no peer's summary announces held instances. */

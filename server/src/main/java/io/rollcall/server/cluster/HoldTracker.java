@@ -57,7 +57,7 @@ final class HoldTracker {
     /** The home of each instance in {@link #evidence}, by application and id. */
     private final Map<StoredName, Map<String, NodeId>> homes = new HashMap<>();
 
-    /** What was held before this node's start, and the keys in it that have not been listed yet. */
+    /** The holds that peers or the file know, and the keys in them that no update has found listed yet. */
     private List<KnownHolds> inherited = List.of();
 
     private Set<InstanceKey> unlisted = new HashSet<>();
@@ -183,16 +183,17 @@ final class HoldTracker {
     private @Nullable HoldReason earlierReason(LiveInstance instance, NodeId home) {
         StoredName application = StoredName.of(instance.key());
         String id = instance.key().id();
-        if (unlisted.remove(instance.key())) {
-            Optional<KnownHolds.Hold> hold = KnownHolds.find(inherited, instance);
-            hold.map(KnownHolds.Hold::skipWait).ifPresent(wait -> inheritedWaits
-                    .computeIfAbsent(application, first -> new HashMap<>())
-                    .put(id, wait));
-            return hold.map(KnownHolds.Hold::reason).orElse(null);
-        }
-        return home.equals(homes.getOrDefault(application, Map.of()).get(id))
+        HoldReason last = home.equals(homes.getOrDefault(application, Map.of()).get(id))
                 ? evidence.getOrDefault(application, HoldEvidence.NONE).held().get(id)
                 : null;
+        if (!unlisted.remove(instance.key()) || (last != null && last.isConclusive())) {
+            return last;
+        }
+        Optional<KnownHolds.Hold> hold = KnownHolds.find(inherited, instance);
+        hold.map(KnownHolds.Hold::skipWait).ifPresent(wait -> inheritedWaits
+                .computeIfAbsent(application, first -> new HashMap<>())
+                .put(id, wait));
+        return hold.map(KnownHolds.Hold::reason).orElse(last);
     }
 
     /** If the instance will expire later, this also records that time in {@link #dueAt}. */

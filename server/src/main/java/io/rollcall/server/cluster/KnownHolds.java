@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +31,10 @@ record KnownHolds(boolean isSaved, long changedAtMillis, Map<InstanceKey, Hold> 
     static final KnownHolds NONE = new KnownHolds(true, 0, Map.of());
     static final TextCodec<KnownHolds> CODEC =
             TextCodec.of(KnownHolds::text, text -> HeldReport.decode(text, KnownHolds::parse));
+
+    /** A peer answers with the holds of all homes, because the asking node may itself have held some before its restart. */
+    static final PeerQuestion<PeerQuestion.None, KnownHolds> QUESTION =
+            PeerQuestion.withoutParameters("held-anywhere", CODEC);
 
     /** Enough for about 25,000 instances, and less than a message may have even if each character is escaped. */
     private static final int MAX_CHARACTERS = 2_500_000;
@@ -76,13 +80,17 @@ record KnownHolds(boolean isSaved, long changedAtMillis, Map<InstanceKey, Hold> 
         return new KnownHolds(false, changedAtMillis, holds);
     }
 
-    KnownHolds saved(Predicate<Hold> isWanted) {
-        Map<InstanceKey, Hold> wanted = new LinkedHashMap<>(holds);
-        wanted.values().removeIf(isWanted.negate());
-        return new KnownHolds(true, changedAtMillis, wanted);
+    KnownHolds saved() {
+        return new KnownHolds(true, changedAtMillis, holds);
     }
 
-    /** Returns the sources that a starting node can trust: the running nodes, and a file if nothing else is as new. */
+    KnownHolds only(BiPredicate<InstanceKey, Hold> isWanted) {
+        Map<InstanceKey, Hold> wanted = new LinkedHashMap<>(holds);
+        wanted.entrySet().removeIf(each -> !isWanted.test(each.getKey(), each.getValue()));
+        return new KnownHolds(isSaved, changedAtMillis, wanted);
+    }
+
+    /** Returns the sources that a node can trust: the running nodes, and a file if nothing else is as new. */
     static List<KnownHolds> current(List<KnownHolds> all) {
         Optional<KnownHolds> newest = all.stream()
                 .max(Comparator.comparingLong(KnownHolds::changedAtMillis).thenComparing(each -> !each.isSaved));

@@ -70,7 +70,7 @@ final class SkipRule {
     /**
      * Begins and ends waits and skips.
      *
-     * @param inherited the waits that began before this node's start, by id
+     * @param inherited the waits that began at a peer or before a restart, by id
      */
     void advance(
             @Nullable ApplicationView now,

@@ -108,7 +108,7 @@ public final class SkippingViews {
      * Replaces the holds, and tells readers of each skip that begins or ends. One thread at a time must call this at least
      * once a second while any instance is held, without a lock of the publisher.
      *
-     * @param inherited the waits that began before this node's start
+     * @param inherited the waits that began at a peer or before a restart
      * @param isReplaced whether callers get another source's instances in place of an application's own. The held ones then
      *     count as skipped, or the first instance that returns would bring the dead ones back
      * @return whether a hold or a skip has changed

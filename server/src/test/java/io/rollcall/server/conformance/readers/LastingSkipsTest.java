@@ -47,7 +47,7 @@ class LastingSkipsTest {
         fleet = new Fleet(folder, LEASE);
         living = fleet.add("b", 6);
         dead = fleet.add("a", 6);
-        fleet.age();
+        fleet.pass(Truth.LAG);
     }
 
     private VirtualNode node(String name) {
@@ -94,6 +94,7 @@ class LastingSkipsTest {
     }
 
     @Test
+    @Tag("system")
     void an_outdated_node_takes_the_skips_from_the_files_of_peers_that_start_with_it() {
         node("c").stop();
         skipDead();
@@ -106,6 +107,21 @@ class LastingSkipsTest {
     }
 
     @Test
+    void an_outdated_node_that_has_started_alone_takes_the_skips_when_a_peer_starts() {
+        node("c").stop();
+        skipDead();
+        node("a").kill();
+        node("b").kill();
+        startAndAssertFirstList("c", List.of());
+
+        startAndAssertFirstList("b", dead);
+        fleet.pass(Truth.LAG);
+
+        fleet.assertOperatorsSee(SKIPPED, dead);
+    }
+
+    @Test
+    @Tag("system")
     void an_outdated_file_hides_no_instance_that_has_renewed_since() {
         skipDead();
         node("c").stop();
@@ -118,6 +134,7 @@ class LastingSkipsTest {
     }
 
     @Test
+    @Tag("system")
     void a_node_with_a_damaged_file_starts_and_takes_the_skips_of_its_peers() throws IOException {
         skipDead();
         Path file = node("c").local().node.config().nodeFile("holds");
@@ -155,6 +172,7 @@ class LastingSkipsTest {
         fleet.cluster.heal();
 
         assertSkippedFor(6, "b", "c");
+        fleet.assertOperatorsSee(SKIPPED, dead, "a");
     }
 
     @Test

@@ -1,0 +1,49 @@
+package io.rollcall.server.cluster;
+
+import io.rollcall.replication.record.NodeId;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Asks the peers for their skips when one of them starts or returns from a partition. This node may have missed those skips
+ * while it was down or cut off. Guarded by {@link ClusterHolds}.
+ */
+final class ReturningPeers {
+    /** A link comes up some seconds after the first beat, but a node that is no peer never answers. */
+    private static final int ATTEMPTS = 10;
+
+    private final Supplier<Peers> peers;
+    private final Map<NodeId, Integer> attemptsLeft = new HashMap<>();
+    private boolean isAsking;
+
+    ReturningPeers(Supplier<Peers> peers) {
+        this.peers = peers;
+    }
+
+    /**
+     * Call this once a second.
+     *
+     * @param heard the other nodes that are not silent
+     * @param mayLackSkips whether any instance is held or remembered here
+     */
+    void tick(Set<NodeId> heard, boolean mayLackSkips, Executor executor, Consumer<Collection<KnownHolds>> merge) {
+        attemptsLeft.keySet().retainAll(heard);
+        heard.forEach(node -> attemptsLeft.putIfAbsent(node, mayLackSkips ? ATTEMPTS : 0));
+        if (!isAsking && attemptsLeft.values().stream().anyMatch(left -> left > 0)) {
+            isAsking = true;
+            peers.get().questions().ask(KnownHolds.QUESTION, PeerQuestion.None.NONE, executor, answers -> {
+                isAsking = false;
+                attemptsLeft.replaceAll((node, left) -> answers.byNode().containsKey(node.name())
+                                || answers.withoutAnswer().contains(node.name())
+                        ? 0
+                        : left - 1);
+                merge.accept(answers.byNode().values());
+            });
+        }
+    }
+}
