@@ -338,6 +338,17 @@ tests:
                 applications must run.
               runbook: docs/runbook.md#an-application-is-unavailable
 
+  - name: a crash that a node finds at once raises no alert if the process is back within a minute
+    interval: 15s
+    input_series:
+      - { series: 'registry_application_verdict{job="rollcall", instance="a", registry_namespace="prod", application="PAY", verdict="unavailable"}', values: '1x3 stale' }
+      - { series: 'registry_application_held_instances{job="rollcall", instance="a", registry_namespace="prod", application="PAY"}', values: '1x3 stale' }
+      - { series: 'registry_application_up_instances{job="rollcall", instance="a", registry_namespace="prod", application="PAY"}', values: '0x3 1x9' }
+    promql_expr_test:
+      - expr: sum by (alertstate) (count_over_time(ALERTS{severity="critical"}[5m]))
+        eval_time: 3m
+        exp_samples: [{ labels: '{alertstate="pending"}', value: 4 }]
+
   - name: a stop and a loop of starts warn, but neither a restart, a retirement nor a critical outage
     interval: 30s
     input_series:
