@@ -22,7 +22,7 @@ public record ReplicaSettings(
                         key = "self-preservation.enabled",
                         value = "true",
                         meaning =
-                                "Whether the node holds instances when many leases end at once. See docs/concepts.md#self-preservation.")
+                                "Whether the node holds instances when many leases end at once. See docs/dead-hosts.md#self-preservation.")
                 boolean selfPreservation,
         @Setting(
                         key = "self-preservation.silent-home",
