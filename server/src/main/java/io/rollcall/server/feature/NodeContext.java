@@ -19,6 +19,7 @@ import io.rollcall.server.platform.tls.CertificateWarnings;
 import io.rollcall.server.platform.tls.TlsFiles;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.RegistryCore;
+import io.rollcall.server.registry.crashes.CrashDetector;
 import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.restart.RestartGrace;
 import io.rollcall.server.registry.verdict.Verdicts;
@@ -59,6 +60,8 @@ public interface NodeContext extends NodeState {
     RestartGrace grace();
 
     ClusterHolds holds();
+
+    CrashDetector crashes();
 
     ClusterDrains drains();
 

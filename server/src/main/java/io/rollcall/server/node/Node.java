@@ -42,6 +42,8 @@ import io.rollcall.server.platform.tls.TlsFiles;
 import io.rollcall.server.platform.tls.TlsReport;
 import io.rollcall.server.registry.EurekaPeerRequests.Sender;
 import io.rollcall.server.registry.RegistryCore;
+import io.rollcall.server.registry.crashes.CrashDetector;
+import io.rollcall.server.registry.crashes.PortFile;
 import io.rollcall.server.registry.read.IdleRecompressor;
 import io.rollcall.server.registry.restart.RestartGrace;
 import io.rollcall.server.registry.verdict.VerdictUpdates;
@@ -86,6 +88,7 @@ public final class Node implements NodeContext, AutoCloseable {
     private final UnsavedFiles unsaved = new UnsavedFiles();
     private final RestartGrace grace;
     private final ClusterHolds holds;
+    private final CrashDetector crashes;
     private final ClusterDrains drains;
 
     private final StartSequence sequence;
@@ -181,6 +184,13 @@ public final class Node implements NodeContext, AutoCloseable {
                 grace.keepsList()
                         ? Optional.of(new HoldFile(config.nodeFile("holds"), listLoop, unsaved))
                         : Optional.empty());
+        crashes = new CrashDetector(
+                config,
+                environment,
+                core.replica(),
+                core.registry().requests(),
+                core.registry().history(),
+                pauses);
         drains = new ClusterDrains(core.registry().lastingDrains(), config, environment, this::peers, unsaved);
         parts = this.features.stream().map(feature -> feature.open(this)).toList();
         peers = parts.stream()
@@ -211,6 +221,10 @@ public final class Node implements NodeContext, AutoCloseable {
     public void start() throws IOException {
         try {
             restart.load();
+            PortFile ports = grace.keepsList()
+                    ? new PortFile(config.nodeFile("ports"), environment.loop("port-file"), unsaved)
+                    : null;
+            crashes.start(ports, this::isSynchronized, holds::found);
             listen();
             if (grace.keepsList()) {
                 new AddressFile(
@@ -365,6 +379,11 @@ public final class Node implements NodeContext, AutoCloseable {
     }
 
     @Override
+    public CrashDetector crashes() {
+        return crashes;
+    }
+
+    @Override
     public ClusterDrains drains() {
         return drains;
     }
@@ -473,6 +492,7 @@ public final class Node implements NodeContext, AutoCloseable {
         evenIfItFails(server::close);
         lastFirst.forEach(part -> evenIfItFails(part::close));
         evenIfItFails(restart::close);
+        evenIfItFails(crashes::close);
         evenIfItFails(persistence::close);
         http.workers().close();
         http.connections().close();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param protocol a name for the history, such as {@code Nacos}
  * @param request describes the request for the audit log; called only before {@link Registry#apply} returns
  * @param registration the newest lastDirtyTimestamp of a client that changes its own instance; see {@link LateWriteGuard}
- * @param connection null if crash detection does not cover the protocol
+ * @param connection null if the request must not start crash detection
  */
 public record Caller(
         RequestOrigin origin,
@@ -48,7 +48,7 @@ public record Caller(
         return new Caller(origin, identity, address, protocol, request, timestamp, connection);
     }
 
-    public Caller withConnection(ClientConnection used) {
+    public Caller withConnection(@Nullable ClientConnection used) {
         return new Caller(origin, identity, address, protocol, request, registration, used);
     }
 

@@ -4,6 +4,7 @@ import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.replication.lease.ImportMark;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.request.RegistrationKind;
 import io.rollcall.replication.replica.request.RequestOutcome;
@@ -12,6 +13,7 @@ import io.rollcall.replication.replica.state.RegistryFullException;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.replica.status.InstanceState;
 import io.rollcall.replication.replica.values.ValueEdit;
+import io.rollcall.server.registry.crashes.ClientRequests;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +21,22 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Applies changes to the ephemeral instances of this node's replica. Thread-safe. */
-record EphemeralOperations(Replica replica, LateWriteGuard lateWrites) {
+record EphemeralOperations(Replica replica, LateWriteGuard lateWrites, ClientRequests requests) {
 
     Outcome apply(Change change, Caller caller) {
+        Outcome outcome = write(change, caller);
+        // An amendment or an import does not come from the instance.
+        if (change instanceof Change.Register register
+                && outcome.isSuccess()
+                && register.kind() != RegistrationKind.AMENDMENT
+                && !ImportMark.isOn(register.incoming())) {
+            long dirty = register.incoming().instance().lastDirtyTimestamp();
+            requests.registered(register.key(), dirty, caller.address(), caller.connection());
+        }
+        return outcome;
+    }
+
+    private Outcome write(Change change, Caller caller) {
         Precondition precondition = change.precondition();
         if (precondition instanceof Precondition.Entry) {
             throw new InvalidInstanceException(

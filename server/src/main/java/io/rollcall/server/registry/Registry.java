@@ -15,6 +15,7 @@ import io.rollcall.replication.replica.values.Overlay;
 import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.registry.crashes.ClientRequests;
 import io.rollcall.server.registry.drains.LastingDrains;
 import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.history.EventType;
@@ -50,6 +51,7 @@ public final class Registry {
     private final EurekaPeerRequests eurekaPeers;
     private final InstanceHistory history;
     private final AddressGuard addresses;
+    private final ClientRequests requests;
     private final HeapBudget budget;
     private final LastingDrains lastingDrains;
 
@@ -62,7 +64,9 @@ public final class Registry {
             Predicate<EurekaPeerRequests.Sender> trust,
             InstanceHistory history,
             AddressGuard addresses,
+            ClientRequests requests,
             HeapBudget budget) {
+        this.requests = requests;
         this.addresses = addresses;
         this.budget = budget;
         this.lastingDrains = new LastingDrains(budget.heapBytes(), hosts -> {
@@ -73,7 +77,7 @@ public final class Registry {
         this.entries = entries;
         this.rules = rules;
         this.permissions = new Permissions(new KeepAliveRule(replica, rules));
-        this.ephemeral = new EphemeralOperations(replica, lateWrites);
+        this.ephemeral = new EphemeralOperations(replica, lateWrites, requests);
         this.persistent = new PersistentOperations(
                 replica, entries, new EntryChanges(replica, entries.proposals(), history), lateWrites);
         this.eurekaPeers = new EurekaPeerRequests(trust);
@@ -203,6 +207,7 @@ public final class Registry {
             return new Outcome.Done();
         }
         RequestOutcome renewed = replica.renew(key, dirty, claimed, caller.origin(), caller::author);
+        requests.renewed(key, caller.address(), caller.connection());
         if (renewed instanceof RequestOutcome.Done done && done.isOutdated()) {
             addresses.sources().renewedOutdated(key, dirty.orElseThrow());
         }
@@ -345,6 +350,10 @@ public final class Registry {
 
     public AddressGuard addresses() {
         return addresses;
+    }
+
+    public ClientRequests requests() {
+        return requests;
     }
 
     public HeapBudget budget() {

@@ -13,6 +13,7 @@ import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.EurekaPeerRequests.Sender;
 import io.rollcall.server.registry.compose.ComposedViews;
+import io.rollcall.server.registry.crashes.ClientRequests;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.history.LossLog;
 import io.rollcall.server.registry.history.RegistrationSources;
@@ -106,7 +107,8 @@ public record RegistryCore(
         ReplicaHistory recorder =
                 new ReplicaHistory(history, sources, new LossLog(env.entryLoop), replica, entries::entry);
         history.readOverridesFrom(recorder::overrideEvent);
-        replica.onInstanceEvent(recorder, verdicts.follow());
+        ClientRequests requests = new ClientRequests(replica, budget, env.nanos);
+        replica.onInstanceEvent(recorder, verdicts.follow(), requests);
         RegistryReader reader =
                 new RegistryReader(publisher, views, replica.leases()::renewedAtMillis, cacheBytes(config, budget));
         // Not the loop of the watches, which many watchers can keep busy.
@@ -124,6 +126,7 @@ public record RegistryCore(
                 trust,
                 history,
                 new AddressGuard(config.get(Keys.ADDRESSES_ALLOW), replica, history, sources),
+                requests,
                 budget);
         budget.report(Share.REGISTRY, registry.lastingDrains()::bytes);
         boolean hasEurekaPeers = !config.get(Keys.EUREKA_PEERS).isEmpty();

@@ -52,6 +52,9 @@ public final class HttpTransport implements RegistryTransport {
     /** Names the newest lastDirtyTimestamp of a client that changes its own instance. Older servers ignore it. */
     public static final String REGISTRATION_HEADER = "Rollcall-Registration";
 
+    /** Asks a node not to connect to a registered instance before it renews. Older servers ignore it. */
+    public static final String MANUAL_HEADER = "Rollcall-Manual";
+
     /** Largest accepted answer to a write. */
     private static final long MAX_SMALL_BODY = 1 << 20;
 
@@ -77,7 +80,7 @@ public final class HttpTransport implements RegistryTransport {
      * @param loop runs the timeouts
      * @param maxBodyBytes largest accepted list of instances, compressed or not
      * @param listQuery added to the URLs of the list and the delta; empty, or with its question mark
-     * @param headers added to each read and watch
+     * @param headers added to each read and watch; a registration gets only {@link #MANUAL_HEADER}
      */
     public HttpTransport(
             BlockingHttp http,
@@ -195,7 +198,8 @@ public final class HttpTransport implements RegistryTransport {
         String confirms = Boolean.toString(receipts.confirmsAt(server));
         String url = root(server) + path;
         watch.start(
-                () -> http.open(authorized(server, toRead(url).with(CONFIRMS_HEADER, confirms), "text/event-stream")),
+                () -> http.openStream(
+                        authorized(server, toRead(url).with(CONFIRMS_HEADER, confirms), "text/event-stream")),
                 executor,
                 calls.requestTimeout());
         return watch;
@@ -215,6 +219,7 @@ public final class HttpTransport implements RegistryTransport {
         if (request instanceof RegistryRequest.Register register) {
             Instance instance = register.instance();
             return OutgoingRequest.of("POST", base + "apps/" + encode(instance.app()))
+                    .with(headers.containsKey(MANUAL_HEADER) ? Map.of(MANUAL_HEADER, "true") : Map.of())
                     .withBody("application/json", EurekaJson.registration(instance));
         }
         if (request instanceof RegistryRequest.Renew renew) {

@@ -14,6 +14,7 @@ import java.net.ProxySelector;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -83,8 +84,13 @@ public final class RealEnvironment {
 
     /** Creates the environment from a token, a key and certificates that the caller has already loaded. */
     public static ClientEnvironment open(ClientSettings settings, ClientAccess access) {
+        return open(settings, access, Map.of());
+    }
+
+    /** The same with further headers for the {@link HttpTransport}. */
+    public static ClientEnvironment open(ClientSettings settings, ClientAccess access, Map<String, String> headers) {
         requireJackson();
-        return new RealEnvironment().start(settings, access);
+        return new RealEnvironment().start(settings, access, headers);
     }
 
     private static void requireJackson() {
@@ -95,7 +101,7 @@ public final class RealEnvironment {
         }
     }
 
-    private ClientEnvironment start(ClientSettings settings, ClientAccess access) {
+    private ClientEnvironment start(ClientSettings settings, ClientAccess access, Map<String, String> more) {
         ClientSettings.Calls calls = settings.calls();
         access.trusted().ifPresent(file -> file.watch(loop, io));
         BlockingHttp http = new BlockingHttp(
@@ -108,6 +114,10 @@ public final class RealEnvironment {
                 loop);
         http.keepResolved(settings.servers().stream().map(ServerAddress::base).toList());
         String caller = settings.lookUp().scope().caller();
+        Map<String, String> headers = new HashMap<>(more);
+        if (!caller.isEmpty()) {
+            headers.put(HttpTransport.APPLICATION_HEADER, HttpTransport.encode(caller));
+        }
         return new ClientEnvironment(
                 loop,
                 InstantSource.system(),
@@ -120,9 +130,7 @@ public final class RealEnvironment {
                         calls,
                         settings.lookUp().maxBodyBytes(),
                         "",
-                        caller.isEmpty()
-                                ? Map.of()
-                                : Map.of(HttpTransport.APPLICATION_HEADER, HttpTransport.encode(caller)),
+                        headers,
                         access.authorization(),
                         FailureListener.NONE),
                 background,

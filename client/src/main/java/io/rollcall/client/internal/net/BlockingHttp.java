@@ -99,6 +99,18 @@ public final class BlockingHttp implements AutoCloseable {
         return exchange(ServerConnection.open(route, tls, hosts, options.connectTimeout), request);
     }
 
+    /**
+     * Like {@link #open}, but over a new connection. A stream must not take the connection of the renewals, because a
+     * node detects a crash by the end of that connection.
+     */
+    public OpenAnswer openStream(OutgoingRequest request) throws IOException {
+        ServerRoute route = ServerRoute.of(request.uri(), options.proxies);
+        Optional<SSLContext> tls = route.isSecure() ? options.tls.get() : Optional.empty();
+        // The first look-up of a name may take longer than a connect.
+        hosts.candidates(route.firstHost(), route.firstPort(), firstLookUp);
+        return exchange(ServerConnection.open(route, tls, hosts, options.connectTimeout), request);
+    }
+
     private OpenAnswer exchange(ServerConnection connection, OutgoingRequest request) throws IOException {
         try {
             AnswerHead head = connection.exchange(request);

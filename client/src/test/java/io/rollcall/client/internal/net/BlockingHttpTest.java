@@ -352,4 +352,18 @@ class BlockingHttpTest {
         assertThatThrownBy(() -> OutgoingRequest.of("GET", "http://registry").with("Name", "a\r\nb: c"))
                 .hasMessage("the header Name has a character that HTTP does not allow");
     }
+
+    @Test
+    void a_stream_leaves_the_idle_connection_to_later_requests() throws Exception {
+        try (Socket idle = idleConnection()) {
+            Future<OpenAnswer> stream =
+                    threads.submit(() -> http.openStream(OutgoingRequest.of("GET", "http://" + authority)));
+            try (Socket second = accept()) {
+                assertThat(receive(second)).startsWith("GET");
+                write(second, 200);
+                assertThat(answer(send("PUT"), idle)).startsWith("PUT");
+                stream.get().close();
+            }
+        }
+    }
 }

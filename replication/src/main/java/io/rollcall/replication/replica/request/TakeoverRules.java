@@ -121,6 +121,7 @@ public final class TakeoverRules {
                 && state.leases().renew(instance.lease(), state.now())) {
             instance.lease().renewsThrough(sender, state.now());
             state.count(ReplicationCounter.RENEWED_BATCH);
+            state.events().renewedThroughPeer(renewal.key());
             return new PeerAnswer.Forwarded.Result.Renewed();
         }
         return stored != null && stored.version().compareTo(renewal.version()) > 0

@@ -10,11 +10,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Receives what happens to single instances, for people who ask later. Called under the {@code Replica}'s lock, so it
- * must return quickly. A renewal is no event.
+ * must return quickly. A direct renewal is no event.
  */
 public interface InstanceEventListener extends RecordTable.Observer {
     /** Reports an event that concerns one instance. An event that causes a write is reported before the write. */
     default void counted(ReplicationCounter event, InstanceKey key) {}
+
+    /** Reports a renewal that a peer has forwarded to this home. */
+    default void renewedThroughPeer(InstanceKey key) {}
 
     /** Reports a departure after its write. A removal that this node refutes is no departure. */
     default void departed(Departure departure) {}

@@ -43,6 +43,10 @@ public final class InstanceEvents implements RecordTable.Observer, ValueTable.Li
         listeners.forEach(each -> each.counted(event, key));
     }
 
+    public void renewedThroughPeer(InstanceKey key) {
+        listeners.forEach(each -> each.renewedThroughPeer(key));
+    }
+
     void departed(LiveInstance last, Cause cause, @Nullable InstanceRecord tombstone, boolean wasListed) {
         boolean isTimeout = cause == Cause.EXPIRED || cause == Cause.HIDDEN || cause == Cause.ORPHANED;
         Cause exact = isTimeout && last.isRemembered() ? Cause.NOT_RETURNED : cause;

@@ -22,6 +22,7 @@ record ClusterCheck(List<RunningNode> nodes, List<Finding> addresses) implements
             }
         }
         found.addAll(new AccessCheck(nodes).run());
+        found.addAll(new CoverageCheck(nodes).run());
         found.addAll(addresses);
         if (!nodes.isEmpty() && found.stream().noneMatch(Finding::isProblem)) {
             found.add(Finding.ok("The nodes that were asked know of no problem: " + nodes.size() + "."));

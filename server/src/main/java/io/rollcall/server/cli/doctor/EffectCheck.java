@@ -6,6 +6,7 @@ import io.rollcall.server.node.Features;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.registry.crashes.CrashDetector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,12 +35,14 @@ record EffectCheck(Config config) implements Check {
             new Rule("eureka-peers-(certificates-file|delay)", isGiven(Keys.EUREKA_PEERS), "there are no eureka-peers"),
             new Rule("raft\\.(tls-.*|election-timeout)", HAS_MEMBERS, "there are no raft.members"),
             new Rule(
-                    "persistent\\.applications|raft\\.(cluster|least-disk-mib|snapshot-entries)|health\\..*",
+                    "persistent\\.applications|raft\\.(cluster|least-disk-mib|snapshot-entries)|health\\.(checks|parallel)",
                     HAS_MEMBERS.or(HAS_PEERS.negate()),
                     "a node with peers stores persistent entries only if there are raft.members"),
             new Rule(
-                    "health\\.(checks|allow|parallel)",
-                    config -> config.get(Keys.HEALTH_ENABLED),
+                    "health\\.(checks|parallel)", config -> config.get(Keys.HEALTH_ENABLED), "health.enabled is false"),
+            new Rule(
+                    "health\\.allow",
+                    config -> config.get(Keys.HEALTH_ENABLED) || CrashDetector.isOn(config),
                     "health.enabled is false"));
 
     private static <T> Predicate<Config> isGiven(Key<List<T>> key) {

@@ -5,6 +5,7 @@ import io.rollcall.client.ClientEnvironment;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.internal.http.ClientAccess;
+import io.rollcall.client.internal.http.HttpTransport;
 import io.rollcall.client.internal.http.RealEnvironment;
 import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.client.wire.Excerpt;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -133,7 +135,10 @@ public record NodeClient(
                 .get(settings.servers().indexOf(server))
                 .authorization()
                 .orElse(null);
-        return RealEnvironment.open(settings, new ClientAccess(access.trusted(), access.identity(), logins));
+        return RealEnvironment.open(
+                settings,
+                new ClientAccess(access.trusted(), access.identity(), logins),
+                Map.of(HttpTransport.MANUAL_HEADER, "true"));
     }
 
     /** Returns the address of this machine from which it reaches the first node. Sends nothing. */

@@ -24,6 +24,8 @@ public final class EmbeddedNode implements Function<Boolean, List<Integer>> {
         // Each run begins empty, and leaves no files in the project under test.
         Map<String, String> settings = new TreeMap<>(
                 Map.of("bind", "127.0.0.1", "port", "0", "remember", "false", "proxies.restart-grace", "0s"));
+        // A test may register a stub and close it, or count its connections.
+        settings.put("health.ephemeral", "false");
         if (servesNacos) {
             settings.put("nacos.port", "0");
         }

@@ -5,6 +5,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.connections.HangUps;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.guard.ClientAddress;
 import io.rollcall.server.platform.http.reply.ProblemCode;
@@ -18,7 +19,10 @@ import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.watch.CallerTable;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.OptionalLong;
 import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.glassfish.grizzly.http.util.DataChunk;
+import org.glassfish.grizzly.http.util.Header;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the {@link Caller} of an HTTP request, from its connection and from the decision of the access filter. */
@@ -35,6 +39,17 @@ public final class HttpCallers {
     public static Caller withRegistration(Caller caller, HttpRequestPacket request) {
         String header = HttpTransport.REGISTRATION_HEADER;
         return caller.withRegistration(Parameters.timestamp(header, request.getHeader(header)));
+    }
+
+    /**
+     * Removes the connection if a person has sent the registration, with curl or with {@code rollcall register}. The
+     * instance may be a listener that an empty connection ends, so it gets no connect until it renews.
+     */
+    public static Caller asRegistrant(Caller caller, HttpRequestPacket request) {
+        DataChunk agent = request.getHeaders().getValue(Header.UserAgent);
+        boolean isManual =
+                (agent != null && agent.startsWith("curl/", 0)) || request.containsHeader(HttpTransport.MANUAL_HEADER);
+        return isManual ? caller.withConnection(null) : caller;
     }
 
     /** What the sender of a read asks for. */
@@ -93,7 +108,9 @@ public final class HttpCallers {
                 Admission.identity(request),
                 ClientAddress.of(request.getConnection()),
                 Caller.HTTP,
-                () -> RawPath.line(request));
+                () -> RawPath.line(request),
+                OptionalLong.empty(),
+                origin == RequestOrigin.CLIENT ? HangUps.connectionOf(request) : null);
     }
 
     /** Whether the sender has the role operate in a namespace. An admitted sender without a login has all rights. */

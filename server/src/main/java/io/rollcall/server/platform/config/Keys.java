@@ -335,6 +335,10 @@ public final class Keys {
             "Most memory for cached answers, within the heap budget. 0 means a quarter of the heap."));
     public static final Key<Boolean> HEALTH_ENABLED =
             add(Key.flag("health.enabled", true, "Whether the nodes check persistent entries over the network."));
+    public static final Key<Optional<Boolean>> HEALTH_EPHEMERAL = add(
+            Key.autoFlag(
+                    "health.ephemeral",
+                    "Whether a node connects to ephemeral instances to detect crashes; auto follows health.enabled. See docs/dead-hosts.md."));
     public static final Key<CheckRules> HEALTH_CHECKS = add(Key.parts(
             "health.checks",
             "",
@@ -346,7 +350,7 @@ public final class Keys {
             "health.allow",
             "loopback, registrar",
             AllowList.FORMS,
-            "The addresses that health checks may connect to. See docs/persistent-entries.md#permitted-targets.",
+            "The addresses that health checks and crash detection may connect to. See docs/persistent-entries.md#permitted-targets.",
             Key.Kind.COMMAS,
             AllowList::parse));
     public static final Key<Integer> HEALTH_PARALLEL =

@@ -65,7 +65,7 @@ public record ApplicationResource(Registry registry, RegistryReader reader, Call
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
             @Context Request request,
             byte[] body) {
-        Caller caller = HttpCallers.of(registry, request.getRequest());
+        Caller caller = HttpCallers.asRegistrant(HttpCallers.of(registry, request.getRequest()), request.getRequest());
         Rendering.Format format = RequestBodies.format(request);
         byte[] document = RequestBodies.document(request, body);
         RegisteredInstance incoming = format == Rendering.Format.XML

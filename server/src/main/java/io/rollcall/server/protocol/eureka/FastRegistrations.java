@@ -53,7 +53,7 @@ record FastRegistrations(Registry registry, InstantSource wall) implements FastP
             // The resource reports the problem.
             return null;
         }
-        Caller caller = HttpCallers.client(request);
+        Caller caller = HttpCallers.asRegistrant(HttpCallers.client(request), request);
         return mode == Mode.EPHEMERAL ? apply(change, caller).join() : new Reply.Later(() -> apply(change, caller));
     }
 

@@ -26,6 +26,7 @@ public final class MetricsFeature implements Feature {
                 new WatchMetrics(core.watches(), node.standing()),
                 new RaftMetrics(core.entries()),
                 new HealthCheckMetrics(core.entries()),
+                new CrashMetrics(node.crashes()),
                 new LimitMetrics(node),
                 node::metrics,
                 new ProcessMetrics());

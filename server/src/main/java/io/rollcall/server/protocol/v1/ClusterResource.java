@@ -94,6 +94,7 @@ public record ClusterResource(NodeContext node) {
                                 - node.registry().size()),
                 warnings(report, access),
                 node.unsavedFiles().all(),
+                node.crashes().coverage(),
                 unresolvedHosts(),
                 showsCallers ? report.configClients() : List.of(),
                 report.remotes(),

@@ -176,7 +176,8 @@ public record NativeInstanceResource(
     }
 
     private CompletionStage<Outcome> apply(Change change, InstanceRequest asked) {
-        Caller caller = HttpCallers.withRegistration(HttpCallers.client(asked.head()), asked.head());
+        Caller sender = HttpCallers.asRegistrant(HttpCallers.client(asked.head()), asked.head());
+        Caller caller = HttpCallers.withRegistration(sender, asked.head());
         return registry.apply(change, caller).settled();
     }
 

@@ -19,7 +19,7 @@ public enum EventType {
     VALUE_SET,
     /** It registered again with another status, which Eureka's rule ignored. */
     STATUS_IGNORED,
-    /** The health check of a persistent entry has another result. */
+    /** The health check of a persistent entry has another result, or crash detection has examined the instance. */
     CHECKED,
     /** A request was answered, but did not have the effect that its sender expects. */
     CONFLICT,

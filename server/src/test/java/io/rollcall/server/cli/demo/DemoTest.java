@@ -23,6 +23,7 @@ import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.ConsistencyRules;
 import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.crashes.ClientRequests;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.history.RegistrationSources;
 import io.rollcall.server.registry.persistent.PersistentEntries;
@@ -50,6 +51,7 @@ class DemoTest {
     private final Replica replica = new Replica(
             new NodeId("demo", 1), ReplicaSettings.DEFAULT, wall, loop::nanos, new DigestKey(1, 2), changes::add);
     private final InstanceHistory history = new InstanceHistory(wall, 0);
+    private final HeapBudget budget = new HeapBudget(1L << 30);
     private final Registry registry = new Registry(
             replica,
             new PersistentEntries(ViewFixtures.publisher(), loop, history),
@@ -57,7 +59,8 @@ class DemoTest {
             caller -> true,
             history,
             new AddressGuard(AddressRules.NONE, replica, history, new RegistrationSources(wall, 0)),
-            new HeapBudget(1L << 30));
+            new ClientRequests(replica, budget, loop::nanos),
+            budget);
     private final Demo demo =
             new Demo(registry, read -> {}, loop, new SplittableRandom(14), wall, Demo.Share.ALL, OptionalInt.empty());
 

@@ -44,8 +44,14 @@ class EffectCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"data-dir=data", "proxies.restart-grace=5m"})
-    void the_settings_of_the_last_list_apply_to_a_cluster_without_members(String setting) {
+    @CsvSource({
+        "data-dir=data",
+        "proxies.restart-grace=5m",
+        "health.enabled=false",
+        "health.ephemeral=false",
+        "health.allow=10.0.0.0/8"
+    })
+    void the_settings_of_the_last_list_and_of_connects_apply_to_a_cluster_without_members(String setting) {
         assertNoProblem(new EffectCheck(config("peers=http://b:8761", "cluster-secret-file=x", setting)));
     }
 

@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.config.checks;
 
+import io.rollcall.client.wire.EncodedInstance;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,6 +17,12 @@ public final class CheckMetadata {
     /** A cheap test, because most instances have no health check settings and need not be decoded. */
     public static boolean mayBeConfiguredIn(byte[] members) {
         return new String(members, StandardCharsets.ISO_8859_1).contains(KIND);
+    }
+
+    /** Whether the instance has {@code rollcall.check=none}. */
+    public static boolean forbidsChecks(EncodedInstance instance) {
+        return mayBeConfiguredIn(instance.members())
+                && "none".equals(instance.instance().metadata().get(KIND));
     }
 
     static boolean isConfiguredIn(Map<String, String> metadata) {

@@ -1,28 +1,65 @@
 package io.rollcall.server.platform.http.connections;
 
+import io.rollcall.server.platform.network.ClientConnection;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import org.glassfish.grizzly.CloseType;
+import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.Grizzly;
 import org.glassfish.grizzly.IOEvent;
 import org.glassfish.grizzly.attributes.Attribute;
 import org.glassfish.grizzly.filterchain.BaseFilter;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
 import org.glassfish.grizzly.filterchain.NextAction;
+import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.server.Response;
 import org.glassfish.grizzly.nio.NIOConnection;
 import org.glassfish.grizzly.nio.NIOTransport;
 import org.glassfish.grizzly.nio.SelectorRunner;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that a client has left during its request. Grizzly reads nothing until the response ends, so it would notice that only
+ * Detects that a client has left. During a request, Grizzly reads nothing, so it would notice that only
  * at the second write. The filter precedes TLS, whose closing alert is input like any other.
  */
 public final class HangUps extends BaseFilter {
     private static final Attribute<Boolean> ENDS_AT_INPUT =
             Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.endsAtInput");
 
+    private static final Attribute<ClientConnection> CLIENT =
+            Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.client");
+
     HangUps() {}
+
+    /** Returns the connection of a request. If the client has not asked to keep it, it already counts as closed. */
+    public static @Nullable ClientConnection connectionOf(HttpRequestPacket request) {
+        if (!request.getProcessingState().isKeepAlive()) {
+            closedByClient(request.getConnection());
+        }
+        return CLIENT.peek(request.getConnection());
+    }
+
+    private static void closedByClient(Connection<?> connection) {
+        ClientConnection client = CLIENT.peek(connection);
+        if (client != null) {
+            client.closedByClient();
+        }
+    }
+
+    @Override
+    public NextAction handleAccept(FilterChainContext context) {
+        CLIENT.set(context.getConnection(), new ClientConnection());
+        return context.getInvokeAction();
+    }
+
+    @Override
+    public NextAction handleClose(FilterChainContext context) {
+        if (context.getConnection().getCloseReason().getType() == CloseType.REMOTELY) {
+            closedByClient(context.getConnection());
+        }
+        return context.getInvokeAction();
+    }
 
     /** Makes a suspended response the last one of its connection, which closes at any further input or at the end of the input. */
     public static void detect(Response response, NIOConnection connection) {
@@ -60,6 +97,7 @@ public final class HangUps extends BaseFilter {
         if (ENDS_AT_INPUT.peek(context.getConnection()) == null) {
             return context.getInvokeAction();
         }
+        closedByClient(context.getConnection());
         context.getConnection().terminateSilently();
         return context.getStopAction();
     }

@@ -39,6 +39,7 @@ public record ClusterDocument(
         @Nullable Integer roomForInstances,
         List<String> warnings,
         List<String> unsavedFiles,
+        Map<String, Integer> crashDetection,
         Map<String, List<String>> unresolvedHosts,
         List<ConfigClient> configClients,
         List<RemoteReport> remotes,

@@ -1,0 +1,45 @@
+package io.rollcall.server.cli.doctor;
+
+import io.rollcall.server.feature.Finding;
+import io.rollcall.server.registry.crashes.Coverage;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Notes the instances whose crash their home cannot detect early. That is no problem, because their leases still end. */
+record CoverageCheck(List<RunningNode> nodes) implements Check {
+    @Override
+    public List<Finding> run() {
+        return nodes.stream()
+                .flatMap(node -> Stream.of(
+                        note(
+                                node,
+                                Coverage.NOT_ALLOWED,
+                                "health.allow does not permit the registered address",
+                                "If requests pass NAT or a proxy, add the instances' network to the setting 'health.allow'."),
+                        note(
+                                node,
+                                Coverage.UNREACHED,
+                                "the registered port has accepted no connect",
+                                "Let the node through the firewall, or stop the connects with the metadata rollcall.check=none or with 'health.ephemeral: false'."),
+                        note(
+                                node,
+                                Coverage.NO_ADDRESS,
+                                "the registration has no IP address or no enabled port",
+                                "Register both, because the node resolves no name for this.")))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static Optional<Finding> note(RunningNode node, Coverage gap, String cause, String advice) {
+        Map<String, Integer> counts = node.cluster().crashDetection();
+        int all = counts.values().stream().mapToInt(Integer::intValue).sum();
+        return Optional.ofNullable(counts.get(gap.label()))
+                .filter(count -> count > 0)
+                .map(count -> Finding.note(
+                        "Node " + node.name() + " has no fast crash detection for " + count + " of its " + all
+                                + (all == 1 ? " instance: " : " instances: ") + cause + ".",
+                        advice));
+    }
+}

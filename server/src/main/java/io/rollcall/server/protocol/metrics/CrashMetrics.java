@@ -1,0 +1,27 @@
+package io.rollcall.server.protocol.metrics;
+
+import io.rollcall.server.platform.measurement.Metric;
+import io.rollcall.server.platform.measurement.MetricGroup;
+import io.rollcall.server.platform.measurement.MetricPage;
+import io.rollcall.server.platform.network.PortConnector;
+import io.rollcall.server.registry.crashes.CrashDetector;
+import java.util.Locale;
+
+/** The connects to ephemeral instances. */
+record CrashMetrics(CrashDetector detector) implements MetricGroup {
+    @Override
+    public void read(MetricPage page) {
+        Metric connects = page.counter(
+                "registry_connects_total",
+                "Connects to the ports of ephemeral instances: accepted, refused, unanswered or local_failure",
+                "result");
+        for (PortConnector.Result result : PortConnector.Result.values()) {
+            connects.add(detector.connects(result), result.name().toLowerCase(Locale.ROOT));
+        }
+        Metric instances = page.gauge(
+                "registry_crash_detection_instances",
+                "Instances whose home is this node; it detects a crash early only in the state covered",
+                "state");
+        detector.coverage().forEach((state, count) -> instances.add(count, state));
+    }
+}

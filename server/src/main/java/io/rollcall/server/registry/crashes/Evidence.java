@@ -1,0 +1,191 @@
+package io.rollcall.server.registry.crashes;
+
+import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.server.platform.network.PortConnector;
+import io.rollcall.server.registry.holds.HoldReason;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a node knows about the process of one instance, and the rules that follow from it. It has no clock and does no
+ * I/O. Times are nanoseconds since the node's start. Guarded by its {@link TrackedInstance}.
+ */
+final class Evidence {
+    static final long NEVER = Long.MAX_VALUE;
+    static final long SECOND = 1_000_000_000L;
+
+    /** The wait between two first connects doubles this often, to 256 s. */
+    private static final int MOST_DOUBLINGS = 8;
+
+    /** The history names this failed first connect, which comes after about a minute. */
+    private static final int REPORTED_FAILURE = 7;
+
+    private Coverage coverage = Coverage.PENDING;
+    private @Nullable HoldReason hold;
+    private long connectAt;
+    private int failures;
+
+    /** Whether the port has accepted after a close, so that this process's closes mean nothing by themselves. */
+    private boolean closesWhileAlive;
+
+    /** These counters tell whether the result of a connect is outdated. */
+    private int processes;
+
+    private int requests;
+
+    private long heardAt;
+    private long lastGap;
+
+    /** The shorter one of the last two times between requests. */
+    private long usualGap;
+
+    // The doubts since the last request.
+    private long closedAt = NEVER;
+    private boolean isLate;
+    private boolean isCloseChecked;
+    private boolean isLatenessChecked;
+
+    /** What was known when a connect started. */
+    record Attempt(int process, int request, boolean isFirst, boolean isClosed, boolean isLate) {}
+
+    Evidence(long now) {
+        heardAt = now;
+        connectAt = now + SECOND;
+    }
+
+    /** Notes a renewal or registration, and returns whether it has ended a doubt. */
+    boolean heard(long now) {
+        boolean wasDoubted = isLate || closedAt != NEVER || hold != null;
+        usualGap = Math.min(lastGap, now - heardAt);
+        lastGap = now - heardAt;
+        heardAt = now;
+        requests++;
+        closedAt = NEVER;
+        isLate = false;
+        isCloseChecked = false;
+        isLatenessChecked = false;
+        if (hold != null) {
+            // The process lives although its port has failed. Further failures mean nothing until the port accepts.
+            hold = null;
+            awaitFirstConnect(now);
+        }
+        return wasDoubted;
+    }
+
+    /** Forgets everything, because the process, its port or its home is new. */
+    void reset(long now) {
+        heard(now);
+        processes++;
+        lastGap = 0;
+        usualGap = 0;
+        closesWhileAlive = false;
+        awaitFirstConnect(now);
+    }
+
+    void awaitFirstConnect(long now) {
+        coverage = Coverage.PENDING;
+        failures = 0;
+        connectAt = now + SECOND;
+    }
+
+    void notAllowed() {
+        coverage = Coverage.NOT_ALLOWED;
+    }
+
+    void closed(long now) {
+        closedAt = Math.min(closedAt, now);
+    }
+
+    /** A client that always renews more slowly than it has declared must not get a connect before each renewal. */
+    long renewalDueAt(LeaseTerms terms) {
+        long declared = terms.renewalSeconds() * SECOND;
+        boolean isSlow = usualGap > declared + SECOND && usualGap < terms.durationSeconds() * SECOND;
+        return heardAt + (isSlow ? usualGap : declared);
+    }
+
+    void late() {
+        isLate = true;
+    }
+
+    void addressReused() {
+        hold = HoldReason.ADDRESS_REUSED;
+    }
+
+    /** When the next connect should start; {@link #NEVER} if none is needed. */
+    long nextConnectAt() {
+        if (isConcluded() || coverage == Coverage.NOT_ALLOWED) {
+            return NEVER;
+        }
+        if (coverage != Coverage.COVERED || (isLate && !isLatenessChecked)) {
+            return connectAt;
+        }
+        boolean doubtsClose = closedAt != NEVER && !isCloseChecked && (isLate || !closesWhileAlive);
+        return doubtsClose ? Math.max(connectAt, closedAt + SECOND) : NEVER;
+    }
+
+    ConnectQueue.Priority priority() {
+        return switch (coverage) {
+            case COVERED -> ConnectQueue.Priority.DOUBT;
+            case PENDING -> ConnectQueue.Priority.FIRST;
+            default -> ConnectQueue.Priority.RETRY;
+        };
+    }
+
+    Attempt attempt() {
+        return new Attempt(processes, requests, coverage != Coverage.COVERED, closedAt != NEVER, isLate);
+    }
+
+    /** Applies the result of a connect. Returns its occasion if the history should name it, else null. */
+    @Nullable
+    String connected(Attempt attempt, PortConnector.Result result, long now) {
+        if (attempt.process != processes || isConcluded()) {
+            return null;
+        }
+        boolean accepts = result == PortConnector.Result.ACCEPTED;
+        closesWhileAlive |= accepts && attempt.isClosed;
+        if (attempt.isFirst) {
+            coverage = accepts ? Coverage.COVERED : Coverage.UNREACHED;
+            connectAt = accepts ? now : now + (SECOND << Math.min(failures++, MOST_DOUBLINGS));
+            return !accepts && failures == REPORTED_FAILURE ? "has no fast crash detection yet" : null;
+        }
+        if (attempt.request != requests) {
+            return null;
+        }
+        if (result == PortConnector.Result.LOCAL_FAILURE) {
+            connectAt = now + 2 * SECOND;
+            return null;
+        }
+        isCloseChecked |= attempt.isClosed;
+        isLatenessChecked |= attempt.isLate;
+        if (!accepts) {
+            hold = attempt.isClosed && result == PortConnector.Result.REFUSED
+                    ? HoldReason.CRASHED
+                    : HoldReason.UNREACHABLE;
+        }
+        if (!attempt.isLate) {
+            return "closed its connection";
+        }
+        return attempt.isClosed ? "closed its connection and missed a renewal" : "missed a renewal";
+    }
+
+    /** Whether only a request of the client can change anything. */
+    boolean isConcluded() {
+        return hold != null && hold.isConclusive();
+    }
+
+    boolean isLate() {
+        return isLate;
+    }
+
+    long heardAt() {
+        return heardAt;
+    }
+
+    Coverage coverage() {
+        return coverage;
+    }
+
+    @Nullable
+    HoldReason hold() {
+        return hold;
+    }
+}

@@ -1,0 +1,109 @@
+package io.rollcall.server.registry.crashes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.server.CommandRun;
+import io.rollcall.server.node.VirtualCluster;
+import io.rollcall.server.node.VirtualNode;
+import io.rollcall.server.platform.network.PortConnector.Result;
+import io.rollcall.server.registry.crashes.Workload.Program;
+import io.rollcall.server.registry.holds.HoldReason;
+import io.rollcall.server.registry.holds.PortFindings;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Crash detection when requests reach other nodes, and when nodes restart. */
+class CrashesInClusterTest {
+    @AutoClose
+    private final VirtualCluster cluster;
+
+    private final Workload fleet;
+    private final Program shop;
+
+    CrashesInClusterTest(@TempDir Path folder) {
+        cluster = new VirtualCluster(folder, 3).set("health.ephemeral=true").start();
+        fleet = new Workload(cluster.time);
+        shop = fleet.start(cluster.node("a"), "SHOP", "10.0.0.9");
+        fleet.pass(3);
+    }
+
+    private PortFindings findings() {
+        return cluster.node("a").node.crashes().findings();
+    }
+
+    @Test
+    void a_change_at_another_node_keeps_the_hold_and_a_registration_there_ends_it() {
+        shop.kill();
+        fleet.pass(2);
+        cluster.node("b").override(shop.key, InstanceStatus.OUT_OF_SERVICE);
+        cluster.node("b").clearOverride(shop.key, InstanceStatus.UP);
+        fleet.pass(2);
+        assertThat(shop.hold()).isEqualTo(HoldReason.CRASHED);
+        assertThat(CommandRun.at(cluster.node("b"), "why", "SHOP", "10.0.0.9").out())
+                .contains("at a: closed its connection; a connect to 10.0.0.9:8080 was refused");
+
+        fleet.start(cluster.node("b"), "SHOP", "10.0.0.9");
+        fleet.pass(1);
+        assertThat(findings().held()).isEmpty();
+    }
+
+    @Test
+    void forwarded_renewals_end_a_hold_and_the_next_home_detects_a_crash() {
+        fleet.startWitness(cluster.node("a"));
+        shop.kill();
+        fleet.pass(2);
+        shop.node = cluster.node("b");
+        shop.setPort(Result.ACCEPTED);
+        shop.renews = true;
+        shop.renew();
+        fleet.passChecking(250, () -> assertThat(findings().held()).isEmpty());
+        assertThat(shop.connects()).isOne();
+
+        shop.kill();
+        fleet.pass(2);
+        assertThat(shop.hold()).isEqualTo(HoldReason.CRASHED);
+    }
+
+    @Test
+    void an_expired_instance_loses_its_address_to_a_registration_at_another_node() {
+        shop.renews = false;
+        cluster.node("a").holdTen();
+        assertThat(shop.hold()).isNull();
+
+        fleet.start(cluster.node("b"), "BILLING", "10.0.0.9");
+        fleet.pass(2);
+
+        assertThat(shop.hold()).isEqualTo(HoldReason.ADDRESS_REUSED);
+    }
+
+    @Test
+    void a_restarted_home_connects_once_to_its_remembered_instances() {
+        shop.renews = false;
+        fleet.start(cluster.node("a"), "DEAD", "10.0.0.2").renews = false;
+        fleet.start(cluster.node("a"), "REUSED", "10.0.0.3").renews = false;
+        fleet.start(cluster.node("a"), Workload.instance("NAT", "10.0.0.4"), "10.0.0.7").renews = false;
+        for (int restarts = 0; restarts < 2; restarts++) {
+            fleet.pass(10);
+            cluster.members().forEach(VirtualNode::kill);
+            cluster.start();
+        }
+        shop.node = cluster.node("a");
+        shop.setPort(Result.ACCEPTED);
+        shop.node.ports.set("10.0.0.3", 8_080, Result.ACCEPTED);
+        fleet.start(cluster.node("b"), "BILLING", "10.0.0.3");
+        fleet.pass(60);
+        assertThat(shop.node.ports.connects()).isZero();
+
+        fleet.pass(25);
+        assertThat(findings().accepting()).containsExactly(shop.key);
+        fleet.pass(60);
+        assertThat(shop.node.ports.connects()).isEqualTo(2);
+
+        shop.renew();
+        fleet.pass(2);
+        assertThat(findings().accepting()).isEmpty();
+    }
+}
