@@ -176,21 +176,6 @@ public final class Vouches {
         return silent;
     }
 
-    /**
-     * Returns the oldest of the times at which the nodes last confirmed their instances, ignoring times before
-     * {@code since}. Returns {@code now} if no time remains.
-     */
-    public long oldestVouch(long since, long now) {
-        long oldest = now;
-        for (Home home : homes.values()) {
-            if (home.vouchedAt >= since) {
-                oldest = Math.min(oldest, home.vouchedAt);
-            }
-        }
-
-        return oldest;
-    }
-
     public List<NodeId> known() {
         return List.copyOf(homes.keySet());
     }

@@ -35,12 +35,19 @@ public record SilentRoutes(ReplicaState state, SilentHomes silentHomes, HomeHold
     public boolean spares(Lease lease) {
         // A node that falls silent again and again must not keep a dead instance.
         return state.now() - lease.dueAt() < state.settings().silentHome().toNanos()
-                && (mayHaveMoved(lease) || lease.routes().stream().anyMatch(route -> spares(lease, route)));
+                && (mayHaveMoved(lease)
+                        || mayLackRoutes(lease)
+                        || lease.routes().stream().anyMatch(route -> spares(lease, route)));
     }
 
     @Override
     public boolean postpones(Lease lease) {
         return holds.isHeldForFormerHome(lease);
+    }
+
+    /** A node that started during a silence cannot know whether an older instance has used the silent node. */
+    private boolean mayLackRoutes(Lease lease) {
+        return lease.arrival() == null && silentHomes.hasStartedInSilence(lease.renewalWithinNanos());
     }
 
     /** Whether the renewals ended around this node's request to move. A client that moves does not report that. */

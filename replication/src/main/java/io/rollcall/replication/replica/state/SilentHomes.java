@@ -39,6 +39,7 @@ public final class SilentHomes {
     private final ReplicaState state;
     private final Vouches vouches;
     private final long limitNanos;
+    private final long startedAt;
     private final ConcurrentSkipListMap<NodeId, Found> found = new ConcurrentSkipListMap<>();
     /** The last silence of each home that has answered again, until its time limit is over. */
     private final Map<NodeId, Ended> ended = new TreeMap<>();
@@ -69,6 +70,7 @@ public final class SilentHomes {
         this.state = state;
         this.vouches = state.vouches();
         this.limitNanos = state.settings().silentHome().toNanos();
+        this.startedAt = state.now();
     }
 
     public void linked(LinkedNodes nodes) {
@@ -193,6 +195,13 @@ public final class SilentHomes {
         return peers().anyMatch(peer -> silentSince(peer, graceNanos) != NOT_SILENT);
     }
 
+    /** Whether a node is silent by {@link #silentSince}, and already was when this node started. */
+    public boolean hasStartedInSilence(long graceNanos) {
+        return Stream.concat(found.keySet().stream(), ended.keySet().stream())
+                .mapToLong(node -> silentSince(node, graceNanos))
+                .anyMatch(since -> since != NOT_SILENT && since < startedAt);
+    }
+
     /** Whether any node is silent or was silent recently. If not, callers can skip {@link #silentSince}. */
     public boolean hasRecentSilence() {
         return !found.isEmpty() || !ended.isEmpty();
@@ -261,10 +270,15 @@ public final class SilentHomes {
     /** The earliest time at which a home may become silent. Returns the current time while a silence is tracked. */
     long dueAt() {
         long now = state.now();
-        return changed || !found.isEmpty()
-                ? now
-                : vouches.oldestVouch(now - limitNanos, now)
-                        + state.settings().homeDeadAfter().toNanos();
+        if (changed || !found.isEmpty()) {
+            return now;
+        }
+        long oldestVouch = vouches.known().stream()
+                .filter(home -> !stopped.containsKey(home))
+                .mapToLong(vouches::vouchedAt)
+                .filter(at -> at >= now - limitNanos)
+                .reduce(now, Math::min);
+        return oldestVouch + state.settings().homeDeadAfter().toNanos();
     }
 
     /** Begins and ends silences. Returns whether any silence began or ended since the last tick. */

@@ -74,6 +74,23 @@ class SpreadRenewalsHistoriesTest {
         renewAt("22222", 5);
     }
 
+    @ParameterizedTest(name = "the client registers again: {0}")
+    @ValueSource(booleans = {false, true})
+    void a_home_that_restarts_during_a_split_keeps_an_instance_whose_routes_it_has_forgotten(boolean registers) {
+        register(5);
+        renewAt("1020", 5);
+        story.cutOff(story.machine(2));
+        renewAt("00", 5);
+        story.machine(0).crash();
+        story.machine(0).start(story.cluster);
+        story.pass(3);
+        if (registers) {
+            register(5);
+        }
+
+        renewAt("0000000022222", 5);
+    }
+
     @Test
     void the_end_of_a_split_leaves_time_for_the_next_renewal() {
         register(INTERVAL);
