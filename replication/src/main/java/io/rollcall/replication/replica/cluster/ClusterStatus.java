@@ -188,7 +188,12 @@ public final class ClusterStatus {
                 return true;
             }
         }
-        return !identity.isSynced() || !hasReachedAllPeers || mayBeSplit();
+        return !identity.isSynced() || missesAPeer();
+    }
+
+    /** Like {@link #mayBeSplit}, but also counts a peer that has never answered, and that no record may name. */
+    public boolean missesAPeer() {
+        return !hasReachedAllPeers || mayBeSplit();
     }
 
     public void linked(LinkedNodes nodes) {

@@ -38,7 +38,7 @@ public final class StayEnds {
     public void tick() {
         if (state.now() >= nextRound && state.live().hiddenHomes().stream().anyMatch(this::isEarlierRun)) {
             nextRound = state.now() + INTERVAL_NANOS;
-            splitAt = cluster.mayBeSplit() ? state.now() : splitAt;
+            splitAt = cluster.missesAPeer() ? state.now() : splitAt;
             evict(this::isDue, MAX_PER_TICK);
         }
     }

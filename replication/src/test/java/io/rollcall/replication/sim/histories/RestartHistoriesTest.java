@@ -82,8 +82,9 @@ class RestartHistoriesTest {
 
         start(25, a);
         assertThat(story.shownEverywhere("x")).isTrue();
+        assertThat(story.heldForStoppedHome("x")).isFalse();
         story.pass(10);
-        assertThat(story.shownNowhere("x")).isTrue();
+        assertThat(story.heldForStoppedHome("x")).isTrue();
 
         assertThat(story.renew(a, "x", Story.START)).isEqualTo(RequestOutcome.DONE);
         story.pass(1);
@@ -116,7 +117,7 @@ class RestartHistoriesTest {
         story.register(a, up("dead"));
         story.register(a, longLease("long"));
         crash(a);
-        story.pass(100);
+        story.pass(10 * MINUTE + 10);
         crash(b);
 
         start(ALONE_SECONDS, b);
@@ -160,13 +161,17 @@ class RestartHistoriesTest {
         assertThat(three.shownEverywhere("x")).isTrue();
     }
 
-    @Test
-    void a_drained_client_keeps_its_drain_when_it_returns_from_beyond_a_partition() {
+    @ParameterizedTest(name = "the list is imported: {0}")
+    @ValueSource(booleans = {false, true})
+    void a_drained_client_keeps_its_drain_when_it_returns_from_beyond_a_partition(boolean isImported) {
         registerDrained(a, up("x"));
         crash(a);
+        if (isImported) {
+            a.disk().orElseThrow().suffer(Disk.Fault.TOO_LARGE, b.disk().orElseThrow());
+        }
         story.cutOff(a);
         start(0, a);
-        story.passRenewing(3 * MINUTE, b, "x");
+        story.passRenewing(12 * MINUTE, b, "x");
 
         assertThat(story.renew(a, "x", Story.START)).isEqualTo(RequestOutcome.DONE);
 
@@ -236,7 +241,7 @@ class RestartHistoriesTest {
     void a_drained_client_has_a_whole_stay_to_return_after_the_last_node_has() {
         registerDrained(a, up("x"));
         crash(a, b);
-        start(3 * MINUTE, a);
+        start(12 * MINUTE, a);
         start(MINUTE, b);
 
         assertThat(story.renew(b, "x", Story.START)).isEqualTo(RequestOutcome.DONE);
