@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.dataformat.smile.SmileFactory;
+import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.wire.OutboxItem.Summary.Progress;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -63,6 +65,31 @@ class OtherReleasesTest {
         PeerRequest pull = new PeerRequest.Pull(Vector.EMPTY, false, null);
         assertThat(tokens(7, pull)).isEqualTo("[ 1 2 a 1 [ rollcall:home-report 0 0 ] false null ]");
         assertThat(tokens(8, pull)).endsWith(" 2 a 1 [ ] false null ]");
+    }
+
+    @Test
+    void only_release_8_gets_the_hold_of_a_stay() throws IOException {
+        RememberedHome home = new RememberedHome(B, 1, Duration.ZERO, Duration.ZERO, Duration.ZERO);
+        HomeReport.Hold hold = new HomeReport.Hold(true, Duration.ofMinutes(11));
+        HomeReport report = new HomeReport(Vector.EMPTY, List.of(new HomeReport.Stay(home, Duration.ZERO, null, hold)));
+        PeerAnswer part = new PeerAnswer.Part(
+                true,
+                true,
+                Vector.EMPTY,
+                Vector.EMPTY,
+                new TreeMap<>(),
+                List.of(),
+                new DigestKey(1, 2),
+                List.of(),
+                null,
+                report);
+
+        for (int release : List.of(7, 8)) {
+            var read = (PeerAnswer.Part)
+                    PeerCodec.decodeAnswer(PeerRequest.Kind.PULL, PeerCodec.encodeFor(release, A, 3, part))
+                            .message();
+            assertThat(read.report().stays().get(0).hold()).isEqualTo(release == 7 ? HomeReport.Hold.USUAL : hold);
+        }
     }
 
     @ParameterizedTest

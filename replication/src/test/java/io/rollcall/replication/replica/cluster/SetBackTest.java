@@ -70,7 +70,7 @@ class SetBackTest {
 
         InstanceRecord left = written("left", 3);
         Vector all = new Vector(new TreeMap<>(Map.of(before, 3L)));
-        PeerAnswer.Part.HomeAge silent = new PeerAnswer.Part.HomeAge(before, 50, Duration.ofMinutes(5));
+        PeerAnswer.Part.HomeAge silent = new PeerAnswer.Part.HomeAge(before, 50, Duration.ofMinutes(11));
         PeerAnswer.Part part = new PeerAnswer.Part(
                 true,
                 true,

@@ -98,8 +98,10 @@ class EndedLeaseTest {
         Stream.of(Request.values()).forEach(next -> next.sendTo(restarted));
 
         restarted.passSeconds(9);
-        assertThat(restarted.has("a")).isTrue();
+        assertThat(restarted.replica.expiry().protection().silentHomes()).isEmpty();
         restarted.passSeconds(2);
+        assertThat(restarted.replica.expiry().protection().silentHomes()).hasSize(1);
+        restarted.passSeconds(510);
         assertThat(restarted.has("a")).isFalse();
     }
 }

@@ -125,7 +125,7 @@ class FailedCallsHistoriesTest {
         story.pass(7);
         assertThat(link(one, odd).life()).isEqualTo(Life.DEAD);
         story.pass(LEASE - 3);
-        assertThat(story.shownNowhere(odd.name())).isTrue();
+        assertThat(story.heldForStoppedHome(odd.name())).isTrue();
     }
 
     @Test
@@ -137,7 +137,7 @@ class FailedCallsHistoriesTest {
         story.pass(LEASE - 17);
 
         assertThat(link(one, odd).life()).isEqualTo(Life.DEAD);
-        assertThat(story.shownNowhere(odd.name())).isTrue();
+        assertThat(story.heldForStoppedHome(odd.name())).isTrue();
     }
 
     @Test
@@ -161,7 +161,7 @@ class FailedCallsHistoriesTest {
         odd.start(story.cluster);
         story.pass(LEASE - 3);
 
-        assertThat(story.shownNowhere(odd.name())).isTrue();
+        assertThat(story.heldForStoppedHome(odd.name())).isTrue();
     }
 
     @Test
@@ -211,8 +211,8 @@ class FailedCallsHistoriesTest {
         story.pass(5);
         assertThat(odd.running().replicator().copiedFrom()).isPresent();
         story.pass(LEASE - 62);
-        assertThat(story.shownNowhere(odd.name()))
-                .as("the instance that died with it is gone")
+        assertThat(story.heldForStoppedHome(odd.name()))
+                .as("the instance that died with it is held")
                 .isTrue();
     }
 

@@ -82,16 +82,6 @@ class SilentHomeHistoriesTest {
     }
 
     @Test
-    void instances_of_a_process_that_ended_go_after_their_lease() {
-        register("k");
-        home.crash();
-
-        passListed(LEASE - 3, "k");
-        assertGoneAfter(6, "k");
-        assertThat(story.count(one, ReplicationCounter.HOME_HELD)).isZero();
-    }
-
-    @Test
     void a_suspended_process_that_is_killed_and_started_again_does_not_shorten_that() {
         register("k");
         home.standStill(Duration.ofSeconds(1_000));
@@ -112,7 +102,8 @@ class SilentHomeHistoriesTest {
         story.pass(7);
         home.crash();
 
-        assertGoneAfter(LEASE + 3, "k");
+        story.pass(LEASE + 3);
+        assertThat(story.heldForStoppedHome("k")).isTrue();
     }
 
     @Test
@@ -186,7 +177,8 @@ class SilentHomeHistoriesTest {
         story.pass(40);
         home.crash();
 
-        assertGoneAfter(LEASE + 3, "k");
+        story.pass(LEASE + 3);
+        assertThat(story.heldForStoppedHome("k")).isTrue();
     }
 
     @Test
@@ -216,6 +208,8 @@ class SilentHomeHistoriesTest {
         story.pass(40);
         home.crash();
         story.pass(LEASE + 3);
+        one.replica().expiry().releaseSilentHomes();
+        story.pass(1);
         assertThat(story.shows(one, "k")).isFalse();
         assertThat(story.shows(other, "k")).isTrue();
 

@@ -20,7 +20,9 @@ import io.rollcall.replication.sim.Machine;
 import io.rollcall.replication.sim.SimSettings;
 import io.rollcall.replication.sim.rules.Referee;
 import io.rollcall.replication.sim.rules.WriteLog;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -144,6 +146,14 @@ final class Story {
 
     boolean shownNowhere(String id) {
         return machines().stream().noneMatch(machine -> machine.life() != null && shows(machine, id));
+    }
+
+    /** Whether all running nodes hold the instance for its home, and know that this home is not merely silent. */
+    boolean heldForStoppedHome(String id) {
+        return referee.lives().stream()
+                .map(life -> life.replica().expiry())
+                .allMatch(expiry -> !expiry.hasSilentNode()
+                        && expiry.untilHeldForSilence(key(id)).equals(Optional.of(Duration.ZERO)));
     }
 
     /** Returns the name of the instance's home, as {@code machine} knows it. */

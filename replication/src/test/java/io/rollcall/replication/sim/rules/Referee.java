@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -95,7 +96,7 @@ public final class Referee {
     /** Requires that a node shows these instances once it reports that it is ready. */
     public void knowsIfReady(NodeLife life, List<FleetClient> clients) {
         if (life.answersReads() && life.replicator().view().replicatorReady()) {
-            requireShown(Rule.READY_KNOWS, life, clients, true);
+            requireShown(Rule.READY_KNOWS, life, clients);
         }
     }
 
@@ -103,21 +104,28 @@ public final class Referee {
     public void listed(List<FleetClient> clients) {
         for (NodeLife life : lives()) {
             if (life.answersReads()) {
-                requireShown(Rule.LISTED_WHILE_SILENT, life, clients, true);
+                requireShown(Rule.LISTED_WHILE_SILENT, life, clients);
             }
         }
     }
 
-    /** Requires that no node lists these instances. */
-    public void gone(List<FleetClient> dead) {
-        lives().forEach(life -> requireShown(Rule.GONE_AFTER_ITS_LEASE, life, dead, false));
+    /** Requires that each node holds these instances for their home. */
+    public void held(List<FleetClient> dead) {
+        for (NodeLife life : lives()) {
+            requireShown(Rule.LISTED_WHILE_SILENT, life, dead);
+            for (FleetClient client : dead) {
+                if (!life.replica().expiry().untilHeldForSilence(client.key()).equals(Optional.of(Duration.ZERO))) {
+                    throw broken(
+                            Rule.GONE_AFTER_ITS_LEASE, client, life + " does not hold it: " + stored(life, client));
+                }
+            }
+        }
     }
 
-    private void requireShown(Rule rule, NodeLife life, List<FleetClient> clients, boolean expected) {
+    private void requireShown(Rule rule, NodeLife life, List<FleetClient> clients) {
         for (FleetClient client : clients) {
-            if ((life.replica().get(client.key()) != null) != expected) {
-                throw broken(
-                        rule, client, life + (expected ? " does not show it: " : " shows it: ") + stored(life, client));
+            if (life.replica().get(client.key()) == null) {
+                throw broken(rule, client, life + " does not show it: " + stored(life, client));
             }
         }
     }
@@ -159,7 +167,7 @@ public final class Referee {
         silentAreGone(afterNanos, Duration.ZERO);
     }
 
-    /** The same, but a node may show it for {@code heldFor} longer while its home is silent. */
+    /** The same, but a node may show it for {@code heldFor} longer while its home is silent or has stopped. */
     public void silentAreGone(long afterNanos, Duration heldFor) {
         for (FleetClient client : fleet) {
             if (!client.isAlive() && kernel.now() - client.heardAt() > afterNanos) {
@@ -181,9 +189,10 @@ public final class Referee {
         }
     }
 
-    public boolean isAnyDeadHeldForSilence() {
+    public boolean isAnyDeadHeld() {
         return fleet.stream().filter(client -> !client.isAlive()).anyMatch(client -> lives().stream()
-                .anyMatch(life -> isHeldForSilence(life, client)));
+                .anyMatch(life -> isHeldForSilence(life, client)
+                        || life.replica().expiry().heldHere().contains(client.key())));
     }
 
     private static boolean isHeldForSilence(NodeLife life, FleetClient client) {

@@ -10,7 +10,7 @@ public enum Rule {
     CANCELLED_STAYS_GONE("2"),
     /** 3: a node that answered 200 shows the instance while its lease lasts and the node runs. */
     SHOWN_WHERE_IT_RENEWS("3"),
-    /** 4: a silent instance is gone everywhere after its lease. */
+    /** 4: a silent instance is gone everywhere after its lease, or is held for a limited time after its home has failed. */
     GONE_AFTER_ITS_LEASE("4"),
     /** 4: while a host is silent or calls between nodes fail, all running nodes list the living instances. */
     LISTED_WHILE_SILENT("4"),

@@ -89,6 +89,7 @@ final class RestartScenario {
             change(cluster.machines());
             round();
         }
+        requireHoldsEnd();
     }
 
     private void renew(Workload workload) {
@@ -238,6 +239,22 @@ final class RestartScenario {
                 && workload.shown(life.replica()).isPresent()
                 && running().noneMatch(machine -> isHeld(machine.replica().expiry(), workload.key()))) {
             throw broken(Rule.GONE_AFTER_ITS_LEASE, workload, life);
+        }
+    }
+
+    private void requireHoldsEnd() {
+        long end =
+                kernel.now() + SimSettings.SILENT_HOME.minus(FleetClient.LEASE).toNanos();
+        for (Workload workload : workloads) {
+            for (NodeLife life : healthy) {
+                while (workload.state() == Workload.State.DEAD
+                        && workload.shown(life.replica()).isPresent()) {
+                    if (kernel.now() > end) {
+                        throw broken(Rule.GONE_AFTER_ITS_LEASE, workload, life);
+                    }
+                    pass(1);
+                }
+            }
         }
     }
 

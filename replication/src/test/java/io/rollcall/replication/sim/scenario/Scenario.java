@@ -242,8 +242,11 @@ final class Scenario {
             referee.lives().forEach(Scenario::releaseProtection);
             kernel.runFor(Duration.ofSeconds(100));
         }
+        long holdsEnd = calm + plan.silentHome().plusSeconds(60 + 8).toNanos();
+        // The restart in calm has begun a hold.
         // A node cannot trust its clock about its own downtime, so a silence may count from its start.
-        while (referee.isAnyDeadHeldForSilence() && cluster.sinceLastSettled().compareTo(plan.silentHome()) < 0) {
+        while (referee.isAnyDeadHeld()
+                && (kernel.now() < holdsEnd || cluster.sinceLastSettled().compareTo(plan.silentHome()) < 0)) {
             kernel.runFor(Duration.ofSeconds(1));
         }
         becomesSame(5);
@@ -264,7 +267,7 @@ final class Scenario {
     /**
      * A host loses power. At every moment, the other nodes list the instances whose clients wait for it, and so does a
      * node that starts meanwhile. Instances that died with the host disappear when the time for silent homes has
-     * passed. Instances that died with an ended process disappear after their lease.
+     * passed. Instances that died with an ended process are held after their lease, until the same time has passed.
      */
     private void fallSilent() {
         // Restarts that were planned during the faults have happened by then.
@@ -298,14 +301,15 @@ final class Scenario {
             kernel.runFor(Duration.ofSeconds(1));
             another.start(cluster);
             kernel.runFor(FleetClient.LEASE.plusSeconds(8));
-            referee.gone(dead);
+            referee.held(dead);
         }
         kernel.runUntil(began + plan.silentHome().minusSeconds(2).toNanos());
         kernel.observe(referee::after);
         kernel.runFor(Duration.ofSeconds(15));
         referee.silentAreGone(plan.silentHome().plusSeconds(10).toNanos());
         silent.start(cluster);
-        kernel.runFor(Duration.ofSeconds(60));
+        // The other process ended 100 s after the host.
+        kernel.runUntil(began + plan.silentHome().plusSeconds(108).toNanos());
         becomesSame(9);
         referee.shownAsSaid();
     }
