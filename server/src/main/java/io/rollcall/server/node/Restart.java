@@ -198,7 +198,7 @@ final class Restart {
         list.settle(isProvided(Namespace.PUBLIC) ? Set.of(Namespace.PUBLIC) : Set.of());
         if (list.rememberedCount() > 0) {
             log.info(
-                    "this node lists {} remembered instances until their clients return or their leases end",
+                    "this node lists {} remembered instances, and waits for their clients to return",
                     list.rememberedCount());
         }
         node.holds().endStart();

@@ -118,9 +118,9 @@ class HeldInstancesTest {
         fleet.pass(2);
         fleet.cluster.isolate(fleet.cluster.member("c"));
         fleet.pass(40);
-        String finding = "node a holds 1 instance without renewals: the renewals may go to a silent node.";
+        String finding = "node a holds 1 instance without renewals: the renewals may go to a silent node,";
 
-        assertThat(out("a", "why shop dead-a0")).contains("It is still listed: the renewals may go to a silent node.");
+        assertThat(out("a", "why shop dead-a0")).contains("It is still listed: the renewals may go to a silent node,");
         assertThat(out("a", "cluster")).contains(finding);
         assertThat(fleet.cluster.node("b").get("/page/nodes").text()).contains(finding);
     }

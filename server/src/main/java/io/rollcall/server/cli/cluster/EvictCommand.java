@@ -167,7 +167,7 @@ public final class EvictCommand extends NodeCommand {
         }
         if (preview.silentNodes() == SilentNodes.INCLUDED
                 && !preview.applications().isEmpty()) {
-            console.err().println("rollcall: the instances of a silent node return if that node answers again");
+            console.err().println("rollcall: the instances of a silent or stopped node return if they still renew");
         }
         String advice =
                 switch (preview.silentNodes()) {
@@ -178,7 +178,7 @@ public final class EvictCommand extends NodeCommand {
         if (!advice.isEmpty() && !preview.applications().isEmpty()) {
             console.err()
                     .println(
-                            "rollcall: instances that are held for a silent node stay, because their eviction concerns all namespaces; "
+                            "rollcall: instances that are held for a silent or stopped node stay, because their eviction concerns all namespaces; "
                                     + advice + ", or remove each with rollcall cancel");
         }
     }

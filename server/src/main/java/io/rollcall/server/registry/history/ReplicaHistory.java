@@ -248,7 +248,7 @@ public final class ReplicaHistory implements InstanceEventListener {
             case MADE_PERSISTENT -> "was replaced by a persistent entry";
             case DISCONNECTED -> "was disconnected and removed";
             case EXPIRED -> "expired" + whyExpired(departure.last(), isCopied);
-            case HIDDEN -> "was hidden, because its node is silent and it renewed at no other";
+            case HIDDEN -> "was hidden, because its node was silent or had stopped, and it renewed at no other";
             case ORPHANED -> "was removed, because its node is gone and it renewed at no other";
             case NOT_RETURNED -> "expired, because it did not register again after the node had restarted";
             case DROPPED -> "was removed, because another node had removed it before";

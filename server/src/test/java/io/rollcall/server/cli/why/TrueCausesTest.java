@@ -191,7 +191,8 @@ class TrueCausesTest {
     @Test
     void a_remembered_instance_reads_neither_as_renewing_nor_as_held(@TempDir Path folder) {
         try (LocalNode restarted = RestartedNodes.remembering(ORDER, folder)) {
-            String cause = "remembered from before the node's restart. Its client has not returned, so it goes in 80 s";
+            String cause =
+                    "remembered from before the node's restart. Its client has not returned, and its lease ends in 80 s";
 
             for (String text : List.of(
                     CommandRun.at(restarted, "why", "ORDERS", "o-1").expect(0).out(),

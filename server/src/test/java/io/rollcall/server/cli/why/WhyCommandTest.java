@@ -247,7 +247,7 @@ class WhyCommandTest {
 
         assertThat(InstanceStory.ofMissing(cluster))
                 .contains(
-                        "Node b is silent, and 4 of its instances are hidden. This may be one of them.",
+                        "Node b is silent or has stopped, and 4 of its instances are hidden. This may be one of them.",
                         "The link to http://c:1 is missing, so an instance that registered there may be unknown here."
                                 + " Look at the key peers of node a.");
     }

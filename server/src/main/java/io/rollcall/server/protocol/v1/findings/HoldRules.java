@@ -13,7 +13,8 @@ import java.util.Objects;
 /** Judges the instances that a node lists although they do not renew. */
 public final class HoldRules {
     /** Why a node holds instances while its protection is not active. */
-    public static final String SILENT_ROUTE = "the renewals may go to a silent node";
+    public static final String SILENT_ROUTE =
+            "the renewals may go to a silent node, or may be delayed since a node stopped";
 
     private HoldRules() {}
 
@@ -24,7 +25,7 @@ public final class HoldRules {
                     node, protection.held().size(), Objects.toString(protection.reason(), SILENT_ROUTE)));
         }
         for (ProtectionDocument.SilentNode silent : protection.silentNodes()) {
-            found.add(silentNode(node, silent.node(), silent.held().size(), silent.since(), silent.until()));
+            found.add(silentNode(node, silent.node(), silent.held().size(), silent.until(), silent.reason()));
         }
         return found;
     }
@@ -37,15 +38,14 @@ public final class HoldRules {
     }
 
     /**
-     * Reports that one node holds the instances of a silent node. The text names both, because either may be at fault.
-     * Times are in ISO 8601.
+     * Reports that one node holds the instances of a silent or stopped node. The text names both, because either may be at fault.
+     * The time is in ISO 8601.
      */
-    public static Finding silentNode(String holder, String node, int held, String since, String until) {
+    public static Finding silentNode(String holder, String node, int held, String until, String reason) {
         return Finding.problem(
-                "For node " + holder + ", node " + node + " has been silent since " + since + ". Node " + holder
-                        + " holds " + instances(held) + " of it until " + until
-                        + ", because clients may still use it or wait for it.",
-                lookAt("the link between both nodes, and whether node " + node + " runs")
+                ended("Node " + holder + " holds " + instances(held) + " of node " + node + " until " + until + ": "
+                        + reason),
+                lookAt("the network of their clients, whether node " + node + " runs, and the links to it")
                         + " If the instances are gone, rollcall evict removes them.");
     }
 }

@@ -46,8 +46,8 @@ record Answers(List<NodeAnswer> nodes, List<String> notAsked) {
                             summary.node(),
                             hold.silentNode(),
                             hold.count(),
-                            hold.since(),
-                            String.valueOf(hold.until())));
+                            String.valueOf(hold.until()),
+                            hold.reason()));
                 }
             }
         }

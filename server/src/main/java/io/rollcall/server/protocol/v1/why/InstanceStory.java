@@ -95,7 +95,7 @@ public final class InstanceStory {
         story.add("It is not listed.");
         for (ClusterDocument.Node node : cluster.nodes()) {
             if (node.hidden() > 0) {
-                story.add("Node " + node.name() + " is silent, and " + node.hidden()
+                story.add("Node " + node.name() + " is silent or has stopped, and " + node.hidden()
                         + " of its instances are hidden. This may be one of them.");
             }
         }

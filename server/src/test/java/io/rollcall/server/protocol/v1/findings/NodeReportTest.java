@@ -75,9 +75,9 @@ class NodeReportTest {
 
     @Test
     void a_hold_names_the_holder_and_the_link_because_the_silent_node_may_be_healthy() {
-        assertThat(HoldRules.silentNode("c", "a", 1, "10:00", "10:10"))
+        assertThat(HoldRules.silentNode("c", "a", 1, "10:10", "node a has been silent"))
                 .asString()
-                .contains("For node c, node a has been silent", "the link");
+                .contains("Node c holds 1 instance of node a until 10:10: node a has been silent.", "the link");
     }
 
     @Test

@@ -145,7 +145,7 @@ class CausesBrowserTest extends HeadlessBrowserTest {
             see("#instances .mark", "remembered");
             see("#instances td.renewed", "not since the restart");
             press("o-1");
-            read("#verdict.warn", "Its client has not returned, so it goes in 80 s");
+            read("#verdict.warn", "Its client has not returned, and its lease ends in 80 s");
             ScreenshotsBrowserTest.take("remembered");
             restarted.register(order);
             see(".title .mark");
