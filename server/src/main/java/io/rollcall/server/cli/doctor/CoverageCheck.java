@@ -1,7 +1,7 @@
 package io.rollcall.server.cli.doctor;
 
 import io.rollcall.server.feature.Finding;
-import io.rollcall.server.registry.crashes.Coverage;
+import io.rollcall.server.registry.crashes.PortCoverage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,24 +15,24 @@ record CoverageCheck(List<RunningNode> nodes) implements Check {
                 .flatMap(node -> Stream.of(
                         note(
                                 node,
-                                Coverage.NOT_ALLOWED,
+                                PortCoverage.NOT_ALLOWED,
                                 "health.allow does not permit the registered address",
                                 "If requests pass NAT or a proxy, add the instances' network to the setting 'health.allow'."),
                         note(
                                 node,
-                                Coverage.UNREACHED,
+                                PortCoverage.UNREACHED,
                                 "the registered port has accepted no connect",
                                 "Let the node through the firewall, or stop the connects with the metadata rollcall.check=none or with 'health.ephemeral: false'."),
                         note(
                                 node,
-                                Coverage.NO_ADDRESS,
+                                PortCoverage.NO_ADDRESS,
                                 "the registration has no IP address or no enabled port",
                                 "Register both, because the node resolves no name for this.")))
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    private static Optional<Finding> note(RunningNode node, Coverage gap, String cause, String advice) {
+    private static Optional<Finding> note(RunningNode node, PortCoverage gap, String cause, String advice) {
         Map<String, Integer> counts = node.cluster().crashDetection();
         int all = counts.values().stream().mapToInt(Integer::intValue).sum();
         return Optional.ofNullable(counts.get(gap.label()))

@@ -260,7 +260,7 @@ public final class Keys {
     public static final Key<Boolean> SKIP_HELD = add(Key.flag(
             "self-preservation.skip-held",
             true,
-            "Whether a held instance gets no calls while at least half of its group renews. See docs/dead-hosts.md."));
+            "Whether the node may stop offering a held instance to callers. See docs/dead-hosts.md."));
     public static final Key<Boolean> DELTA_ENABLED = add(
             Key.flag("delta.enabled", true, "Whether the node serves `apps/delta`. If not, that route answers 403."));
     public static final Key<Duration> DELTA_RETENTION =

@@ -84,11 +84,11 @@ public final class SocketConnector implements PortConnector, AutoCloseable {
         if (now - scheduledAt > PAUSE.toNanos()) {
             resumedAt = now;
         }
+        connecting.removeIf(attempt -> finish(attempt, now));
         // No result waits for these sockets, so they are read less often.
-        if (++polls % 10 == 0) {
+        if (++polls % 10 == 0 || lingering.size() > MOST_LINGERING) {
             lingering.removeIf(attempt -> drain(attempt, now - attempt.startedAt > LINGER.toNanos()));
         }
-        connecting.removeIf(attempt -> finish(attempt, now));
         while (lingering.size() > MOST_LINGERING) {
             drain(lingering.remove(), true);
         }

@@ -204,7 +204,7 @@ public final class CrashDetector implements AutoCloseable {
     /** Notes a missed renewal and a reused address, and returns when to check again. */
     private long checkLateness(TrackedInstance instance, LiveInstance listed, Round round) {
         Evidence evidence = instance.evidence;
-        if (evidence.isConcluded() || (instance.claims == null && evidence.coverage() != Coverage.COVERED)) {
+        if (evidence.isConcluded() || (instance.claims == null && evidence.coverage() != PortCoverage.COVERED)) {
             return NEVER;
         }
         long renewalDueAt = evidence.renewalDueAt(listed.encoded().lease());
@@ -262,6 +262,10 @@ public final class CrashDetector implements AutoCloseable {
         synchronized (instance) {
             instance.isConnecting = false;
             String occasion = instance.evidence.connected(attempt, result, requests.now());
+            if (pauses.isRecovering()) {
+                // The client has probably closed because this node did not answer.
+                instance.evidence.forgetCloses();
+            }
             if (occasion != null) {
                 addEvent(instance.key, occasion + "; " + target.describe(result));
             }
@@ -317,18 +321,18 @@ public final class CrashDetector implements AutoCloseable {
         return connects.count(result);
     }
 
-    /** Counts the instances of this home by {@link Coverage#label}. It examines all. Empty if detection is off. */
+    /** Counts the instances of this home by {@link PortCoverage#label}. It examines all. Empty if detection is off. */
     public Map<String, Integer> coverage() {
         if (!isOn(config)) {
             return Map.of();
         }
-        Map<Coverage, Integer> counts = new EnumMap<>(Coverage.class);
+        Map<PortCoverage, Integer> counts = new EnumMap<>(PortCoverage.class);
         for (InstanceKey key : replica.leases().ownInstances()) {
             TrackedInstance instance = requests.get(key);
-            counts.merge(instance == null ? Coverage.UNTRACKED : instance.coverage(), 1, Integer::sum);
+            counts.merge(instance == null ? PortCoverage.UNTRACKED : instance.coverage(), 1, Integer::sum);
         }
         Map<String, Integer> byLabel = new LinkedHashMap<>();
-        for (Coverage each : Coverage.values()) {
+        for (PortCoverage each : PortCoverage.values()) {
             byLabel.put(each.label(), counts.getOrDefault(each, 0));
         }
         return byLabel;

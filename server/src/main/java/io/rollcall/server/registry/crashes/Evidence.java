@@ -19,7 +19,7 @@ final class Evidence {
     /** The history names this failed first connect, which comes after about a minute. */
     private static final int REPORTED_FAILURE = 7;
 
-    private Coverage coverage = Coverage.PENDING;
+    private PortCoverage coverage = PortCoverage.PENDING;
     private @Nullable HoldReason hold;
     private long connectAt;
     private int failures;
@@ -44,7 +44,7 @@ final class Evidence {
     private boolean isCloseChecked;
     private boolean isLatenessChecked;
 
-    /** What was known when a connect started. */
+    /** The state at the start of a connect. */
     record Attempt(int process, int request, boolean isFirst, boolean isClosed, boolean isLate) {}
 
     Evidence(long now) {
@@ -82,13 +82,13 @@ final class Evidence {
     }
 
     void awaitFirstConnect(long now) {
-        coverage = Coverage.PENDING;
+        coverage = PortCoverage.PENDING;
         failures = 0;
         connectAt = now + SECOND;
     }
 
     void notAllowed() {
-        coverage = Coverage.NOT_ALLOWED;
+        coverage = PortCoverage.NOT_ALLOWED;
     }
 
     void closed(long now) {
@@ -102,6 +102,10 @@ final class Evidence {
         return heardAt + (isSlow ? usualGap : declared);
     }
 
+    void forgetCloses() {
+        closesWhileAlive = false;
+    }
+
     void late() {
         isLate = true;
     }
@@ -112,10 +116,10 @@ final class Evidence {
 
     /** When the next connect should start; {@link #NEVER} if none is needed. */
     long nextConnectAt() {
-        if (isConcluded() || coverage == Coverage.NOT_ALLOWED) {
+        if (isConcluded() || coverage == PortCoverage.NOT_ALLOWED) {
             return NEVER;
         }
-        if (coverage != Coverage.COVERED || (isLate && !isLatenessChecked)) {
+        if (coverage != PortCoverage.COVERED || (isLate && !isLatenessChecked)) {
             return connectAt;
         }
         boolean doubtsClose = closedAt != NEVER && !isCloseChecked && (isLate || !closesWhileAlive);
@@ -131,7 +135,7 @@ final class Evidence {
     }
 
     Attempt attempt() {
-        return new Attempt(processes, requests, coverage != Coverage.COVERED, closedAt != NEVER, isLate);
+        return new Attempt(processes, requests, coverage != PortCoverage.COVERED, closedAt != NEVER, isLate);
     }
 
     /** Applies the result of a connect. Returns its occasion if the history should name it, else null. */
@@ -143,7 +147,7 @@ final class Evidence {
         boolean accepts = result == PortConnector.Result.ACCEPTED;
         closesWhileAlive |= accepts && attempt.isClosed;
         if (attempt.isFirst) {
-            coverage = accepts ? Coverage.COVERED : Coverage.UNREACHED;
+            coverage = accepts ? PortCoverage.COVERED : PortCoverage.UNREACHED;
             connectAt = accepts ? now : now + (SECOND << Math.min(failures++, MOST_DOUBLINGS));
             return !accepts && failures == REPORTED_FAILURE ? "has no fast crash detection yet" : null;
         }
@@ -180,7 +184,7 @@ final class Evidence {
         return heardAt;
     }
 
-    Coverage coverage() {
+    PortCoverage coverage() {
         return coverage;
     }
 

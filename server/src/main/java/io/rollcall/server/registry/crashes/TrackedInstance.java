@@ -66,7 +66,7 @@ final class TrackedInstance {
         boolean isNews = evidence.heard(now) || over != connection;
         connection = over;
         if (over != null && from != null && !from.equals(source)) {
-            if (source == null || evidence.coverage() == Coverage.NOT_ALLOWED) {
+            if (source == null || evidence.coverage() == PortCoverage.NOT_ALLOWED) {
                 evidence.awaitFirstConnect(now);
             }
             source = from;
@@ -79,7 +79,7 @@ final class TrackedInstance {
         if (newDirty != dirty && (over == null || over != connection)) {
             evidence.reset(now);
             source = null;
-        } else if (newDirty != dirty && evidence.coverage() == Coverage.UNREACHED) {
+        } else if (newDirty != dirty && evidence.coverage() == PortCoverage.UNREACHED) {
             // A starting process has often opened its port when it reports a new status.
             evidence.awaitFirstConnect(now);
         }
@@ -112,19 +112,19 @@ final class TrackedInstance {
         return isChanged;
     }
 
-    synchronized Coverage coverage() {
+    synchronized PortCoverage coverage() {
         if (isExempt) {
-            return Coverage.EXEMPT;
+            return PortCoverage.EXEMPT;
         }
         if (statement != null && registeredPort == null) {
-            return Coverage.NO_ADDRESS;
+            return PortCoverage.NO_ADDRESS;
         }
-        return source == null ? Coverage.UNTRACKED : evidence.coverage();
+        return source == null ? PortCoverage.UNTRACKED : evidence.coverage();
     }
 
     /** Returns what the node's next process needs for a connect; null if it should make none. */
     synchronized PortFile.@Nullable Row row() {
-        return target == null || source == null || evidence.coverage() != Coverage.COVERED || evidence.isConcluded()
+        return target == null || source == null || evidence.coverage() != PortCoverage.COVERED || evidence.isConcluded()
                 ? null
                 : new PortFile.Row(key, target, source);
     }

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -59,6 +60,11 @@ class RegisterCommandTest {
                         node.stored(new InstanceKey("SHOP", "s 1")).encoded().instance();
                 assertThat(shown.metadata()).containsEntry("zone", "a=b");
                 assertThat(shown.hostName()).isEqualTo("localhost");
+                boolean isTracked =
+                        !Objects.equals(node.node.crashes().coverage().get("untracked"), 1);
+                assertThat(isTracked && node.renewals() == 0)
+                        .as("tracked before a renewal")
+                        .isFalse();
                 assertThat(command.stop()).isZero();
                 assertThat(isRegistered(node)).isFalse();
             }

@@ -106,6 +106,7 @@ class ClosedConnectionsTest {
                             .getOutputStream()
                             .write(RawRequest.of("GET", "/api/v1/watch")
                                     .header("Accept", "text/event-stream")
+                                    .header("Rollcall-Confirms", "true")
                                     .bytes());
                     assertThat(client.socket().getInputStream().readNBytes(12))
                             .asString(StandardCharsets.UTF_8)

@@ -218,6 +218,19 @@ class CrashDetectorTest {
     }
 
     @Test
+    void a_close_during_a_pause_of_the_node_does_not_hide_a_later_crash() {
+        node.pause();
+        shop.connection.closedByClient();
+        fleet.pass(10);
+        node.resume();
+        passWithoutHold(20);
+
+        shop.kill();
+        fleet.pass(2);
+        assertThat(shop.hold()).isEqualTo(HoldReason.CRASHED);
+    }
+
+    @Test
     void a_new_process_is_not_held_before_its_port_has_accepted() {
         shop.kill();
         fleet.start(node, "SHOP", "10.0.0.1").kill();

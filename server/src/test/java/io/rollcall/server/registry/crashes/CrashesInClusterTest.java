@@ -30,8 +30,26 @@ class CrashesInClusterTest {
         fleet.pass(3);
     }
 
+    private void assertListedAs(String status) {
+        assertThat(cluster.nodes())
+                .extracting(node -> node.json("/eureka/apps/" + shop.key)
+                        .at("/instance/status")
+                        .asText())
+                .containsOnly(status);
+    }
+
     private PortFindings findings() {
         return cluster.node("a").node.crashes().findings();
+    }
+
+    @Test
+    void a_dead_host_is_skipped_at_all_nodes_within_a_minute() {
+        fleet.startWitness(cluster.node("a"));
+        fleet.start(cluster.node("b"), "SHOP", "10.0.0.2");
+        shop.renew();
+        shop.fallSilent(Result.UNANSWERED);
+        fleet.pass(60);
+        assertListedAs("UNKNOWN");
     }
 
     @Test
@@ -101,6 +119,7 @@ class CrashesInClusterTest {
         assertThat(findings().accepting()).containsExactly(shop.key);
         fleet.pass(60);
         assertThat(shop.node.ports.connects()).isEqualTo(2);
+        assertListedAs("UP");
 
         shop.renew();
         fleet.pass(2);

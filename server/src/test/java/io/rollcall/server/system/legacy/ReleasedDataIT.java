@@ -77,6 +77,7 @@ class ReleasedDataIT {
         release.unpackData(folder);
         assertThat(has("data/a+list")).isEqualTo(release.compareTo(RollcallJar.FOURTH) >= 0);
         assertThat(List.of(has("data/a+hosts"), has("data/a+addresses"))).containsOnly(release.number() >= 7);
+        assertThat(List.of(has("data/a+ports"), has("data/a+holds"))).containsOnly(release.number() >= 8);
         try (RollcallProcess node = new RollcallProcess("name=a", "data-dir=data", "health.enabled=false")) {
             useOptionalFiles(node);
             node.in(folder).started();
@@ -88,6 +89,7 @@ class ReleasedDataIT {
             if (release.number() >= 7) {
                 assertHasRecordsDrainsAndAddresses(node);
             }
+            assertThat(node.output()).doesNotContain("a+ports");
             JsonNode amazon = node.json("/eureka/apps/GO/amazon").path("instance");
             assertThat(amazon.at("/dataCenterInfo/@class").asText()).isEqualTo("com.netflix.appinfo.AmazonInfo");
             assertThat(amazon.path("vipAddress").asText()).isEqualTo("GO");
@@ -111,6 +113,10 @@ class ReleasedDataIT {
             renewAddresses(folder.resolve("data/a+addresses"));
             node.withJavaOptions(
                     "-Djdk.net.hosts.file=" + Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost\n"));
+        }
+        if (has("data/a+ports")) {
+            // The node reads the file, but must not connect to the recorded ports.
+            node.with("health.ephemeral=true", "health.allow=loopback:" + node.port());
         }
         if (has("data/a+copy-west")) {
             String url = "http://" + (has("data/a+addresses") ? "west.example:" : "127.0.0.1:") + Ports.refusing()

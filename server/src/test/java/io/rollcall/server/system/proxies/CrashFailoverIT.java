@@ -72,7 +72,8 @@ class CrashFailoverIT {
 
             service.forEach(TestProcess::kill);
             await("in the west after the kill", inWest, LEASE.plus(NOTICE));
-            assertThat(east.read("/api/v1/protection").path("held")).hasSize(PROCESSES);
+            Eventually.asserted(() ->
+                    assertThat(east.read("/api/v1/protection").path("held")).hasSize(PROCESSES));
 
             start(east, inEast);
             await("back after the last registration", inEast, NOTICE);

@@ -3,7 +3,7 @@ package io.rollcall.server.registry.crashes;
 import java.util.Locale;
 
 /** Whether a home can detect the crash of an instance early, or why it cannot. The API has the names in lower case. */
-public enum Coverage {
+public enum PortCoverage {
     /** Its port has accepted a connect. */
     COVERED,
 
