@@ -106,6 +106,9 @@ public final class InstanceResponses {
         if (reason.isConclusive()) {
             return "It still gets calls, because this node cannot ask its home whether it has renewed since.";
         }
+        if (reason == HoldReason.REOPENED) {
+            return "It gets calls, because its port accepts again and no other instance can take them.";
+        }
         if (node.standing().isCutOff()) {
             return "It still gets calls, because this node is cut off from most nodes.";
         }

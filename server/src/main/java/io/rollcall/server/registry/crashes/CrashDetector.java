@@ -204,17 +204,23 @@ public final class CrashDetector implements AutoCloseable {
     /** Notes a missed renewal and a reused address, and returns when to check again. */
     private long checkLateness(TrackedInstance instance, LiveInstance listed, Round round) {
         Evidence evidence = instance.evidence;
-        if (evidence.isConcluded() || (instance.claims == null && evidence.coverage() != PortCoverage.COVERED)) {
+        if ((evidence.isConcluded() && !evidence.mayHaveSurvived())
+                || (instance.claims == null && evidence.coverage() != PortCoverage.COVERED)) {
             return NEVER;
         }
         long renewalDueAt = evidence.renewalDueAt(listed.encoded().lease());
         long lateAt = renewalDueAt + 2 * SECOND;
+        InstanceKey rival = instance.claims == null ? null : instance.claims.rivalOf(instance.key, evidence.heardAt());
+        if (evidence.isConcluded()) {
+            if (round.now >= lateAt || rival != null) {
+                evidence.endRechecks();
+            }
+            return round.now + SECOND;
+        }
         if (round.now >= lateAt && !round.isAfterPause) {
             if (round.lastRenewalAt > renewalDueAt + SECOND) {
                 evidence.late();
             }
-            InstanceKey rival =
-                    instance.claims == null ? null : instance.claims.rivalOf(instance.key, evidence.heardAt());
             if (rival != null
                     && (evidence.isLate()
                             || replica.leases().remaining(listed.lease()).isZero())) {

@@ -19,6 +19,9 @@ final class Evidence {
     /** The history names this failed first connect, which comes after about a minute. */
     private static final int REPORTED_FAILURE = 7;
 
+    /** A crashed instance gets this many further connects, after 2, 4 and 8 s. */
+    private static final int RECHECKS = 3;
+
     private PortCoverage coverage = PortCoverage.PENDING;
     private @Nullable HoldReason hold;
     private long connectAt;
@@ -43,6 +46,8 @@ final class Evidence {
     private boolean isLate;
     private boolean isCloseChecked;
     private boolean isLatenessChecked;
+    private int rechecksLeft;
+    private boolean hasReopened;
 
     /** The state at the start of a connect. */
     record Attempt(int process, int request, boolean isFirst, boolean isClosed, boolean isLate) {}
@@ -63,6 +68,7 @@ final class Evidence {
         isLate = false;
         isCloseChecked = false;
         isLatenessChecked = false;
+        endRechecks();
         if (hold != null) {
             // The process lives although its port has failed. Further failures mean nothing until the port accepts.
             hold = null;
@@ -110,14 +116,27 @@ final class Evidence {
         isLate = true;
     }
 
+    /** Whether a process that seems crashed may only have closed its port for a moment. */
+    boolean mayHaveSurvived() {
+        return rechecksLeft > 0 || hasReopened;
+    }
+
+    void endRechecks() {
+        rechecksLeft = 0;
+        hasReopened = false;
+    }
+
     void addressReused() {
         hold = HoldReason.ADDRESS_REUSED;
     }
 
     /** When the next connect should start; {@link #NEVER} if none is needed. */
     long nextConnectAt() {
-        if (isConcluded() || coverage == PortCoverage.NOT_ALLOWED) {
+        if (coverage == PortCoverage.NOT_ALLOWED) {
             return NEVER;
+        }
+        if (isConcluded()) {
+            return rechecksLeft > 0 ? connectAt : NEVER;
         }
         if (coverage != PortCoverage.COVERED || (isLate && !isLatenessChecked)) {
             return connectAt;
@@ -128,7 +147,7 @@ final class Evidence {
 
     ConnectQueue.Priority priority() {
         return switch (coverage) {
-            case COVERED -> ConnectQueue.Priority.DOUBT;
+            case COVERED -> isConcluded() ? ConnectQueue.Priority.FIRST : ConnectQueue.Priority.DOUBT;
             case PENDING -> ConnectQueue.Priority.FIRST;
             default -> ConnectQueue.Priority.RETRY;
         };
@@ -141,10 +160,16 @@ final class Evidence {
     /** Applies the result of a connect. Returns its occasion if the history should name it, else null. */
     @Nullable
     String connected(Attempt attempt, PortConnector.Result result, long now) {
-        if (attempt.process != processes || isConcluded()) {
+        if (attempt.process != processes || (isConcluded() && rechecksLeft == 0)) {
             return null;
         }
         boolean accepts = result == PortConnector.Result.ACCEPTED;
+        if (isConcluded()) {
+            hasReopened = accepts;
+            rechecksLeft = accepts ? 0 : rechecksLeft - 1;
+            connectAt = now + (2 * SECOND << (RECHECKS - rechecksLeft));
+            return accepts ? "has opened its port again" : null;
+        }
         closesWhileAlive |= accepts && attempt.isClosed;
         if (attempt.isFirst) {
             coverage = accepts ? PortCoverage.COVERED : PortCoverage.UNREACHED;
@@ -165,13 +190,17 @@ final class Evidence {
                     ? HoldReason.CRASHED
                     : HoldReason.UNREACHABLE;
         }
+        if (isConcluded()) {
+            rechecksLeft = RECHECKS;
+            connectAt = now + 2 * SECOND;
+        }
         if (!attempt.isLate) {
             return "closed its connection";
         }
         return attempt.isClosed ? "closed its connection and missed a renewal" : "missed a renewal";
     }
 
-    /** Whether only a request of the client can change anything. */
+    /** Whether the instance has crashed, or has lost its address. */
     boolean isConcluded() {
         return hold != null && hold.isConclusive();
     }
@@ -190,6 +219,6 @@ final class Evidence {
 
     @Nullable
     HoldReason hold() {
-        return hold;
+        return hasReopened ? HoldReason.REOPENED : hold;
     }
 }

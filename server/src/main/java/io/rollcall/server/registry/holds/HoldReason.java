@@ -15,6 +15,12 @@ public enum HoldReason {
     /** Its client has closed its connection, and its port refuses. */
     CRASHED,
 
+    /**
+     * It seemed {@link #CRASHED}, but its port accepts again, and its next renewal is not due yet. A sidecar may have
+     * restarted. It stays skipped, except while its whole group is held.
+     */
+    REOPENED,
+
     /** It is late, and another instance has registered its address and port. */
     ADDRESS_REUSED,
 
@@ -23,7 +29,7 @@ public enum HoldReason {
 
     /** Whether the instance is skipped at once, even as the last one of its group. */
     public boolean isConclusive() {
-        return this != EXPIRED && this != UNREACHABLE;
+        return this == CRASHED || this == ADDRESS_REUSED || this == NOT_RETURNED;
     }
 
     /** For how long half of its group must renew before an instance without a conclusive reason is skipped. */

@@ -149,7 +149,8 @@ final class SkipRule {
     private void select() {
         Set<String> now = new HashSet<>();
         groups.held().forEach((id, held) -> {
-            boolean isDue = held.reason().isConclusive() || (waited.contains(id) && groups.living(held.group()) > 0);
+            boolean needsNoWait = waited.contains(id) || held.reason() == HoldReason.REOPENED;
+            boolean isDue = held.reason().isConclusive() || (needsNoWait && groups.living(held.group()) > 0);
             if (isDue && held.isUp() && held.isCertain()) {
                 now.add(id);
             }

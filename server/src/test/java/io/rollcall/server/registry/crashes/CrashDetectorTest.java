@@ -65,6 +65,24 @@ class CrashDetectorTest {
         assertThat(held()).isEmpty();
     }
 
+    @ParameterizedTest(name = "another application registers the port: {0}")
+    @CsvSource({"false, 22", "true, 2"})
+    void a_port_that_accepts_again_counts_until_a_renewal_is_missed_or_a_rival_registers(
+            boolean hasRival, int seconds) {
+        shop.kill();
+        fleet.pass(5);
+        shop.setPort(Result.ACCEPTED);
+        fleet.pass(4);
+        assertThat(shop.hold()).isEqualTo(HoldReason.REOPENED);
+
+        if (hasRival) {
+            fleet.start(node, "BILLING", "10.0.0.1");
+        }
+        fleet.pass(seconds);
+
+        assertThat(shop.hold()).isEqualTo(HoldReason.CRASHED);
+    }
+
     @Test
     void a_connect_ends_no_lease_or_drain_and_the_hold_goes_with_the_instance() {
         node.override(shop.key, InstanceStatus.OUT_OF_SERVICE);
@@ -74,7 +92,7 @@ class CrashDetectorTest {
         fleet.pass(85);
         assertThat(node.stored(shop.key)).isSameAs(before);
         assertThat(node.replica.peering().lastSeq()).isEqualTo(writes);
-        assertThat(shop.connects()).isEqualTo(2);
+        assertThat(shop.connects()).isEqualTo(5);
 
         node.cancel(shop.key);
         passWithoutHold(1);

@@ -169,6 +169,16 @@ class SkippingViewsTest {
     }
 
     @Test
+    void an_instance_whose_port_has_reopened_gets_calls_only_if_no_other_can() {
+        put(UP, "a", "b", "c");
+
+        hold(HoldReason.REOPENED, "a", "b");
+        assertThat(skipped()).containsExactly("a", "b");
+        hold(HoldReason.CRASHED, "c");
+        assertThat(skipped()).containsExactly("c");
+    }
+
+    @Test
     void an_unreachable_instance_waits_two_thirds_of_an_interval_and_crashed_ones_do_not_count() {
         put(UP, "a", "b", "c", "d");
         hold(HoldReason.CRASHED, "a", "b");
