@@ -12,6 +12,7 @@ import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.platform.network.ClientConnection;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,10 +27,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientRequests implements InstanceEventListener {
     /** The heap of a tracked instance, with its addresses, its timer and its entries in maps. */
-    static final int BYTES_PER_INSTANCE = 560;
+    private static final int BYTES_PER_INSTANCE = 560;
 
     /** Renewals write the shared time at most this often, so that processors do not compete for it. */
     private static final long PRECISION_NANOS = 1_000_000;
+
+    /** The part of the heap budget that tracking leaves free for registrations. */
+    private static final int ROOM_PERCENT = 10;
 
     final PortClaims claims = new PortClaims();
 
@@ -95,6 +99,9 @@ public final class ClientRequests implements InstanceEventListener {
         if (now instanceof InstanceRecord written && written.isLive()) {
             EncodedInstance earlier = before instanceof InstanceRecord known ? known.encoded() : null;
             claims.written(written.key(), earlier, written.requireEncoded(), clock);
+            if (earlier == null && !tracked.isEmpty() && !hasRoom(ROOM_PERCENT / 2)) {
+                makeRoom();
+            }
         }
     }
 
@@ -104,14 +111,22 @@ public final class ClientRequests implements InstanceEventListener {
             return known;
         }
         LiveInstance listed = replica.get(key);
-        return listed == null || !hasRoom(10)
+        return listed == null || !hasRoom(ROOM_PERCENT)
                 ? null
                 : tracked.computeIfAbsent(listed.key(), first -> new TrackedInstance(listed, now()));
     }
 
-    /** Whether tracked instances must give their memory to registrations. */
-    boolean isHeapShort() {
-        return !hasRoom(5);
+    /** Forgets instances without a finding, so that their memory causes no refused registration. */
+    private void makeRoom() {
+        for (Iterator<TrackedInstance> all = tracked.values().iterator(); all.hasNext() && !hasRoom(ROOM_PERCENT); ) {
+            TrackedInstance instance = all.next();
+            synchronized (instance) {
+                if (instance.evidence.hold() == null) {
+                    forget(instance);
+                    changed(instance);
+                }
+            }
+        }
     }
 
     private boolean hasRoom(int percent) {

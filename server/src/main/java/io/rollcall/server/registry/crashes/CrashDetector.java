@@ -132,8 +132,7 @@ public final class CrashDetector implements AutoCloseable {
 
     private void runRound() {
         nextRoundAt = NEVER;
-        Round round =
-                new Round(requests.now(), requests.lastRenewalAt(), pauses.isRecovering(), requests.isHeapShort());
+        Round round = new Round(requests.now(), requests.lastRenewalAt(), pauses.isRecovering());
         requests.takeChanged().forEach(instance -> examine(instance, round));
         while (!timers.isEmpty() && timers.first().dueAt <= round.now) {
             examine(timers.first(), round);
@@ -152,15 +151,16 @@ public final class CrashDetector implements AutoCloseable {
     }
 
     /** The state of the node at the start of a round. After a pause, renewals may still wait in its sockets. */
-    private record Round(long now, long lastRenewalAt, boolean isAfterPause, boolean isHeapShort) {}
+    private record Round(long now, long lastRenewalAt, boolean isAfterPause) {}
 
     private void examine(TrackedInstance instance, Round round) {
-        if (requests.get(instance.key) != instance) {
-            return;
-        }
         synchronized (instance) {
-            LiveInstance listed = replica.own(instance.key);
-            if (listed == null || (round.isHeapShort && instance.evidence.hold() == null && requests.isHeapShort())) {
+            boolean isForgotten = requests.get(instance.key) != instance;
+            if (isForgotten && instance.target == null) {
+                return;
+            }
+            LiveInstance listed = isForgotten ? null : replica.own(instance.key);
+            if (listed == null) {
                 requests.forget(instance);
                 instance.target = null;
             } else if (instance.follow(listed, isHome(listed.lease()), settings, round.now)) {

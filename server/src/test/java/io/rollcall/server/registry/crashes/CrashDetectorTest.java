@@ -308,10 +308,16 @@ class CrashDetectorTest {
 
     @Test
     void tracked_instances_give_their_memory_to_a_nearly_full_registry() {
-        node.budget.take(Share.REGISTRY, node.budget.room(Share.REGISTRY));
-        fleet.pass(35);
-        assertThat(node.budget.room(Share.REGISTRY)).isGreaterThanOrEqualTo(2L * ClientRequests.BYTES_PER_INSTANCE);
-        assertThat(node.node.crashes().coverage()).containsEntry("untracked", 2);
+        fleet.start(node, Workload.instance("NAT", "10.0.1.1"), "10.0.0.7");
+        shop.kill();
+        fleet.pass(3);
+        node.budget.take(Share.REGISTRY, node.budget.room(Share.REGISTRY) - 10_000);
+
+        fleet.start(node, "SHOP", "10.0.0.2");
+        fleet.pass(3);
+
+        assertThat(node.node.crashes().coverage()).containsEntry("untracked", 3);
+        assertThat(held()).containsOnlyKeys(shop.key);
     }
 
     @Test
