@@ -1,6 +1,6 @@
 package io.rollcall.server.node;
 
-import io.rollcall.replication.replica.state.Shortfall;
+import io.rollcall.replication.replica.cluster.Shortfall;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import org.slf4j.Logger;

@@ -10,7 +10,6 @@ import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.state.InstancePublisher;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.ReplicationCounter;
-import io.rollcall.replication.replica.state.Shortfall;
 import io.rollcall.replication.wire.Cursor;
 import io.rollcall.replication.wire.HomeReport;
 import io.rollcall.replication.wire.OutboxItem;

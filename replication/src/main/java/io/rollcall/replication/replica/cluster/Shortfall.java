@@ -1,8 +1,9 @@
-package io.rollcall.replication.replica.state;
+package io.rollcall.replication.replica.cluster;
 
 import io.rollcall.replication.record.Footprint;
 import io.rollcall.replication.record.RecordTable;
 import io.rollcall.replication.record.RegistryRecord;
+import io.rollcall.replication.replica.state.GrowthLimits;
 import java.util.function.Supplier;
 
 /**

@@ -1,4 +1,4 @@
-package io.rollcall.replication.replica.state;
+package io.rollcall.replication.replica.cluster;
 
 import static io.rollcall.replication.InstanceFixtures.up;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,6 +7,7 @@ import io.rollcall.replication.distro.PullSource;
 import io.rollcall.replication.distro.Reconciler;
 import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.TestNode;
+import io.rollcall.replication.replica.state.GrowthLimits;
 import io.rollcall.replication.wire.Cursor;
 import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerAnswer;
