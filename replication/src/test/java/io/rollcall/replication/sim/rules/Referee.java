@@ -177,7 +177,10 @@ public final class Referee {
                     LiveInstance shown = life.replica().get(client.key());
                     boolean mayBeHeld = kernel.now() - client.heardAt() <= afterNanos + heldFor.toNanos()
                             && isHeldForSilence(life, client);
-                    if (settled && shown != null && !mayBeHeld && !(shown.isRemembered() && mayBeInStay())) {
+                    if (settled
+                            && shown != null
+                            && !mayBeHeld
+                            && !(shown.isRemembered() && mayBeRemembered(life, client))) {
                         throw broken(
                                 Rule.GONE_AFTER_ITS_LEASE,
                                 client,
@@ -199,12 +202,14 @@ public final class Referee {
         return life.replica().expiry().untilHeldForSilence(client.key()).isPresent();
     }
 
-    /** No node can know whether an instance of a last list died during the downtime, so each start may begin a stay. */
-    private boolean mayBeInStay() {
+    /** No node knows whether an instance died during the downtime, so neither its stay nor its hold counts that time. */
+    private boolean mayBeRemembered(NodeLife life, FleetClient client) {
+        Duration limit =
+                isHeldForSilence(life, client) ? cluster.settings().replica().silentHome() : FleetClient.LEASE;
         long paused =
                 cluster.machines().stream().mapToLong(Machine::stoodStillNanos).sum();
-        return lives().stream().anyMatch(life -> !life.answersReads())
-                || cluster.sinceLastSettled().minusNanos(paused).compareTo(FleetClient.LEASE.plusSeconds(10)) < 0;
+        return lives().stream().anyMatch(each -> !each.answersReads())
+                || cluster.sinceLastSettled().minusNanos(paused).compareTo(limit.plusSeconds(10)) < 0;
     }
 
     // After the faults

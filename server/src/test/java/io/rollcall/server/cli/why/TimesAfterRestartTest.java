@@ -95,7 +95,7 @@ class TimesAfterRestartTest {
         cluster.passSecond();
         b.stop();
         a.stop();
-        cluster.start().time.pass(Duration.ofMinutes(3));
+        cluster.start().time.pass(Duration.ofMinutes(11));
 
         for (LocalNode node : cluster.nodes()) {
             assertThat(node.json("/api/v1/instances/ORDERS/dead/history").findValuesAsText("says"))

@@ -63,7 +63,7 @@ class LossLogTest {
     @Test
     void an_instance_that_does_not_return_after_a_restart_is_logged(@TempDir Path folder) {
         try (LocalNode node = RestartedNodes.remembering(LocalNode.instance("PAY", "p"), folder)) {
-            node.pass(LEASE_END);
+            node.pass(Duration.ofMinutes(10));
 
             assertThat(log.linesWith("p of PAY at 10.0.0.1:8080"))
                     .singleElement()
@@ -87,7 +87,7 @@ class LossLogTest {
             assertThat(log.linesWith("p of PAY at 10.0.0.1:8080"))
                     .first()
                     .asString()
-                    .contains("its node is silent");
+                    .contains("was silent or had stopped");
         }
     }
 

@@ -126,7 +126,7 @@ class ClusterRestartTest {
             SavedLists.dropRecords(folder.resolve("b"), "b", ports.get(1), time);
         }
         LocalNode b = start("b");
-        time.pass(ofSeconds(100));
+        time.pass(ofSeconds(610));
 
         LocalNode a = start("a");
         time.pass(ofSeconds(3));
@@ -263,9 +263,9 @@ class ClusterRestartTest {
         LocalNode a = start("a", "sync.timeout=60s");
 
         time.pass(ofSeconds(88));
-        assertThat(listed(a)).hasSize(2);
+        assertThat(listed(a)).containsExactly("one OUT_OF_SERVICE", "two UP");
         time.pass(ofSeconds(3));
-        assertThat(listed(a)).isEmpty();
+        assertThat(listed(a)).containsExactly("one OUT_OF_SERVICE", "two UNKNOWN");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.record.RegistryRecord;
+import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.files.UnsavedFiles;
@@ -180,7 +181,7 @@ class LastListTest {
 
     @ParameterizedTest
     @CsvSource({"10, 90s, 90", "200, 90s, 200", "40, 0s, 40"})
-    void remembered_instances_stay_for_a_lease_or_the_grace_and_are_never_held(int lease, String grace, int seconds) {
+    void remembered_instances_stay_for_a_lease_or_the_grace_and_are_then_skipped(int lease, String grace, int seconds) {
         LocalNode first = start();
         IntStream.range(0, 20)
                 .forEach(i -> first.register(withLease("i" + i, lease).withLease(new LeaseTerms(5, lease))));
@@ -188,8 +189,10 @@ class LastListTest {
         LocalNode node = restart(first, "proxies.restart-grace=" + grace);
 
         time.pass(ofSeconds(seconds - 1));
-        assertThat(listed(node)).hasSize(20);
+        assertThat(listed(node)).hasSize(20).allMatch(each -> each.endsWith(" UP"));
         time.pass(ofSeconds(2));
+        assertThat(listed(node)).hasSize(20).allMatch(each -> each.endsWith(" UNKNOWN"));
+        time.pass(ofMinutes(10).minusSeconds(seconds));
 
         assertThat(listed(node)).isEmpty();
         assertThat(node.registry.protection().active()).isFalse();
@@ -226,8 +229,39 @@ class LastListTest {
         time.pass(ofSeconds(91));
 
         node.register("SHOP", "a");
+        time.pass(ofSeconds(1));
 
         assertThat(listed(node)).containsExactly("a UP");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"self-preservation.skip-held=false", "self-preservation.enabled=false"})
+    void remembered_instances_go_after_their_stay_at_a_node_that_cannot_skip(String setting) {
+        LocalNode first = start();
+        first.register("SHOP", "a");
+        LocalNode node = restart(first, setting);
+
+        time.pass(ofSeconds(91));
+
+        assertThat(listed(node)).isEmpty();
+    }
+
+    @Test
+    void remembered_instances_that_are_held_are_explained_and_can_be_evicted() {
+        LocalNode first = start();
+        first.register("SHOP", "a");
+        LocalNode node = restart(first);
+        time.pass(ofSeconds(92));
+        assertThat(CommandRun.at(node, "why", "SHOP", "a").out())
+                .contains("restart")
+                .doesNotContain("silent");
+        assertThat(CommandRun.at(node, "doctor").out()).contains("have not returned since a restart");
+
+        node.delete("/api/v1/protection").expect(204);
+        time.pass(ofSeconds(2));
+
+        assertThat(listed(node)).isEmpty();
+        assertThat(listed(restart(node))).isEmpty();
     }
 
     @Test
@@ -265,7 +299,7 @@ class LastListTest {
         JsonNode snapshot = node.json("/api/v1/watch");
         assertThat(snapshot.findValuesAsText("instanceId")).containsExactly("a");
 
-        time.pass(ofSeconds(91));
+        time.pass(ofSeconds(601));
 
         JsonNode next =
                 node.json("/api/v1/watch?since=" + snapshot.path("token").asText());

@@ -121,6 +121,8 @@ class DeparturesTest {
         pass(13);
         assertVerdict("HEALTHY");
         pass(180);
+        assertVerdict("UNAVAILABLE");
+        pass(420);
 
         assertIds("/page/unlisted", true);
         assertDeparture("EXPIRED", "EXPIRED", true);

@@ -191,7 +191,7 @@ class VerdictsInClusterTest {
         at("a").pass(20);
         cluster.members().forEach(VirtualNode::kill);
         cluster.member("c").replaceDisk();
-        cluster.start();
+        cluster.set("self-preservation.silent-home=100s").start();
         at("a").pass(60);
         assertThat(cluster.node("c").registry.registered(key)).isNotNull();
         cluster.isolate(cluster.member("c"));

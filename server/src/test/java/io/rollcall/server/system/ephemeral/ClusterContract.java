@@ -50,21 +50,23 @@ abstract class ClusterContract {
     }
 
     @Test
-    void clients_of_a_killed_node_continue_at_another_and_dead_instances_disappear_after_a_lease() {
+    void clients_of_a_killed_node_continue_at_another_and_dead_instances_are_held_after_a_lease() {
         List<RollcallProcess> others = List.of(cluster.b, cluster.c);
         try (Traffic clients = Traffic.of(30, LEASE, cluster.nodes);
                 Traffic stranded = Traffic.of(1, LEASE, List.of(cluster.a))) {
             others.forEach(node -> node.awaitListed(stranded.ids()));
             Set<String> all = clients.ids();
-            try (Watch watch = new Watch(others, all);
-                    Watch lost = new Watch(others, stranded.ids())) {
+            try (Watch watch = new Watch(others, all)) {
                 long killed = System.nanoTime();
                 cluster.a.kill();
                 network.passRefusalsOf("a");
 
-                Eventually.until(
-                        "the end of the dead instance", () -> !lost.losses().isEmpty());
+                others.forEach(node -> Eventually.asserted(
+                        () -> assertThat(node.get("/api/v1/protection").text())
+                                .contains("node a stopped")
+                                .contains(stranded.ids())));
                 assertThat(Duration.ofNanos(System.nanoTime() - killed)).isGreaterThan(LEASE.dividedBy(2));
+                cluster.b.delete("/api/v1/protection").expect(204);
                 others.forEach(
                         node -> Eventually.until(() -> stranded.ids().stream().noneMatch(node::shows)));
                 clients.renewFor(LEASE);

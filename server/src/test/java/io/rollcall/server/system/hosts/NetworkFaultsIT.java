@@ -164,13 +164,9 @@ class NetworkFaultsIT {
         });
     }
 
-    /**
-     * The instances of a merely silent node stay for ten minutes, which is longer than this test waits. So the test
-     * passes only if the peers recognize the node as dead.
-     */
     @Test
     @Order(Integer.MAX_VALUE)
-    void the_instances_that_die_with_a_killed_node_leave() {
+    void the_instances_that_die_with_a_killed_node_are_held_and_skipped() {
         RollcallProcess killed = shop.java.awaitNode();
         List<RollcallProcess> survivors = cluster.without(killed);
         String dead = shop.instanceAt(killed).id();
@@ -178,6 +174,8 @@ class NetworkFaultsIT {
         shop.assertNothingLostDuring(survivors, () -> {
             killed.kill();
             shop.awaitNotCallable(dead, survivors);
+            survivors.forEach(node -> assertThat(node.get("/api/v1/protection").text())
+                    .contains("node " + killed.name() + " stopped", dead));
         });
     }
 
