@@ -1,6 +1,7 @@
 package io.rollcall.server.conformance.readers;
 
 import io.rollcall.server.conformance.readers.clients.InstanceWriter;
+import io.rollcall.server.conformance.readers.crashes.Crash;
 import io.rollcall.server.node.VirtualDns;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.registry.persistent.MemoryStore;
@@ -33,7 +34,10 @@ enum ClusterFault {
     DIVERGED_MEMBER(ClusterFault::diverge),
     LOST_HOST(ClusterFault::loseHost),
     /** No node is disturbed, so all deadlines hold. */
-    MANY_DIE(ClusterFault::killMany);
+    MANY_DIE(ClusterFault::killMany),
+    CRASHES(ClientFaults::crashInEachWay),
+    FIREWALLS(ClientFaults::closeFirewalls),
+    BACK_OFF(ClientFaults::backOff);
 
     /** More than the five that self-preservation lets go, and fewer than half of the service. */
     private static final int MANY = 7;
@@ -141,7 +145,7 @@ enum ClusterFault {
     }
 
     /** The first node starts alone. The others follow while it looks for them, or after it has given up. */
-    private static void restartAll(FaultRun run, Consumer<VirtualNode> end) {
+    static void restartAll(FaultRun run, Consumer<VirtualNode> end) {
         run.truth.lastListsAreUsed();
         run.shuffled(run.cluster.members()).forEach(end);
         for (VirtualNode node : run.shuffled(run.cluster.members())) {
@@ -189,7 +193,7 @@ enum ClusterFault {
                 .limit(MANY)
                 .toList();
         run.passQuietly(35);
-        many.forEach(writer -> kill(run, writer));
+        many.forEach(writer -> run.crash(writer, Crash.KILLED));
         run.holdAndEvict();
         run.suspendCrashes();
     }
@@ -205,17 +209,12 @@ enum ClusterFault {
         run.disturb(() -> {
             run.cluster.isolate(node);
             node.kill();
-            onHost.forEach(writer -> kill(run, writer));
+            onHost.forEach(writer -> run.crash(writer, Crash.LOST_POWER));
         });
         run.holdAndEvict();
         run.disturb(() -> {
             run.cluster.heal();
             node.start();
         });
-    }
-
-    private static void kill(FaultRun run, InstanceWriter writer) {
-        run.remove(writer, "dies");
-        run.truth.died(writer, writer.crash());
     }
 }

@@ -3,12 +3,17 @@ package io.rollcall.server.conformance.readers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.conformance.readers.clients.Claim;
+import io.rollcall.server.conformance.readers.clients.DirectWriter;
 import io.rollcall.server.conformance.readers.clients.InstanceWriter;
 import io.rollcall.server.conformance.readers.clients.ListReader;
+import io.rollcall.server.conformance.readers.clients.NodeChoice;
 import io.rollcall.server.conformance.readers.clients.OperatorView;
+import io.rollcall.server.conformance.readers.crashes.Crash;
+import io.rollcall.server.conformance.readers.crashes.InstancePorts;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.node.VirtualTime;
+import io.rollcall.server.platform.network.PortConnector.Result;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -47,13 +52,19 @@ final class FaultRun implements AutoCloseable {
 
     final VirtualCluster cluster;
     final Truth truth;
+    final InstancePorts ports = new InstancePorts();
 
     private final Random random;
+
+    /** Chooses how clients connect and crash. It is separate, so that the runs that once failed keep their actions. */
+    private final Random variants;
+
     private final List<String> events = new ArrayList<>();
     private final List<InstanceWriter> writers = new ArrayList<>();
     private final List<ListReader> readers = new ArrayList<>();
     private final Map<ListReader, ListReader.Listing> lastLists = new HashMap<>();
     private final Map<InstanceWriter, VirtualNode> lastNodes = new HashMap<>();
+    private final List<InstanceWriter> otherApplications = new ArrayList<>();
     private boolean readersAreOffline;
     private long calmSince;
     private long nextCrashAt;
@@ -61,7 +72,8 @@ final class FaultRun implements AutoCloseable {
 
     FaultRun(long seed, Path folder) {
         random = new Random(new SplittableRandom(seed).nextLong());
-        cluster = newCluster(folder, random.nextLong(), this::note);
+        variants = new Random(new SplittableRandom(~seed).nextLong());
+        cluster = newCluster(folder, random.nextLong(), this::note).set("health.ephemeral=true");
         truth = new Truth(cluster::second);
     }
 
@@ -92,7 +104,7 @@ final class FaultRun implements AutoCloseable {
         passQuietly(Truth.LAG);
     }
 
-    private void checkOperators() {
+    void checkOperators() {
         runningNodes().forEach(node -> truth.check(node, OperatorView.at(node)));
     }
 
@@ -127,10 +139,25 @@ final class FaultRun implements AutoCloseable {
     void passQuietly(int seconds) {
         for (int i = 0; i < seconds; i++) {
             writers.forEach(this::tick);
-            cluster.passSecond();
-            cluster.members().stream().filter(node -> sideOf(node).size() == 2).forEach(truth::missesRenewals);
-            readers.forEach(this::check);
+            otherApplications.forEach(InstanceWriter::tick);
+            passSecond();
         }
+    }
+
+    void passWithoutWriters(int seconds) {
+        note("all writers lose the nodes for " + seconds + " s");
+        for (int i = 0; i < seconds; i++) {
+            passSecond();
+        }
+    }
+
+    private void passSecond() {
+        ports.attachTo(cluster);
+        cluster.passSecond();
+        cluster.members().stream().filter(node -> sideOf(node).size() == 2).forEach(truth::missesRenewals);
+        truth.tick();
+        ports.takeConnects().forEach(truth::checkConnect);
+        readers.forEach(this::check);
     }
 
     private List<VirtualNode> sideOf(VirtualNode node) {
@@ -184,8 +211,13 @@ final class FaultRun implements AutoCloseable {
         boolean isIncoming = random.nextBoolean();
         cluster.members().stream()
                 .filter(peer -> !peer.equals(node))
-                .forEach(peer -> cluster.blockCalls(isIncoming ? peer : node, isIncoming ? node : peer));
+                .forEach(peer -> blockCalls(isIncoming ? peer : node, isIncoming ? node : peer));
         excuseUnknownRoutes();
+    }
+
+    private void blockCalls(VirtualNode caller, VirtualNode called) {
+        cluster.blockCalls(caller, called);
+        truth.cannotCall(caller, called);
     }
 
     private void excuseUnknownRoutes() {
@@ -223,19 +255,40 @@ final class FaultRun implements AutoCloseable {
     }
 
     InstanceWriter start(InstanceWriter.Kind kind, VirtualNode node) {
-        addresses++;
-        return start(kind, node, "10.0." + addresses / 256 + "." + addresses % 256);
+        return start(kind, node, newAddress());
     }
 
+    private String newAddress() {
+        addresses++;
+        return "10.0." + addresses / 256 + "." + addresses % 256;
+    }
+
+    /** One of four Eureka clients is behind a proxy, and one keeps no connection. */
     InstanceWriter start(InstanceWriter.Kind kind, VirtualNode node, String address) {
-        InstanceWriter writer =
-                kind.create(address, cluster, cluster.members().indexOf(node), new Random(random.nextLong()));
+        Random own = new Random(random.nextLong());
+        int variant = kind == InstanceWriter.Kind.EUREKA ? variants.nextInt(4) : 0;
+        return start(
+                variant == 0
+                        ? kind.create(address, cluster, cluster.members().indexOf(node), own)
+                        : new DirectWriter("ORDERS", address, stayAt(node), variant > 1));
+    }
+
+    InstanceWriter startDirect(VirtualNode node, boolean keepsConnection) {
+        return start(new DirectWriter("ORDERS", newAddress(), stayAt(node), keepsConnection));
+    }
+
+    private NodeChoice stayAt(VirtualNode node) {
+        return NodeChoice.sticky(cluster, cluster.members().indexOf(node));
+    }
+
+    private InstanceWriter start(InstanceWriter writer) {
+        ports.set(writer.address, Result.ACCEPTED);
         writers.add(writer);
         truth.started(writer);
         writer.reportTo(new InstanceWriter.Listener() {
             @Override
             public void registered(Claim claim) {
-                renewed(true);
+                reachSide();
                 // A paused node may get the registration too, and become the home when it wakes.
                 truth.registered(
                         writer,
@@ -246,14 +299,61 @@ final class FaultRun implements AutoCloseable {
 
             @Override
             public void renewed(boolean isAccepted) {
+                reachSide();
+                if (isAccepted) {
+                    truth.renewed(writer);
+                }
+            }
+
+            private void reachSide() {
                 cluster.members().stream()
                         .filter(other -> cluster.canCall(writer.lastNode(), other))
-                        .forEach(reached -> truth.renewed(writer, reached));
+                        .forEach(node -> truth.reached(writer, node));
             }
         });
         writer.register();
         note(writer + " starts" + writer.node().map(first -> " at " + first).orElse(""));
         return writer;
+    }
+
+    /** Runs a step while another application renews with the address and port of this instance. That one must get calls. */
+    void withOtherApplicationAt(InstanceWriter writer, Runnable step) {
+        InstanceWriter other = new DirectWriter("BILLING", writer.address, stayAt(anyNode()), true);
+        other.register();
+        note(other + " starts at " + other.lastNode());
+        otherApplications.add(other);
+        truth.sharesAddress(writer);
+        step.run();
+        checkOperators();
+        for (VirtualNode node : runningNodes()) {
+            assertThat(node.send("GET /eureka/apps/BILLING").json().findValuesAsText("status"))
+                    .as("%s at %s", other, node)
+                    .containsExactly("UP");
+        }
+        otherApplications.remove(other);
+        other.cancel();
+    }
+
+    void crashInAnyWay(InstanceWriter writer) {
+        crash(writer, Crash.values()[variants.nextInt(Crash.values().length)]);
+    }
+
+    /** Nodes can tell the ways apart only for a {@link DirectWriter}. */
+    void crash(InstanceWriter writer, Crash how) {
+        boolean isDirect = writer instanceof DirectWriter;
+        remove(writer, "stops renewing" + (isDirect ? ": " + how : ""));
+        ports.set(writer.address, how.port);
+        truth.crashes(writer, how);
+        truth.died(writer, isDirect && !how.closesConnection ? writer.staysSeconds() : writer.crash());
+    }
+
+    /** The client only seemed to have crashed. */
+    void resume(InstanceWriter writer) {
+        note(writer + " renews again");
+        ports.set(writer.address, Result.ACCEPTED);
+        writers.add(writer);
+        truth.returned(writer);
+        writer.resume();
     }
 
     void remove(InstanceWriter writer, String why) {

@@ -2,6 +2,7 @@ package io.rollcall.server.conformance.readers;
 
 import io.rollcall.server.conformance.readers.clients.InstanceWriter;
 import io.rollcall.server.node.VirtualNode;
+import io.rollcall.server.platform.network.PortConnector.Result;
 import io.rollcall.testkit.HttpAnswer;
 
 /** What applications and the operator do to a random instance, with and without faults. */
@@ -32,8 +33,7 @@ enum InstanceAction {
         @Override
         void run(FaultRun run, InstanceWriter writer) {
             if (run.takeCrash()) {
-                run.remove(writer, "dies");
-                run.truth.died(writer, writer.crash());
+                run.crashInAnyWay(writer);
                 run.start(writer.kind, run.anyNode());
             }
         }
@@ -71,6 +71,7 @@ enum InstanceAction {
     private static boolean cancel(FaultRun run, InstanceWriter writer) {
         run.remove(writer, "cancels");
         boolean isConfirmed = writer.cancel();
+        run.ports.set(writer.address, Result.REFUSED);
         if (isConfirmed) {
             run.truth.cancelled(writer, run.runningNodes());
         } else {

@@ -1,8 +1,12 @@
 package io.rollcall.server.conformance.readers;
 
+import io.rollcall.server.conformance.readers.clients.DirectWriter;
 import io.rollcall.server.conformance.readers.clients.InstanceWriter;
 import io.rollcall.server.conformance.readers.clients.ListReader;
 import io.rollcall.server.conformance.readers.clients.OperatorView;
+import io.rollcall.server.conformance.readers.crashes.ConnectModel;
+import io.rollcall.server.conformance.readers.crashes.Crash;
+import io.rollcall.server.conformance.readers.crashes.HomeModel;
 import io.rollcall.server.node.VirtualNode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,6 +44,13 @@ final class Truth {
     private final Map<VirtualNode, Long> currentUntil = new HashMap<>();
 
     private final Set<VirtualNode> restartedCutOff = new HashSet<>();
+
+    /** The default of {@code health.allow} covers the addresses from which registrations have come. */
+    private final Set<String> allowedTargets = new HashSet<>();
+
+    /** How many instances have ended or were drained in this fault. A skip outlasts such a loss. */
+    private int lostInFault;
+
     private boolean isDisturbed;
     private boolean mayRemember;
     private long lastFaultAt = -1;
@@ -57,21 +68,33 @@ final class Truth {
         /** The nodes that have missed the renewals in this fault, and may therefore skip the instance. */
         private final Set<VirtualNode> skippers = new HashSet<>();
 
-        /** The nodes that may have become the home by the last registration, each with the number of its run. */
-        private final Map<VirtualNode, Integer> homes = new HashMap<>();
+        private final HomeModel home;
+
+        /** Null if no node may connect to the instance. */
+        private final @Nullable ConnectModel connects;
+
+        /** Whether the client has stopped without sending a cancel. */
+        private boolean hasCrashed;
 
         private boolean hasChangedSides;
         private boolean mayHaveLostDrain;
 
         /** Whether no node may keep the lease: the home has ended, and no renewal makes another node the home. */
         boolean mayLackHome() {
-            return writer.kind == InstanceWriter.Kind.LONG_LEASE
-                    && homes.entrySet().stream()
-                            .anyMatch(home ->
-                                    home.getKey().isDown() || home.getKey().starts() != home.getValue());
+            return writer.kind == InstanceWriter.Kind.LONG_LEASE && home.mayHaveStopped();
         }
 
-        Facts(InstanceWriter writer, Deadline listed) {
+        boolean isFoundDead() {
+            return connects != null && connects.isHeld();
+        }
+
+        boolean isProvenDead() {
+            return connects != null && connects.isHeld() && connects.isConclusive();
+        }
+
+        Facts(InstanceWriter writer, Deadline listed, LongSupplier second) {
+            home = new HomeModel(second);
+            connects = writer instanceof DirectWriter direct ? new ConnectModel(direct, home, second) : null;
             this.writer = writer;
             this.listed = listed;
         }
@@ -83,14 +106,32 @@ final class Truth {
     /** @param starts identifies the run of the node */
     private record Renewal(long at, int starts) {}
 
-    /** The end of an instance. If the nodes may hold it after {@code expired}, callers get it until {@code unused}. */
-    private record End(ListRule rule, Deadline expired, Deadline unused) {
-        End(ListRule rule, Deadline gone) {
-            this(rule, gone, gone);
-        }
+    /** The end of an instance, or a silence from which its client may return. */
+    private static final class End {
+        private final ListRule rule;
 
-        boolean mayBeHeld() {
-            return !expired.equals(unused);
+        /** The nodes that need not skip the instance in this fault. */
+        private final Set<VirtualNode> excused = new HashSet<>();
+
+        /** When the instance has gone, or counts as held. */
+        private Deadline expired;
+
+        private boolean mayBeHeld;
+
+        /** The second before which its lease certainly runs. */
+        private long leasedUntil;
+
+        private boolean mustStayListed;
+
+        /** For how many seconds it has certainly been held while half of its group renewed. */
+        private int waited;
+
+        /** Null until all nodes must skip it. */
+        private @Nullable Deadline skipped;
+
+        End(ListRule rule, Deadline expired) {
+            this.rule = rule;
+            this.expired = expired;
         }
     }
 
@@ -127,7 +168,10 @@ final class Truth {
             // With two nodes down, a persistent entry has to wait for a majority.
             listed.at = OPEN;
         }
-        byAddress.put(writer.address, new Facts(writer, listed));
+        byAddress.put(writer.address, new Facts(writer, listed, second));
+        if (writer instanceof DirectWriter) {
+            allowedTargets.add(writer.address);
+        }
     }
 
     /**
@@ -140,7 +184,13 @@ final class Truth {
     }
 
     void drained(InstanceWriter writer, VirtualNode node) {
+        lostInFault++;
         of(writer).drain = new Drain(node, second.getAsLong(), new Deadline(LAG, 0));
+    }
+
+    /** A list from between the drain and the undrain may still arrive. */
+    void drainedBriefly(InstanceWriter writer) {
+        of(writer).listed = new Deadline(LAG, 0);
     }
 
     boolean isDrained(InstanceWriter writer) {
@@ -156,12 +206,72 @@ final class Truth {
     /** One of these nodes has confirmed the cancel. In a fault, that node may not have received a new instance yet. */
     void cancelled(InstanceWriter writer, List<VirtualNode> nodes) {
         int afterFault = nodes.stream().allMatch(of(writer).listed::binds) ? 0 : writer.staysSeconds();
+        lostInFault++;
         of(writer).end = new End(ListRule.TRUE_LIST_SOON, new Deadline(LAG, afterFault));
     }
 
     /** The instance has ended without a cancel. After a fault, it may stay for a whole lease. */
     void died(InstanceWriter writer, int staysSeconds) {
-        of(writer).end = new End(ListRule.DRAINED_AND_DEAD_GO, new Deadline(staysSeconds + LAG, writer.staysSeconds()));
+        Facts facts = of(writer);
+        lostInFault++;
+        facts.end = new End(ListRule.DRAINED_AND_DEAD_GO, new Deadline(staysSeconds + LAG, writer.staysSeconds()));
+        if (facts.hasCrashed && writer.kind == InstanceWriter.Kind.EUREKA && !isDisturbed) {
+            facts.end.leasedUntil = facts.home.lastRenewal() + writer.leaseSeconds;
+        }
+    }
+
+    /** Must precede the close of the client's connection, and {@link #died}. */
+    void crashes(InstanceWriter writer, Crash how) {
+        Facts facts = of(writer);
+        facts.hasCrashed = true;
+        if (facts.connects != null) {
+            facts.connects.crashes(how);
+        }
+    }
+
+    /** The home of the silent instance stops before the lease ends, or has just taken it over from a stopped one. */
+    void mustStayListed(InstanceWriter writer) {
+        Objects.requireNonNull(of(writer).end).mustStayListed = true;
+    }
+
+    void returned(InstanceWriter writer) {
+        Facts facts = of(writer);
+        facts.end = null;
+        facts.hasCrashed = false;
+        facts.listed = new Deadline(LAG, 0);
+    }
+
+    void sharesAddress(InstanceWriter writer) {
+        Objects.requireNonNull(of(writer).connects).shareAddress();
+    }
+
+    boolean isSkipped(InstanceWriter writer) {
+        return Objects.requireNonNull(of(writer).end).skipped != null;
+    }
+
+    /** Runs once a second, before the checks. */
+    void tick() {
+        boolean mayWait = !isDisturbed && halfRenews();
+        for (Facts facts : byAddress.values()) {
+            if (facts.end != null) {
+                advance(facts, facts.end, mayWait);
+            }
+        }
+    }
+
+    private void advance(Facts facts, End end, boolean mayWait) {
+        int lease = facts.writer.leaseSeconds;
+        if (isDisturbed && facts.connects != null) {
+            facts.connects.interrupt();
+        }
+        boolean endsByLease = !end.expired.hasPassed() && end.expired.secondsAfterFault > 0;
+        end.mayBeHeld |= endsByLease && facts.writer.kind == InstanceWriter.Kind.EUREKA && facts.home.mayHold(lease);
+        boolean isHeld = facts.isFoundDead() || (end.mayBeHeld && end.expired.hasPassed());
+        end.waited = isHeld && mayWait ? end.waited + 1 : 0;
+        int wait = facts.isFoundDead() ? ConnectModel.WAIT : lease / 2;
+        if (end.skipped == null && !isDisturbed && (facts.isProvenDead() || end.waited > wait + LAG)) {
+            end.skipped = new Deadline(0, 0);
+        }
     }
 
     /** Whether at least half of the group certainly counts as renewing, by the exact rules of docs/dead-hosts.md. */
@@ -172,7 +282,8 @@ final class Truth {
             if (facts.end == null && facts.drain == null) {
                 surplus += facts.mayLackHome() ? -1 : 1;
             } else if (facts.end != null
-                    && !facts.end.expired.hasPassed()
+                    && (facts.end.mayBeHeld || !facts.end.expired.hasPassed())
+                    && !facts.isProvenDead()
                     && mayBeUp
                     && (facts.writer.staysSeconds() <= FaultRun.LEASE || facts.mayLackHome())) {
                 surplus--;
@@ -183,33 +294,53 @@ final class Truth {
 
     /** The nodes may hold each dead instance that is still listed. If {@link #halfRenews}, they must skip it after half a lease. */
     void deadMayBeHeld() {
-        boolean mustSkip = halfRenews();
+
         for (Facts facts : byAddress.values()) {
             End end = facts.end;
             if (end != null && !end.expired.hasPassed()) {
                 int left = Math.max(facts.writer.staysSeconds(), (int) (end.expired.at - second.getAsLong()))
                         + HELD_REPORT;
-                int untilSkip = mustSkip ? left + facts.writer.leaseSeconds / 2 + LAG : Integer.MAX_VALUE;
-                facts.end = new End(end.rule, new Deadline(left, 0), new Deadline(untilSkip, 0));
+                end.expired = new Deadline(left, facts.writer.staysSeconds());
+                end.mayBeHeld = true;
             }
         }
     }
 
     void heldAreEvicted() {
         for (Facts facts : byAddress.values()) {
-            if (facts.end != null && facts.end.mayBeHeld()) {
-                died(facts.writer, facts.end.expired.hasPassed() ? 0 : facts.writer.staysSeconds());
+            End end = facts.end;
+            if (end != null && end.mayBeHeld && end.expired.hasPassed()) {
+                end.expired = new Deadline(LAG, facts.writer.staysSeconds());
+                end.mayBeHeld = false;
+                facts.home.clear();
             }
         }
     }
 
     void registered(InstanceWriter writer, List<VirtualNode> possibleHomes) {
-        of(writer).homes.clear();
-        possibleHomes.forEach(home -> of(writer).homes.put(home, home.starts()));
+        Facts facts = of(writer);
+        facts.home.registered(possibleHomes);
+        if (facts.connects != null) {
+            facts.connects.requested(true);
+        }
+    }
+
+    /** A node has accepted a renewal. */
+    void renewed(InstanceWriter writer) {
+        Facts facts = of(writer);
+        facts.home.renewed(writer.lastNode());
+        if (facts.connects != null) {
+            facts.connects.requested(false);
+            for (Facts other : byAddress.values()) {
+                if (other.connects != null) {
+                    facts.home.node().ifPresent(other.connects::otherRenewed);
+                }
+            }
+        }
     }
 
     /** A registration or a renewal has reached this node's side of any split. */
-    void renewed(InstanceWriter writer, VirtualNode node) {
+    void reached(InstanceWriter writer, VirtualNode node) {
         Facts facts = of(writer);
         Renewal last = facts.renewals.put(node, new Renewal(second.getAsLong(), node.starts()));
         if (facts.drain != null
@@ -232,7 +363,7 @@ final class Truth {
 
     /**
      * Runs once a second for each node on the larger side of a split. Such a node cannot tell a dead host from the other
-     * side. After a restart, it takes its peers' longest wait for all held instances.
+     * side. After a restart, it may skip a remembered instance without a wait.
      */
     void missesRenewals(VirtualNode node) {
         for (Facts facts : byAddress.values()) {
@@ -245,7 +376,17 @@ final class Truth {
         }
     }
 
+    /** A node skips no instance of a running home that it cannot ask. */
+    void cannotCall(VirtualNode caller, VirtualNode called) {
+        for (Facts facts : byAddress.values()) {
+            if (facts.end != null && facts.home.mayBe(called)) {
+                facts.end.excused.add(caller);
+            }
+        }
+    }
+
     void faultBegins() {
+        lostInFault = 0;
         isDisturbed = true;
         lastFaultAt = second.getAsLong();
         deadlines.stream().filter(deadline -> !deadline.hasPassed()).forEach(deadline -> deadline.at = OPEN);
@@ -279,6 +420,9 @@ final class Truth {
         for (Facts facts : byAddress.values()) {
             facts.skippers.clear();
             facts.hasChangedSides = false;
+            if (facts.end != null) {
+                facts.end.excused.clear();
+            }
             if (mayRemember && facts.end != null && facts.end.expired.secondsAfterFault > 0) {
                 facts.end.expired.secondsAfterFault =
                         Math.max(facts.writer.staysSeconds(), FaultRun.RESTART_GRACE_SECONDS);
@@ -305,18 +449,57 @@ final class Truth {
         if (!byAddress.keySet().containsAll(usable)) {
             throw ListRule.TRUE_LIST_SOON.broken(describe(reader, list, isNew) + " with an unknown address");
         }
-        if (list.skipped().size() > usable.size()) {
+        long skippedLiving = list.skipped().stream()
+                .map(byAddress::get)
+                .filter(facts -> facts != null && demands(facts, list.node()).isPresent())
+                .count();
+        if (skippedLiving > usable.size() + lostInFault) {
             throw ListRule.HALF_GET_CALLS.broken(describe(reader, list, isNew) + " that skips " + list.skipped());
         }
         for (Facts facts : byAddress.values()) {
             boolean isListed = usable.contains(facts.writer.address);
             Optional<ListRule> broken = isListed
                     ? forbids(facts, list.node(), isNew)
-                    : demands(facts, list.node()).filter(rule -> !isRightlySkipped(facts, reader, list));
+                    : demands(facts, list.node())
+                            .filter(rule -> !isRightlySkipped(facts, reader, list))
+                            .or(() -> demandsSilent(facts, reader, list));
             if (broken.isPresent()) {
                 throw broken.get()
                         .broken(describe(reader, list, isNew) + (isListed ? " with " : " without ") + facts.writer);
             }
+        }
+    }
+
+    /** Returns the rule that a list breaks if it does not offer this silent instance. */
+    private Optional<ListRule> demandsSilent(Facts facts, ListReader reader, ListReader.Listing list) {
+        boolean isMissing = reader.listsSkipped() && !list.skipped().contains(facts.writer.address);
+        boolean isBroken = facts.drain == null && isKept(facts, list.node()) && (isMissing || !maySkipSilent(facts));
+        return isBroken ? Optional.of(ListRule.SILENT_STAY) : Optional.empty();
+    }
+
+    /** Whether a silent instance certainly has its listing and its drain. */
+    private boolean isKept(Facts facts, VirtualNode node) {
+        return facts.end != null && facts.listed.binds(node) && (facts.end.mustStayListed || isLeased(facts));
+    }
+
+    private boolean isLeased(Facts facts) {
+        return facts.end != null && !isDisturbed && second.getAsLong() < facts.end.leasedUntil;
+    }
+
+    private boolean maySkipSilent(Facts facts) {
+        return !isLeased(facts) || (facts.connects != null && facts.connects.allowsSkip());
+    }
+
+    /** Fails if no node may have connected to this address in the last second. */
+    void checkConnect(String address) {
+        Facts facts = byAddress.get(address);
+        boolean isSettled = facts != null
+                && !isDisturbed
+                && facts.end == null
+                && (facts.connects == null || !facts.connects.allowsConnect());
+        if (isSettled || !allowedTargets.contains(address)) {
+            throw ListRule.FEW_CONNECTS.broken(
+                    "in second %d, a node connects to %s".formatted(second.getAsLong(), address));
         }
     }
 
@@ -343,13 +526,16 @@ final class Truth {
             return state == OperatorView.State.LIVING;
         }
         if (state == null) {
-            return end != null || !facts.listed.binds(node);
+            return (end != null && !isKept(facts, node)) || !facts.listed.binds(node);
         }
         boolean getsCalls = state == OperatorView.State.LIVING || state == OperatorView.State.HELD;
         if (getsCalls && forbids(facts, node, false).isPresent()) {
             return false;
         }
-        return end == null ? !state.isHeld() : !end.expired.binds(node) || (end.mayBeHeld() && state.isHeld());
+        if (end == null) {
+            return !state.isHeld();
+        }
+        return end.expired.binds(node) ? end.mayBeHeld && state.isHeld() : state.isHeld() || !facts.isFoundDead();
     }
 
     private Optional<ListRule> demands(Facts facts, VirtualNode node) {
@@ -364,12 +550,15 @@ final class Truth {
 
     private Optional<ListRule> forbids(Facts facts, VirtualNode node, boolean isNew) {
         End end = facts.end;
-        if (end != null && end.unused.binds(node)) {
+        if (end != null && !end.mayBeHeld && end.expired.binds(node)) {
             return Optional.of(end.rule);
+        }
+        if (end != null && end.skipped != null && end.skipped.binds(node) && !end.excused.contains(node)) {
+            return Optional.of(ListRule.SKIPPED_GET_NO_CALLS);
         }
         Drain drain = facts.drain;
         // A cancel ends the override, and a late registration may bring the instance back without it.
-        if (drain == null || end != null || facts.mayHaveLostDrain) {
+        if (drain == null || (end != null && !isKept(facts, node)) || facts.mayHaveLostDrain) {
             return Optional.empty();
         }
         // A push or a long poll that arrives in the next second may be older than the drain.

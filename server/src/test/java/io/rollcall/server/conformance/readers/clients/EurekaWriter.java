@@ -3,7 +3,7 @@ package io.rollcall.server.conformance.readers.clients;
 import io.rollcall.testkit.HttpAnswer;
 
 /** A Eureka client. It registers again when a renewal gets 404. */
-final class EurekaWriter extends InstanceWriter {
+class EurekaWriter extends InstanceWriter {
     private final int renewalSeconds;
 
     private boolean isRegistered;
@@ -16,10 +16,7 @@ final class EurekaWriter extends InstanceWriter {
 
     @Override
     void send() {
-        isRegistered = status(
-                        "POST /eureka/apps/ORDERS" + (isPersistent ? "?ephemeral=false" : ""),
-                        nextBody().json())
-                == 204;
+        isRegistered = sendRegistration(nextBody().json());
         if (isRegistered) {
             listener.registered(claim);
         }
@@ -32,11 +29,26 @@ final class EurekaWriter extends InstanceWriter {
         }
     }
 
-    private int renew() {
-        int status = status(
+    @Override
+    public void resume() {
+        seconds = -1;
+        tick();
+    }
+
+    boolean sendRegistration(String json) {
+        return status("POST /eureka/apps/ORDERS" + (isPersistent ? "?ephemeral=false" : ""), json) == 204;
+    }
+
+    /** Returns the status of the answer; 0 if no node answers. */
+    int sendRenewal() {
+        return status(
                 "PUT /eureka/apps/ORDERS/" + id() + "?status=" + claim.status() + "&lastDirtyTimestamp="
                         + lastDirtyTimestamp(),
                 "");
+    }
+
+    private int renew() {
+        int status = sendRenewal();
         if (status != 0) {
             listener.renewed(status == 200);
         }
@@ -45,7 +57,7 @@ final class EurekaWriter extends InstanceWriter {
 
     @Override
     boolean deregister() {
-        return status("DELETE /eureka/apps/ORDERS/" + id(), "") == 200;
+        return status("DELETE /eureka/apps/" + app() + "/" + id(), "") == 200;
     }
 
     /** Returns 0 if no node answers. */

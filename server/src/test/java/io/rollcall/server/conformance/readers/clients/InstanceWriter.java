@@ -30,7 +30,7 @@ public abstract class InstanceWriter {
         public InstanceWriter create(String address, VirtualCluster cluster, int node, RandomGenerator random) {
             NodeChoice sticky = NodeChoice.sticky(cluster, node);
             return switch (this) {
-                case EUREKA -> new EurekaWriter(this, address, sticky, 10, 30);
+                case EUREKA -> new EurekaWriter(this, address, sticky, RENEWAL_SECONDS, 30);
                 case LONG_LEASE -> new EurekaWriter(this, address, sticky, Integer.MAX_VALUE, DAY_SECONDS);
                 case NACOS_HTTP -> new NacosHttpWriter(address, NodeChoice.spread(cluster, random));
                 case NACOS_GRPC -> new NacosGrpcWriter(address, sticky);
@@ -46,6 +46,9 @@ public abstract class InstanceWriter {
         /** Also called if the node asks for a registration. */
         default void renewed(boolean isAccepted) {}
     }
+
+    /** The interval that each registration in Eureka's format announces. */
+    public static final int RENEWAL_SECONDS = 10;
 
     /** Longer than any run. */
     static final int DAY_SECONDS = 86_400;
@@ -76,11 +79,19 @@ public abstract class InstanceWriter {
 
     /** The path of the instance in the native API. */
     public String path() {
-        return "/api/v1/instances/ORDERS/" + id();
+        return "/api/v1/instances/" + app() + "/" + id();
+    }
+
+    String app() {
+        return "ORDERS";
+    }
+
+    String hostName() {
+        return address;
     }
 
     String id() {
-        return address + ":8080";
+        return hostName() + ":8080";
     }
 
     /** Returns a registration that is newer than the last one. */
@@ -88,13 +99,13 @@ public abstract class InstanceWriter {
         lastDirtyTimestamp = Math.max(lastDirtyTimestamp + 1, nodes.cluster.time.millis());
         Map<String, String> metadata = metadata();
         metadata.put("weight", Integer.toString(claim.weight()));
-        return InstanceBody.up("ORDERS", id())
+        return InstanceBody.up(app(), id())
                 .with("ipAddr", address)
-                .with("hostName", address)
+                .with("hostName", hostName())
                 .with("status", claim.status())
                 .with("metadata", metadata)
                 .with("lastDirtyTimestamp", lastDirtyTimestamp)
-                .with("leaseInfo", Map.of("renewalIntervalInSecs", 10, "durationInSecs", leaseSeconds));
+                .with("leaseInfo", Map.of("renewalIntervalInSecs", RENEWAL_SECONDS, "durationInSecs", leaseSeconds));
     }
 
     Map<String, String> metadata() {
@@ -141,6 +152,9 @@ public abstract class InstanceWriter {
 
     /** Runs once a second, and renews. */
     public abstract void tick();
+
+    /** Goes on after a silence. A Eureka client renews at once. */
+    public void resume() {}
 
     /** Cancels the instance and ends the client. Returns whether a node has confirmed, and no older request can follow. */
     public final boolean cancel() {

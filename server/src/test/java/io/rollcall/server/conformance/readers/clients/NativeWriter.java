@@ -9,7 +9,6 @@ import java.util.Optional;
 
 /** A user of the native API. It renews its instance while that is ephemeral. */
 final class NativeWriter extends InstanceWriter {
-    private static final int RENEWAL_SECONDS = 10;
 
     private boolean isRegistered;
     private int seconds;

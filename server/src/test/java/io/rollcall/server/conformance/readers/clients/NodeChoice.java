@@ -4,6 +4,7 @@ import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.testkit.HttpAnswer;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.function.ToIntFunction;
@@ -63,12 +64,19 @@ public final class NodeChoice {
     /** Sends a write to the nodes in turn. A paused node reads it when it wakes up. */
     public Optional<HttpAnswer> write(ToIntFunction<VirtualNode> port, String line, String json) {
         byte[] request = VirtualNode.request(line, json);
+        return write(
+                node -> Optional.of(node.send(port.applyAsInt(node), request)).filter(answer -> answer.status() < 500),
+                node -> node.send(port.applyAsInt(node), request));
+    }
+
+    /** @param late delivers the request after a node's pause, when the client has given it up */
+    <T> Optional<T> write(Function<VirtualNode, Optional<T>> request, Consumer<VirtualNode> late) {
         return tryEach(node -> {
             if (node.isRunning()) {
-                return Optional.of(node.send(port.applyAsInt(node), request)).filter(answer -> answer.status() < 500);
+                return request.apply(node);
             }
             if (!node.isDown()) {
-                later(node, () -> node.send(port.applyAsInt(node), request));
+                later(node, () -> late.accept(node));
             }
             return Optional.empty();
         });

@@ -6,6 +6,7 @@ import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.JsonText;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -74,6 +75,9 @@ final class Address {
             case CHANGE_MODE -> {
                 expectGood(node.send("POST " + path() + "/mode?ephemeral=" + model.status.isPersistent));
                 model.modeChanged();
+                model.home.registered(cluster.members().stream()
+                        .filter(VirtualNode::isRunning)
+                        .toList());
                 process().ifPresent(writer -> writer.setPersistent(model.status.isPersistent));
             }
             case TOGGLE_CHECK -> {
@@ -129,7 +133,7 @@ final class Address {
             boolean isPersistent = model.isListed() ? model.status.isPersistent : step.has("persistent");
             process = kind.create(ip, cluster, cluster.members().indexOf(node), new Random(number));
             process.setPersistent(isPersistent);
-            process.reportTo(model);
+            reportToModel(process);
             process.readRarely();
             model.processStarts(kind, process.leaseSeconds, isPersistent);
         }
@@ -149,6 +153,24 @@ final class Address {
         if (model.registrations == before) {
             throw new Mismatch(number, "the nodes refuse the registration");
         }
+    }
+
+    private void reportToModel(InstanceWriter writer) {
+        writer.reportTo(new InstanceWriter.Listener() {
+            @Override
+            public void registered(Claim claim) {
+                model.registered(claim);
+                model.home.registered(List.of(writer.lastNode()));
+            }
+
+            @Override
+            public void renewed(boolean isAccepted) {
+                model.renewed(isAccepted);
+                if (isAccepted) {
+                    model.home.renewed(writer.lastNode());
+                }
+            }
+        });
     }
 
     private void cancel(VirtualNode node) {

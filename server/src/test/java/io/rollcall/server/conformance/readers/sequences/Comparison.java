@@ -69,7 +69,9 @@ final class Comparison {
 
     private Set<Answer> answers(Address address, VirtualNode node) {
         Set<Answer> own = ownAnswers(address, node);
-        return split != null && split.isCutOff(node) ? own : skips.apply(address, own);
+        return split != null && split.isCutOff(node) && !skips.maySkipWhileCutOff(address, split)
+                ? own
+                : skips.apply(address, own);
     }
 
     /** The answers if no instance is skipped. */

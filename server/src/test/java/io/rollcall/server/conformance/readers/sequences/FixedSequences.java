@@ -163,10 +163,24 @@ public final class FixedSequences {
                 cut; crash 2; heal; evict-held; restart-all; cancel 3
                 """);
         all.put(
+                "a killed last instance starts a failover, and gets no calls while the fallback is stale",
+                "2 regions; register 1; register 3; many-die; crash 1 how=KILLED; eureka-metadata 1; cut; register 1");
+        all.put(
+                "after a restart, only the held instance whose port accepts gets calls",
+                "1 regions; register 3; register 4; many-die west; crash 3 how=VANISHED; crash 4; restart-all west");
+        all.put(
+                "the instances of a stopped home keep their drains and skips for ten minutes",
+                """
+                2 public
+                register 2; register 3; register 4 by=NACOS_HTTP; register 5 version=2; drain 3
+                crash 2; crash 3; crash 4; crash 5; stop at=a; wait seconds=55; start; remove-override 3
+                restart-all; wait seconds=40; wait seconds=470; wait seconds=110
+                """);
+        all.put(
                 "a drain leaves a remote only a skipped instance",
                 "1 regions; register 3; register 4; many-die west; crash 3; drain 4; remove-override 4");
         all.put(
-                "drains and versions end a skip, and begin it again",
+                "a skip outlasts a drain, and is suspended while its whole version is held",
                 """
                 2 public dev
                 register 2; register 3 by=NACOS_HTTP; register 4 at=b; register 5 version=2; register 6 version=2 at=b

@@ -2,6 +2,7 @@ package io.rollcall.server.conformance.readers.sequences;
 
 import io.rollcall.server.conformance.readers.clients.Claim;
 import io.rollcall.server.conformance.readers.clients.InstanceWriter;
+import io.rollcall.server.conformance.readers.crashes.HomeModel;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -14,10 +15,14 @@ final class InstanceModel implements InstanceWriter.Listener {
     private static final int MINUTE = 60;
     private static final int HALF_HOUR = 1_800;
 
+    /** The default of {@code self-preservation.silent-home}. */
+    private static final int SILENT_HOME = 600;
+
     /** Three intervals of a health check, and the time to hand it to another node. */
     private static final int CHECK_DELAY = 6;
 
     final StatusModel status = new StatusModel();
+    final HomeModel home;
 
     int registrations;
 
@@ -29,8 +34,14 @@ final class InstanceModel implements InstanceWriter.Listener {
     /** When the lease ends, or when the instance has gone in another way. */
     private Moment gone = Moment.LONG_AGO;
 
-    /** When the nodes drop a held or remembered instance. */
+    /** When self-preservation drops a held instance, or when the stay of a remembered one ends. */
     private Moment dropped = Moment.NEVER;
+
+    /** When the hold for a stopped home ends. */
+    private Moment holdEnds = Moment.LONG_AGO;
+
+    /** Since when a remembered instance has a hold from before the restart. */
+    private Moment savedHold = Moment.NEVER;
 
     private Moment nacosUpdateEnds = Moment.LONG_AGO;
     private Moment verdict = Moment.LONG_AGO;
@@ -56,6 +67,7 @@ final class InstanceModel implements InstanceWriter.Listener {
 
     InstanceModel(LongSupplier clock) {
         this.clock = clock;
+        home = new HomeModel(clock);
     }
 
     private long now() {
@@ -100,16 +112,31 @@ final class InstanceModel implements InstanceWriter.Listener {
     }
 
     boolean mayBeHeld() {
-        return isListed() && !isRemembered() && !gone.isAhead(now());
+        return isListed() && !held().isAhead(now());
     }
 
+    /** Whether the instance is held wherever it is still listed. */
     boolean mustBeHeld() {
-        return presence == Presence.PROTECTED && gone.hasPassed(now());
+        return isListed() && (presence == Presence.PROTECTED || mayOutlastHome()) && held().hasPassed(now());
+    }
+
+    private Moment held() {
+        return isRemembered() ? savedHold.earlier(notReturned()) : gone;
+    }
+
+    /** From when on a remembered instance is skipped without a wait. No port accepts in these sequences. */
+    Moment notReturned() {
+        return isRemembered() && mayOutlastHome() ? dropped : Moment.NEVER;
+    }
+
+    /** Whether the stop of a home may keep the instance listed after its lease or stay. */
+    private boolean mayOutlastHome() {
+        return !kind.isNacos() && !status.isPersistent && home.mayHold(lease);
     }
 
     /** Whether the instance is persistent, or its lease certainly runs at a running node. */
     boolean isConfirmed() {
-        return status.isPersistent || (!isRemembered() && !mayBeHeld() && !mayLackHome);
+        return !areAllStopped && (status.isPersistent || (!isRemembered() && !mayBeHeld() && !mayLackHome));
     }
 
     int lease() {
@@ -130,7 +157,16 @@ final class InstanceModel implements InstanceWriter.Listener {
     }
 
     private Moment unlisted() {
-        return presence == Presence.REGISTERED ? gone : dropped;
+        Moment usual = presence == Presence.REGISTERED ? gone : dropped;
+        if (!mayOutlastHome()) {
+            return usual;
+        }
+        if (presence == Presence.PROTECTED) {
+            return usual.or(holdEnds.first());
+        }
+        return home.mustHold(lease)
+                ? usual.later(holdEnds)
+                : usual.later(holdEnds).or(usual.first());
     }
 
     /** Whether the docs leave open what callers see now. */
@@ -162,6 +198,7 @@ final class InstanceModel implements InstanceWriter.Listener {
     void tick() {
         if (isListed() && !isSplit && unlisted().hasPassed(now())) {
             presence = Presence.ABSENT;
+            home.clear();
         }
         if (!isListed() && !areAllStopped && nacosUpdateEnds.hasPassed(now())) {
             status.endSettings(true);
@@ -233,6 +270,7 @@ final class InstanceModel implements InstanceWriter.Listener {
         status.isPersistent = false;
         goesAt(gone.isAhead(now()) ? Moment.at(now()) : new Moment(gone.first(), now()));
         presence = Presence.ABSENT;
+        home.clear();
     }
 
     void connectionClosed(int staysSeconds) {
@@ -301,6 +339,18 @@ final class InstanceModel implements InstanceWriter.Listener {
     }
 
     void protectionEnds() {
+        if (mayOutlastHome() && mustBeHeld()) {
+            home.clear();
+            if (isRemembered()) {
+                remember(dropped.or(now()));
+            } else {
+                goesAt(gone.or(now()));
+            }
+        } else if (mayOutlastHome()) {
+            // The nodes release a whole home if any of its instances is held.
+            home.doubtHold();
+        }
+
         if (presence == Presence.PROTECTED) {
             presence = Presence.REGISTERED;
             if (!gone.isAhead(now())) {
@@ -310,32 +360,54 @@ final class InstanceModel implements InstanceWriter.Listener {
         }
     }
 
+    /** Must precede the stop of any node. */
+    void nodeStops() {
+        if (!unlisted().isAhead(now())) {
+            home.doubtHold();
+        }
+        holdEnds = mayOutlastHome() ? holdEnds.or(now() + SILENT_HOME) : Moment.at(now() + SILENT_HOME);
+    }
+
     /** The other nodes do not know the last renewal, so they count a whole lease. */
     void homeMayChange() {
         mayLackHome = true;
         awaitVerdict();
-        if (presence == Presence.REGISTERED) {
+        if (presence == Presence.REGISTERED && !(mustBeHeld() && home.mustHold(lease))) {
             goesAt(gone.or(now() + lease));
         }
     }
 
-    /** After a kill, a node overestimates its downtime by up to a minute. */
-    void allNodesStop(long firstStop, boolean isKill) {
+    /**
+     * After a kill, a node overestimates its downtime by up to a minute.
+     *
+     * @param keepsHolds false if a node with outdated files may start alone
+     */
+    void allNodesStop(long firstStop, boolean isKill, boolean keepsHolds) {
         areAllStopped = true;
         if (isListed() && !status.isPersistent) {
-            Moment earliest = unlisted().isAhead(now()) ? Moment.NEVER : Moment.NEVER.or(now());
+            Moment stayEnds = unlisted().isAhead(now()) && !mayBeHeld() ? Moment.NEVER : Moment.NEVER.or(now());
+            if (keepsHolds && notReturned().hasPassed(now())) {
+                stayEnds = dropped;
+            }
+            if (keepsHolds && mustBeHeld()) {
+                savedHold = held();
+            } else {
+                savedHold = mayBeHeld() ? Moment.NEVER.or(now()) : Moment.NEVER;
+            }
             presence = Presence.REMEMBERED;
             gone = gone.or(now() + lease).or(firstStop + lease - (isKill ? MINUTE : 0));
-            remember(earliest);
+            holdEnds = holdEnds.or(firstStop + SILENT_HOME);
+            remember(stayEnds);
         }
     }
 
     /** @param hasClient whether a client may have tried to renew at a node that was not ready */
     void allNodesStarted(Moment start, int grace, boolean hasClient) {
         areAllStopped = false;
+        holdEnds = holdEnds.or(start.last() + SILENT_HOME);
         Moment forgotten = start.plus(Math.max(lease, grace));
         if (isRemembered()) {
-            remember(forgotten.or(Math.min(dropped.first(), forgotten.first())));
+            remember(forgotten.earlier(dropped));
             gone = hasClient ? gone.or(now() + lease) : gone;
         } else if (!isListed()) {
             // The last list does not say since when an instance has been gone, so the minute may end early.

@@ -21,6 +21,14 @@ record Moment(long first, long last) {
         return new Moment(Math.min(first, second), Math.max(last, second));
     }
 
+    Moment earlier(Moment other) {
+        return new Moment(Math.min(first, other.first), Math.min(last, other.last));
+    }
+
+    Moment later(Moment other) {
+        return new Moment(Math.max(first, other.first), Math.max(last, other.last));
+    }
+
     boolean isAhead(long now) {
         return now < first - MARGIN;
     }

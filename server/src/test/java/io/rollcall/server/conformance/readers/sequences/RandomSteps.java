@@ -33,7 +33,7 @@ final class RandomSteps {
                     run,
                     switch (random.nextInt(15)) {
                         case 0 -> "register" + number + at();
-                        case 1, 2, 3 -> "crash" + number;
+                        case 1, 2, 3 -> "crash" + number + any("", "", " how=KILLED", " how=VANISHED");
                         case 4, 5 -> any("drain", "drain", "remove-override", "cancel", "register") + number + at();
                         case 6 -> any("many-die", "many-die", "evict-held") + maybe(3, "west");
                         case 7, 8 -> "cut" + any("", "", " short", at()) + maybe(4, "west");

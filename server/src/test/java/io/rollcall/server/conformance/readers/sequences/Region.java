@@ -4,6 +4,7 @@ import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.server.conformance.readers.clients.InstanceWriter;
 import io.rollcall.server.conformance.readers.clients.ListReader;
 import io.rollcall.server.conformance.readers.clients.OperatorView;
+import io.rollcall.server.conformance.readers.crashes.InstancePorts;
 import io.rollcall.server.conformance.readers.sequences.RegionModel.State;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
@@ -29,13 +30,14 @@ final class Region implements AutoCloseable {
 
     final VirtualCluster cluster;
     final RegionModel model;
+    final InstancePorts ports = new InstancePorts();
     final Map<String, InstanceWriter> processes = new TreeMap<>();
 
     /** The nodes that hold whatever expires. */
     final Set<VirtualNode> holding = new HashSet<>();
 
-    /** The node that had the lease of each crashed instance. */
-    final Map<String, VirtualNode> homes = new HashMap<>();
+    /** The crashed instances whose port still accepts. */
+    final Set<String> hung = new HashSet<>();
 
     private final String name;
     private final List<ListReader> readers;
@@ -67,6 +69,8 @@ final class Region implements AutoCloseable {
                 "remotes-poll=2s",
                 "remotes-keep=1h",
                 "proxies.restart-grace=20s",
+                "health.ephemeral=true",
+                "self-preservation.silent-home=1h",
                 "self-preservation.longest-hold=0s");
         cluster.members().forEach(VirtualNode::start);
     }
@@ -100,7 +104,7 @@ final class Region implements AutoCloseable {
     }
 
     boolean hasHeld() {
-        return !model.with(State.HELD).isEmpty();
+        return !model.with(State.HELD, State.DEAD).isEmpty();
     }
 
     /** Must follow each change of the model. */
@@ -167,9 +171,9 @@ final class Region implements AutoCloseable {
         model.own.forEach((ip, state) -> states.put(
                 ip,
                 switch (state) {
-                    case LIVING, REMEMBERED -> OperatorView.State.LIVING;
+                    case LIVING -> OperatorView.State.LIVING;
                     case DRAINED -> OperatorView.State.NOT_UP;
-                    case HELD -> model.isSkipping ? OperatorView.State.SKIPPED : OperatorView.State.HELD;
+                    case HELD, DEAD -> model.isSkipped(ip) ? OperatorView.State.SKIPPED : OperatorView.State.HELD;
                 }));
         List<OperatorView> views =
                 cluster.members().stream().map(OperatorView::at).toList();

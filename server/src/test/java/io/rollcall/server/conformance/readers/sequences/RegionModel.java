@@ -12,8 +12,8 @@ final class RegionModel {
         LIVING,
         DRAINED,
         HELD,
-        /** Dead, but in the last list of a restarted node. */
-        REMEMBERED
+        /** Held, and skipped even as the last instance: it was killed, or has not returned after a restart. */
+        DEAD
     }
 
     /** By IP address. */
@@ -26,8 +26,8 @@ final class RegionModel {
 
     boolean isDown;
 
-    /** Whether the nodes have ended their wait, so that held instances get no calls. */
-    boolean isSkipping;
+    /** The held instances whose wait for a skip is over. */
+    private final Set<String> waited = new TreeSet<>();
 
     /** The addresses that were UP in the other region at the last reading. */
     private Set<String> copy = Set.of();
@@ -44,13 +44,23 @@ final class RegionModel {
         if (isCurrent && !isDown) {
             copy = other.borrows() ? Set.of() : other.ownCallable();
         }
+        waited.retainAll(with(State.HELD));
+        if (borrows()) {
+            // Otherwise the first instance that returns would bring calls to the dead ones.
+            waited.addAll(with(State.HELD));
+        }
     }
 
-    /** Whether some instances are held, and at least as many renew. */
-    boolean canSkip() {
-        return !with(State.HELD).isEmpty()
-                && with(State.LIVING).size()
-                        >= with(State.HELD, State.REMEMBERED).size();
+    /** Ends the waits if at least as many instances renew as are held. Returns whether any has ended. */
+    boolean endWaits() {
+        return !isDown && with(State.LIVING).size() >= with(State.HELD).size() && waited.addAll(with(State.HELD));
+    }
+
+    boolean isSkipped(String address) {
+        return own.get(address) == State.DEAD
+                || (own.get(address) == State.HELD
+                        && waited.contains(address)
+                        && !with(State.LIVING).isEmpty());
     }
 
     Set<String> callable() {
@@ -60,7 +70,9 @@ final class RegionModel {
     }
 
     private Set<String> ownCallable() {
-        return isSkipping ? with(State.LIVING, State.REMEMBERED) : with(State.LIVING, State.REMEMBERED, State.HELD);
+        Set<String> callable = with(State.LIVING, State.HELD);
+        callable.removeIf(this::isSkipped);
+        return callable;
     }
 
     boolean listsCopies() {
@@ -68,7 +80,7 @@ final class RegionModel {
     }
 
     boolean borrows() {
-        return with(State.LIVING, State.REMEMBERED).isEmpty()
+        return with(State.LIVING).isEmpty()
                 && !offered().isEmpty()
                 && (isCurrent || with(State.HELD).isEmpty());
     }

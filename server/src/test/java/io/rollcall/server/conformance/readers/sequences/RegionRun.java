@@ -1,18 +1,20 @@
 package io.rollcall.server.conformance.readers.sequences;
 
+import io.rollcall.server.conformance.readers.clients.DirectWriter;
 import io.rollcall.server.conformance.readers.clients.InstanceWriter;
+import io.rollcall.server.conformance.readers.clients.NodeChoice;
+import io.rollcall.server.conformance.readers.crashes.Crash;
 import io.rollcall.server.conformance.readers.sequences.RegionModel.State;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.node.VirtualNode.Link;
 import io.rollcall.server.node.VirtualTime;
+import io.rollcall.server.platform.network.PortConnector.Result;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Random;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,9 @@ final class RegionRun implements Run {
     /** A new instance can replace one that dies within this time. */
     private static final int COUNTS_AS_NEW = 43;
 
+    /** This long after a restart, each client has renewed at its new home for a lease. */
+    private static final int SETTLING = LEASE + 2 * InstanceWriter.RENEWAL_SECONDS;
+
     /** Readers read in each of the first and last seconds of a wait, and at this interval between them. */
     private static final int READ_INTERVAL = 4;
 
@@ -40,6 +45,7 @@ final class RegionRun implements Run {
     private final Region west;
     private final List<Region> both;
     private long lastArrival;
+    private long lastStart = -SETTLING;
 
     RegionRun(Sequence sequence, Path folder) {
         boolean joins = sequence.namespaces().contains("joined");
@@ -77,14 +83,9 @@ final class RegionRun implements Run {
         System.out.printf("%4d s  %s%n", east.cluster.second(), step);
         List<VirtualNode> nodes = region.cluster.members();
         VirtualNode node = nodes.get((step.text("at", "a").charAt(0) - 'a') % nodes.size());
-        if (Set.of(Step.Verb.SPLIT, Step.Verb.RESTART, Step.Verb.RESTART_ALL).contains(step.verb())) {
-            // A cut-off node skips nothing, and an instance is not confirmed while its home is away.
-            region.model.isSkipping = false;
-            follow(region);
-        }
         int seconds =
                 switch (step.verb()) {
-                    case CRASH -> crash(region, ip);
+                    case CRASH -> crash(region, ip, step);
                     case CUT -> cut(region, step.has("at") ? List.of(node) : nodes, step);
                     case HEAL -> {
                         nodes.forEach(each -> region.link(each, Link.OPEN));
@@ -110,17 +111,19 @@ final class RegionRun implements Run {
     /** The docs leave open which held instance a new one replaces, and which region borrows if both hold the service. */
     private boolean allows(Step step, Region region, @Nullable State state) {
         int nodes = region.cluster.members().size();
+        boolean isHeld = state == State.HELD || state == State.DEAD;
         return switch (step.verb()) {
-            case REGISTER -> state == State.HELD || (state == null && !region.hasHeld());
+            case REGISTER -> isHeld || (state == null && !region.hasHeld());
             case CRASH ->
                 state == State.LIVING
-                        && (region.holding.isEmpty() || !other(region).hasHeld());
+                        && ((region.holding.isEmpty() && !step.has("how"))
+                                || !other(region).hasHeld());
             case CANCEL, DRAIN -> state == State.LIVING;
-            case REMOVE_OVERRIDE -> state == State.DRAINED || state == State.HELD;
-            case EUREKA_METADATA -> state == State.HELD;
+            case REMOVE_OVERRIDE -> state == State.DRAINED || isHeld;
+            case EUREKA_METADATA -> isHeld;
             case SPLIT -> nodes > 1 && region.model.linked.size() == nodes;
             case MANY_DIE -> region.holding.size() < nodes;
-            case EVICT_HELD -> !region.holding.isEmpty();
+            case EVICT_HELD -> !region.holding.isEmpty() || region.hasHeld();
             case CUT -> !region.model.linked.isEmpty();
             case HEAL -> region.model.linked.size() < nodes;
             case RESTART -> nodes > 1;
@@ -134,8 +137,14 @@ final class RegionRun implements Run {
         String override = " /api/v1/instances/ORDERS/" + ip + ":8080/override";
         switch (step.verb()) {
             case REGISTER -> {
-                InstanceWriter process = InstanceWriter.Kind.EUREKA.create(
-                        ip, region.cluster, region.cluster.members().indexOf(node), new Random(0));
+                InstanceWriter process = new DirectWriter(
+                        "ORDERS",
+                        ip,
+                        NodeChoice.sticky(
+                                region.cluster, region.cluster.members().indexOf(node)),
+                        true);
+                region.ports.set(ip, Result.ACCEPTED);
+                region.hung.remove(ip);
                 process.register();
                 region.processes.put(ip, process);
                 own.put(ip, State.LIVING);
@@ -161,20 +170,34 @@ final class RegionRun implements Run {
                 region.cluster.members().forEach(each -> each.send("DELETE /api/v1/protection")
                         .expect(204));
                 region.holding.clear();
-                own.values().removeIf(State.HELD::equals);
+                own.keySet().removeAll(region.model.with(State.HELD, State.DEAD));
             }
         }
     }
 
-    private int crash(Region region, String ip) {
+    private int crash(Region region, String ip, Step step) {
+        pass((int) (lastStart + SETTLING - east.cluster.second()));
         if (region.model.own.size() > 1 && !region.holding.isEmpty()) {
             pass((int) (lastArrival + COUNTS_AS_NEW - east.cluster.second()));
         }
-        VirtualNode home =
-                Objects.requireNonNull(region.processes.remove(ip)).node().orElseThrow();
-        region.homes.put(ip, home);
-        region.model.own.compute(ip, (same, living) -> region.holding.contains(home) ? State.HELD : null);
-        return LEASE;
+        InstanceWriter process = Objects.requireNonNull(region.processes.remove(ip));
+        // The result of a connect must show before the lease ends.
+        process.resume();
+        long leaseEnd = east.cluster.second() + LEASE;
+        Crash how = Crash.valueOf(step.text("how", "HUNG"));
+        State state = how == Crash.KILLED ? State.DEAD : State.HELD;
+        region.ports.set(ip, how.port);
+        if (how.closesConnection) {
+            process.crash();
+        }
+        if (how.port == Result.ACCEPTED) {
+            region.hung.add(ip);
+        } else if (how.closesConnection) {
+            region.model.own.put(ip, state);
+            settle(region, LAG + (how.port == Result.UNANSWERED ? 2 : 0));
+        }
+        region.model.own.compute(ip, (same, before) -> region.holding.contains(process.lastNode()) ? state : null);
+        return (int) (leaseEnd - east.cluster.second());
     }
 
     private int cut(Region region, List<VirtualNode> nodes, Step step) {
@@ -190,7 +213,7 @@ final class RegionRun implements Run {
         return 0;
     }
 
-    /** The instances that the node has held go with their next lease, and stay held until then. */
+    /** The instances that the node has held keep their holds and skips for longer than a lease. */
     private int restart(Region region, VirtualNode node, Step step) {
         end(node, step);
         if (step.has("new-disk")) {
@@ -199,12 +222,12 @@ final class RegionRun implements Run {
         pass(1);
         node.start();
         lastArrival = east.cluster.second();
-        boolean hasHeld = region.holding.remove(node);
-        region.model
-                .own
-                .entrySet()
-                .removeIf(each -> each.getValue() == State.HELD && node.equals(region.homes.get(each.getKey())));
-        return hasHeld ? LEASE : PATIENCE;
+        lastStart = east.cluster.second();
+        // Only the files of the last home say that a port has accepted.
+        region.hung.forEach(ip -> region.ports.set(ip, Result.REFUSED));
+        region.hung.clear();
+        region.holding.remove(node);
+        return region.hasHeld() ? LEASE : PATIENCE;
     }
 
     private int restartAll(Region region, Step step) {
@@ -218,12 +241,14 @@ final class RegionRun implements Run {
         pass(1);
         region.cluster.members().forEach(VirtualNode::start);
         lastArrival = east.cluster.second() + PATIENCE;
+        lastStart = east.cluster.second();
         if (!region.hasHeld()) {
             return PATIENCE;
         }
-        region.model.own.replaceAll((ip, state) -> state == State.HELD ? State.REMEMBERED : state);
+
         settle(region, PATIENCE + LAG);
-        region.model.own.values().removeIf(State.REMEMBERED::equals);
+        region.model.own.replaceAll(
+                (ip, state) -> state == State.HELD && !region.hung.contains(ip) ? State.DEAD : state);
         return LEASE - PATIENCE;
     }
 
@@ -237,12 +262,9 @@ final class RegionRun implements Run {
 
     /** Gives the nodes that time to follow a change, and half a lease more if a skip begins. */
     private void settle(Region changed, int seconds) {
-        RegionModel model = changed.model;
-        model.isSkipping &= model.canSkip();
         follow(changed);
-        boolean beginsSkip = model.canSkip() && !model.isSkipping && !model.isDown;
+        boolean beginsSkip = changed.model.endWaits();
         if (beginsSkip) {
-            model.isSkipping = true;
             follow(changed);
         }
         pass(seconds + (beginsSkip ? LEASE / 2 : 0));
@@ -261,6 +283,7 @@ final class RegionRun implements Run {
         for (int second = 0; second < seconds; second++) {
             for (Region region : both) {
                 region.processes.values().forEach(InstanceWriter::tick);
+                region.ports.attachTo(region.cluster);
                 region.cluster.settle();
             }
             time.pass(Duration.ofSeconds(1));

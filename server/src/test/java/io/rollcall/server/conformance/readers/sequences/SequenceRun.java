@@ -252,7 +252,9 @@ final class SequenceRun implements Run {
         order.sort(Comparator.comparing(node -> step.text("order", "abc").indexOf(node.toString())));
         end(order.stream().filter(VirtualNode::isRunning).toList(), step.has("kill"));
         Stop first = Objects.requireNonNullElse(stop, new Stop(order.get(0), cluster.second(), false));
-        models().forEach(model -> model.allNodesStop(first.second, first.isKill || step.has("kill")));
+        boolean isFirstOutdated = first.node.equals(order.get(0)) && (stop != null || step.has("new-disk"));
+        boolean keepsHolds = !(isFirstOutdated && step.has("gap"));
+        models().forEach(model -> model.allNodesStop(first.second, first.isKill || step.has("kill"), keepsHolds));
         if (step.has("new-disk") && order.size() > 1) {
             first.node.replaceDisk();
         }
@@ -278,6 +280,7 @@ final class SequenceRun implements Run {
             cluster.passSecond();
             models().forEach(InstanceModel::tick);
         }
+        models().forEach(InstanceModel::nodeStops);
         nodes.forEach(isKill ? VirtualNode::kill : VirtualNode::stop);
     }
 

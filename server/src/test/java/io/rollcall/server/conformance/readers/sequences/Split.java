@@ -25,6 +25,8 @@ final class Split {
     private static final Set<Step.Verb> SETTINGS =
             EnumSet.of(Step.Verb.DRAIN, Step.Verb.SET, Step.Verb.REMOVE_OVERRIDE);
 
+    private static final int NOTICE = 10;
+
     private final VirtualNode isolated;
     private final long begin;
 
@@ -57,6 +59,16 @@ final class Split {
 
     boolean isCutOff(VirtualNode node) {
         return node.equals(isolated);
+    }
+
+    /** The second by which the isolated node knows that it is cut off. */
+    long noticedAt() {
+        return begin + NOTICE;
+    }
+
+    /** Whether a side has taken a step for the address, which the other side lacks. */
+    boolean hasChanged(Address address) {
+        return sides.containsKey(address);
     }
 
     /** Whether the larger side may have got no renewal for a whole lease. Clients renew three times in a lease. */

@@ -21,6 +21,7 @@ record Step(Verb verb, int instance, Map<String, String> arguments) {
         CANCEL,
         /** Removes the override and the values, and cancels. This resets a state that the docs leave undefined. */
         CLEAR,
+        /** With regions, the process hangs, unless {@code how} is {@code KILLED} or {@code VANISHED}. */
         CRASH,
         RECONNECT,
         OVERRIDE,
