@@ -179,7 +179,7 @@ class EvictCommandTest {
         fleet.pass(40);
 
         assertThat(run("ops", "evict --dry-run").expect(0).err())
-                .contains("this node is cut off from most nodes", "return if that node answers again");
+                .contains("this node is cut off from most nodes", "return if they still renew");
     }
 
     @Test
