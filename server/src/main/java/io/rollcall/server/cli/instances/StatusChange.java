@@ -30,6 +30,9 @@ record StatusChange(NodeOptions at, JsonOption json) {
         if (now.status().equals(UNKNOWN)) {
             return " until its next renewal.";
         }
+        if (now.holdReason() != null) {
+            return ", but it is held and seems dead. To see the cause: " + at.suggest("why", instance);
+        }
         return now.status().equals(now.stated())
                 ? ", as it says itself."
                 : " without an override. To see the cause: " + at.suggest("why", instance);

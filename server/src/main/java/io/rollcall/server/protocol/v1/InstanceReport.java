@@ -56,7 +56,9 @@ public final class InstanceReport {
                 Instant.ofEpochMilli(lease.registeredAtMillis()).toString(),
                 shown.kind().expires() ? leases.sinceRenewal(lease).toSeconds() : null,
                 shown.kind().expires() ? leases.remaining(lease).toSeconds() : null,
-                leases.otherHome(lease).map(NodeId::name).orElse(null),
+                (isHeld && shown.kind().expires() ? leases.recordedHome(lease) : leases.otherHome(lease))
+                        .map(NodeId::name)
+                        .orElse(null),
                 health == null ? null : health.name(),
                 persistent
                         ? registry.check(shown.key())

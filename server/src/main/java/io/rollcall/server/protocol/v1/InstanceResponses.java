@@ -84,6 +84,7 @@ public final class InstanceResponses {
                 registry.check(stored.key()).map(InstanceResponses::check).orElse(null),
                 hiddenBy(stored),
                 registry.addresses().violation(stored).orElse(null),
+                reader.holds().reason(stored.key()).map(Enum::name).orElse(null),
                 stillOffered(stored),
                 new POJONode(new RawValue(new String(reader.eureka().entity(stored), StandardCharsets.UTF_8))));
     }

@@ -87,6 +87,9 @@ class LastingSkipsTest {
 
         Stream.of("c", "b", "a").forEach(name -> startAndAssertFirstList(name, dead));
         assertSkippedFor(3);
+        assertThat(CommandRun.at(node("c").local(), "ls", "orders").out())
+                .contains("held by node a")
+                .doesNotContain("ago, held");
 
         node("c").local().renew(Fleet.key(dead.get(0)));
         fleet.pass(Truth.LAG);
@@ -193,7 +196,7 @@ class LastingSkipsTest {
     }
 
     @Test
-    void why_at_a_peer_gives_the_reason_and_the_home_does_not_look_silent() {
+    void commands_at_a_peer_give_the_reason_and_the_home_does_not_look_silent() {
         InstanceKey crashed = crashOne();
         String at = node("b").url();
 
@@ -202,6 +205,9 @@ class LastingSkipsTest {
                         "is held, gets no calls: it has closed its connection, and its port refuses")
                 .doesNotContain("expired");
         assertThat(CommandRun.of("why", "orders", "--at", at).out()).containsIgnoringWhitespaces("its port refuses");
+        node("b").local().override(crashed, InstanceStatus.OUT_OF_SERVICE);
+        assertThat(CommandRun.of("undrain", "orders", crashed.id(), "--at", at).out())
+                .contains("it is held and seems dead");
         assertThat(CommandRun.of("cluster", "--at", at).out())
                 .contains("up to date")
                 .doesNotContain("silent");

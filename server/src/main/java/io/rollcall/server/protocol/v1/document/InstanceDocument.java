@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param stated the status that the instance itself registered
  * @param hiddenBy the fallback whose instances callers get in place of this one
  * @param addressProblem why {@code addresses.allow} would refuse it, if it were not listed
+ * @param holdReason as in {@link ListedInstance}
  * @param stillOffered sentences on why callers get it as UP, although it is held
  * @param instance in Eureka's format
  */
@@ -27,6 +28,7 @@ public record InstanceDocument(
         @Nullable HealthCheck check,
         @JsonInclude(NON_NULL) @Nullable String hiddenBy,
         @JsonInclude(NON_NULL) @Nullable String addressProblem,
+        @JsonInclude(NON_NULL) @Nullable String holdReason,
         @JsonInclude(NON_NULL) @Nullable String stillOffered,
         JsonNode instance) {
 
@@ -41,6 +43,7 @@ public record InstanceDocument(
                 other,
                 hiddenBy,
                 addressProblem,
+                holdReason,
                 stillOffered,
                 instance);
     }
