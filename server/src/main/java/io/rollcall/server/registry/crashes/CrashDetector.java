@@ -145,7 +145,10 @@ public final class CrashDetector implements AutoCloseable {
         if (hasNewFindings) {
             hasNewFindings = false;
             // Map.copyOf is slow for many keys with similar hash codes.
-            findings = new PortFindings(Collections.unmodifiableMap(new HashMap<>(held)), remembered.accepting());
+            Map<InstanceKey, HoldReason> all = new HashMap<>(held);
+            all.putAll(remembered.findings().held());
+            findings = new PortFindings(
+                    Collections.unmodifiableMap(all), remembered.findings().accepting());
             listener.accept(findings);
         }
     }

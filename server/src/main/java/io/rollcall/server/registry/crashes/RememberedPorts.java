@@ -1,24 +1,32 @@
 package io.rollcall.server.registry.crashes;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.config.checks.CheckMetadata;
 import io.rollcall.server.platform.network.PortConnector;
+import io.rollcall.server.registry.holds.HoldReason;
+import io.rollcall.server.registry.holds.PortFindings;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connects once to each instance of this node's earlier process that has not returned, shortly before its stay ends.
- * After an outage, Spring's clients may wait minutes before they renew. Confined to the detector's loop after the load.
+ * After an outage, Spring's clients may wait minutes before they renew. It also finds those whose address another
+ * instance has registered. Confined to the detector's loop after the load.
  */
 final class RememberedPorts {
     /** Enough for a connect, and for its result to reach the peers. Each waiting instance adds a millisecond. */
@@ -29,13 +37,17 @@ final class RememberedPorts {
     private final ConnectQueue connects;
     private final BiConsumer<InstanceKey, String> history;
     private final Queue<Awaited> awaited = new ConcurrentLinkedQueue<>();
-    private Set<InstanceKey> accepting = Set.of();
+    private PortFindings findings = PortFindings.NONE;
+
+    /** The seconds for which clients have been able to return. */
+    private long reviews;
 
     private static final class Awaited {
         final PortFile.Row row;
         final PortClaims.Watch claims;
         boolean isTried;
         boolean accepts;
+        volatile boolean hasRival;
 
         Awaited(PortFile.Row row, PortClaims.Watch claims) {
             this.row = row;
@@ -55,26 +67,57 @@ final class RememberedPorts {
         rows.forEach(row -> awaited.add(new Awaited(row, claims.watch(null, row.target()))));
     }
 
-    /** Queues the connects that are due, and returns whether {@link #accepting} has changed. */
+    /** Queues the connects that are due, and returns whether the findings have changed. Call it once a second. */
     boolean review(Runnable onRemoval) {
         Duration lead = LEAD.plusMillis(awaited.size());
-        Set<InstanceKey> before = accepting;
+        reviews++;
+        PortFindings before = findings;
+        Map<InstanceKey, HoldReason> held = new HashMap<>();
         Set<InstanceKey> now = new HashSet<>();
         for (Iterator<Awaited> all = awaited.iterator(); all.hasNext(); ) {
             Awaited each = all.next();
+            InstanceKey rival = each.claims.rivalOf(each.row.key(), -1);
             if (!isAwaited(each)) {
                 all.remove();
                 claims.release(each.claims);
                 connects.remove(each);
                 onRemoval.run();
+            } else if (rival != null) {
+                if (!each.hasRival) {
+                    each.hasRival = true;
+                    onRemoval.run();
+                }
+                if (findings.held().containsKey(each.row.key()) || hasLostAddress(each.row, rival)) {
+                    held.put(each.row.key(), HoldReason.ADDRESS_REUSED);
+                }
             } else if (each.accepts) {
                 now.add(each.row.key());
             } else if (!each.isTried && endsWithin(each.row.key(), lead)) {
                 connects.add(each, ConnectQueue.Priority.DOUBT, () -> connect(each));
             }
         }
-        accepting = Collections.unmodifiableSet(now);
-        return !now.equals(before);
+        findings = new PortFindings(Collections.unmodifiableMap(held), Collections.unmodifiableSet(now));
+        return !findings.equals(before);
+    }
+
+    /** Two names may share a living process, so the instance must also have missed a renewal. */
+    private boolean hasLostAddress(PortFile.Row row, InstanceKey rival) {
+        LiveInstance listed = listedAt(row);
+        return listed != null
+                && reviews >= listed.encoded().lease().renewalSeconds() + 2L
+                && Namespace.of(rival).contains(row.key())
+                && row.target().isAt(row.registrar())
+                && !row.target().address().isLoopbackAddress();
+    }
+
+    /** Returns null if the row no longer applies, because the file may be older than the list. */
+    private @Nullable LiveInstance listedAt(PortFile.Row row) {
+        LiveInstance listed = replica.own(row.key());
+        return listed != null
+                        && row.target().equals(InstancePort.of(listed.encoded()))
+                        && !CheckMetadata.forbidsChecks(listed.encoded())
+                ? listed
+                : null;
     }
 
     private boolean isAwaited(Awaited each) {
@@ -82,8 +125,14 @@ final class RememberedPorts {
         LiveInstance listed = replica.get(key);
         return listed != null
                 && (listed.isRemembered()
-                        || replica.expiry().untilHeldForSilence(key).isPresent())
-                && each.claims.rivalOf(key, -1) == null;
+                        || replica.leases()
+                                .recordedHome(listed.lease())
+                                .filter(this::isEarlierProcess)
+                                .isPresent());
+    }
+
+    private boolean isEarlierProcess(NodeId home) {
+        return home.name().equals(replica.self().name()) && !home.equals(replica.self());
     }
 
     private boolean endsWithin(InstanceKey key, Duration lead) {
@@ -96,12 +145,8 @@ final class RememberedPorts {
 
     private void connect(Awaited each) {
         PortFile.Row row = each.row;
-        LiveInstance listed = replica.own(row.key());
         each.isTried = true;
-        // The file may be older than the list.
-        if (listed == null
-                || !row.target().equals(InstancePort.of(listed.encoded()))
-                || CheckMetadata.forbidsChecks(listed.encoded())) {
+        if (listedAt(row) == null) {
             return;
         }
         connects.connect(row.target(), row.registrar(), result -> {
@@ -119,12 +164,12 @@ final class RememberedPorts {
         return awaited.isEmpty();
     }
 
-    Set<InstanceKey> accepting() {
-        return accepting;
+    PortFindings findings() {
+        return findings;
     }
 
     /** The rows that another restart would need. Any thread may call this. */
     Stream<PortFile.Row> rows() {
-        return awaited.stream().map(each -> each.row);
+        return awaited.stream().filter(each -> !each.hasRival).map(each -> each.row);
     }
 }

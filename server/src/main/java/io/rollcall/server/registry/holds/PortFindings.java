@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What this node has learned from the connections and ports of instances. Immutable.
+ * The results of this node's crash detection. Immutable.
  *
- * @param held the instances of this home that seem dead, whether or not their lease has expired
+ * @param held the instances of this home, or of its earlier process, that seem dead, whether or not their lease has expired
  * @param accepting the remembered instances whose port has accepted a connect
  */
 public record PortFindings(Map<InstanceKey, HoldReason> held, Set<InstanceKey> accepting) {
