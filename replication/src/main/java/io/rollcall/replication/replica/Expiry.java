@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -89,9 +90,9 @@ public final class Expiry {
         }
     }
 
-    /** Makes the peers ask this node for its held instances, even if no lease has expired. Takes no lock. */
-    public void announceFindings(boolean hasFindings) {
-        parts.preservation.announceFindings(hasFindings);
+    /** Makes the peers ask these homes for their held instances, even if no lease has expired. Takes no lock. */
+    public void announceHoldsOf(Set<NodeId> homes) {
+        parts.preservation.announceHoldsOf(homes);
     }
 
     /**

@@ -103,6 +103,7 @@ public final class ClusterHolds {
     /** Call this before the node listens, because a starting peer asks only once. */
     public void answerPeers() {
         peers.get().questions().answer(HeldReports.QUESTION, reports::answer);
+        peers.get().questions().answer(HeldReports.RELAY, reports::relay);
         peers.get().questions().answer(KnownHolds.QUESTION, none -> Optional.of(
                         Objects.requireNonNullElseGet(saved, () -> KnownHolds.of(core, changedAtMillis)))
                 .filter(known -> known.changedAtMillis() > 0 || !known.holds().isEmpty()));

@@ -104,6 +104,13 @@ record HeldReport(String stamp, HeldKeys keys, boolean isTooLong, Set<StoredName
         return isHeld ? findings.held().getOrDefault(instance.key(), HoldReason.EXPIRED) : null;
     }
 
+    /** Both must come from one home, whose stamps differ only in a growing number. */
+    boolean isNewerThan(HeldReport other) {
+        return stamp.length() == other.stamp.length()
+                ? stamp.compareTo(other.stamp) > 0
+                : stamp.length() > other.stamp.length();
+    }
+
     boolean hasContentOf(HeldReport other) {
         return isTooLong == other.isTooLong
                 && keys.equals(other.keys)

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * Exchanges {@link HeldReport}s with the peers, because only an instance's home knows that it holds it. Nothing is sent
- * unless the summaries say that some node holds instances. Guarded by {@link ClusterHolds}, except for {@link #answer}.
+ * unless the summaries say that some node holds instances. Guarded by {@link ClusterHolds}, except for the answers.
  */
 final class HeldReports {
 
@@ -33,6 +33,13 @@ final class HeldReports {
      */
     static final PeerQuestion<String, HeldReport> QUESTION =
             new PeerQuestion<>("nacos-held", TextCodec.of(stamps -> stamps, Optional::of), HeldReport.CODEC);
+
+    /**
+     * Asks the other peers for the report of a home that does not answer this node. The parameter is the stamp of the known
+     * report, or the start of that home's stamps.
+     */
+    static final PeerQuestion<String, HeldReport> RELAY =
+            new PeerQuestion<>("held-at", TextCodec.ofLine(stamp -> stamp, Optional::of), HeldReport.CODEC);
 
     /** A home that has been silent for this long says nothing about its instances. Leases last 15 s or more by default. */
     private static final Duration SILENT_AFTER = Duration.ofSeconds(8);
@@ -57,11 +64,15 @@ final class HeldReports {
 
     private final Supplier<Peers> peers;
 
-    /** The other nodes that have been heard lately. */
+    /** The other nodes that are not silent. */
     private final Map<NodeId, Home> homes = new HashMap<>();
 
     private Map<NodeId, Contact> contacts = Map.of();
     private volatile HeldReport own = HeldReport.NONE;
+
+    /** The reports of the homes that answer this node. A relayed one is not passed on, or two nodes could keep it alive. */
+    private volatile Map<NodeId, HeldReport> direct = Map.of();
+
     private long reports;
     private long ticks;
     private boolean isAsking;
@@ -70,8 +81,10 @@ final class HeldReports {
         HeldReport report = HeldReport.NONE;
         boolean isAwaited = true;
         boolean mustBeAsked;
+        boolean hasAnswered;
+        boolean isAskedThroughPeers;
 
-        /** The questions in a row that the node has not answered although it ran. */
+        /** The questions in a row that neither the node nor a peer has answered, although the node ran. */
         int unanswered;
 
         /** A report ends only by a newer one or after failed questions, because a summary may be older than the report. */
@@ -124,11 +137,15 @@ final class HeldReports {
             }
         }
         homes.keySet().retainAll(all.keySet());
+        direct = homes.entrySet().stream()
+                .filter(each -> each.getValue().hasAnswered
+                        && !each.getValue().report.stamp().isEmpty())
+                .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().report));
         return all;
     }
 
     /**
-     * Third nodes relay the beats of a node that cannot call this one, but not whether it holds instances. Its instances
+     * Third nodes relay the beats of a node that cannot call this one, but those of release 7 do not say whether it holds instances. Its instances
      * must not count as confirmed without a report, so it is asked whenever another node holds some.
      */
     private static boolean mayHold(KnownNode node, ClusterView view) {
@@ -148,6 +165,14 @@ final class HeldReports {
     /** The other nodes that were not silent at the last update. */
     Set<NodeId> heard() {
         return homes.keySet();
+    }
+
+    /** The homes that have something to report. This node names its peers too, because they may not reach each other. */
+    Set<NodeId> reporting(NodeId self) {
+        Map<NodeId, HeldReport> known = new HashMap<>(direct);
+        known.put(self, own);
+        known.values().removeIf(HeldReport.NONE::hasContentOf);
+        return known.keySet();
     }
 
     /** Whether ticks are needed even if no peer's summary announces held instances. */
@@ -172,27 +197,56 @@ final class HeldReports {
                     .map(home -> home.report.stamp())
                     .sorted()
                     .collect(Collectors.joining());
-            peers.get().questions().ask(QUESTION, known, mergesAnswers, this::received);
+            peers.get().questions().ask(QUESTION, known, mergesAnswers, answers -> received(answers, mergesAnswers));
         }
     }
 
-    private void received(PeerAnswers<HeldReport> answers) {
+    private void received(PeerAnswers<HeldReport> answers, Executor mergesAnswers) {
         isAsking = false;
         ClusterView view = peers.get().view();
         for (KnownNode node : view.nodes()) {
             Home home = homes.get(node.id());
             HeldReport answer = answers.byNode().get(node.id().name());
-            if (home != null && answer != null) {
+            if (home == null) {
+                continue;
+            }
+            home.hasAnswered = answer != null;
+            if (answer != null) {
                 // The answer may come from a later incarnation.
                 boolean isNew = answer.stamp().startsWith(stampStart(node.id()));
                 home.report = isNew ? answer : home.report;
                 home.isAwaited &= !isNew
                         && view.peers().stream().noneMatch(peer -> peer.node().equals(Optional.of(node.id())));
                 home.unanswered = 0;
-            } else if (home != null && ticks > FIRST_TICKS && isHeardWithin(RECENT, node)) {
-                home.unanswered++;
+            } else if (home.mustBeAsked) {
+                home.unanswered += ticks > FIRST_TICKS && isHeardWithin(RECENT, node) ? 1 : 0;
+                askThroughPeers(node.id(), home, mergesAnswers);
             }
         }
+    }
+
+    private void askThroughPeers(NodeId id, Home home, Executor mergesAnswers) {
+        if (home.isAskedThroughPeers) {
+            return;
+        }
+        home.isAskedThroughPeers = true;
+        String known = home.report.stamp().isEmpty() ? stampStart(id) : home.report.stamp();
+        peers.get().questions().ask(RELAY, known, mergesAnswers, answers -> {
+            home.isAskedThroughPeers = false;
+            for (HeldReport answer : answers.byNode().values()) {
+                home.report = answer.isNewerThan(home.report) ? answer : home.report;
+                home.isAwaited = false;
+                home.unanswered = 0;
+            }
+        });
+    }
+
+    /** Like {@link #answer}, but for another home; empty unless that home answers this node. */
+    Optional<HeldReport> relay(String knownStamp) {
+        return direct.entrySet().stream()
+                .filter(each -> knownStamp.startsWith(stampStart(each.getKey())))
+                .map(each -> each.getValue().stamp().equals(knownStamp) ? HeldReport.NONE : each.getValue())
+                .findFirst();
     }
 
     /**

@@ -169,6 +169,9 @@ final class HoldTracker {
         if (known == HoldReason.CRASHED || known == HoldReason.ADDRESS_REUSED) {
             return known;
         }
+        if (contact == Contact.SILENT && hasLostAddress(instance.key(), home)) {
+            return HoldReason.ADDRESS_REUSED;
+        }
         if (known == HoldReason.NOT_RETURNED || (hasExpired && expiry.isOnlyRemembered(instance.key()))) {
             boolean mayAccept = (known == HoldReason.EXPIRED
                             && reports.contacts().containsValue(Contact.AWAITED))
@@ -177,6 +180,13 @@ final class HoldTracker {
             return mayAccept ? HoldReason.EXPIRED : HoldReason.NOT_RETURNED;
         }
         return known == null && hasExpired ? HoldReason.EXPIRED : known;
+    }
+
+    /** A restarted home watches the addresses of its earlier process's instances. */
+    private boolean hasLostAddress(InstanceKey key, NodeId home) {
+        return byHome.entrySet().stream()
+                .anyMatch(each -> each.getKey().name().equals(home.name())
+                        && each.getValue().findings().held().get(key) == HoldReason.ADDRESS_REUSED);
     }
 
     /** Returns the reason of the last update, or the inherited one; null if the instance has moved since. */
@@ -236,7 +246,6 @@ final class HoldTracker {
         }
         if (isOutdated) {
             reports.report(here, findings, heldWhole::contains);
-            expiry.announceFindings(!findings.equals(PortFindings.NONE));
         }
     }
 
@@ -252,6 +261,7 @@ final class HoldTracker {
         Map<NodeId, HeldReport> before = byHome;
         Map<NodeId, Contact> contacts = reports.contacts();
         byHome = reports.update(!evidence.isEmpty() || !unlisted.isEmpty());
+        expiry.announceHoldsOf(reports.reporting(core.replica().self()));
         if (!contacts.equals(reports.contacts())) {
             changed.addAll(evidence.keySet());
         }

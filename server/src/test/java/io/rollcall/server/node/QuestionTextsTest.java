@@ -76,6 +76,7 @@ class QuestionTextsTest {
         assertThat(answerOfSent("knows-registry")).isEqualTo("NEW");
         assertThat(answerOfSent("ready-with-entries")).isEqualTo("NO_ENTRIES");
         assertThat(answerOfSent("held-anywhere")).isEmpty();
+        assertThat(answer("held-at <98.1.")).isEmpty();
         assertThat(answer("nacos-connections")).isEqualTo("0");
         for (String unknown : List.of("", "later-question 1", "history-of {", "callers-of")) {
             assertThat(answer(unknown)).as(unknown).isEmpty();

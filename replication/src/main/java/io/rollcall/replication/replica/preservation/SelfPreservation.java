@@ -62,7 +62,7 @@ public final class SelfPreservation {
     private final TreeSet<NodeId> released = new TreeSet<>();
 
     private long lastTick;
-    private volatile boolean hasFindings;
+    private volatile Set<NodeId> announced = Set.of();
 
     public SelfPreservation(
             ReplicaState state,
@@ -111,8 +111,8 @@ public final class SelfPreservation {
     }
 
     /** Any thread may call this. */
-    public void announceFindings(boolean hasAny) {
-        hasFindings = hasAny;
+    public void announceHoldsOf(Set<NodeId> homes) {
+        announced = homes;
     }
 
     public void release(Namespace namespace) {
@@ -154,7 +154,8 @@ public final class SelfPreservation {
     public Set<NodeId> homes() {
         TreeSet<NodeId> homes = new TreeSet<>(preserved);
         homes.addAll(silentHomes.held());
-        if (hasFindings || !heldHere().isEmpty()) {
+        homes.addAll(announced);
+        if (!heldHere().isEmpty()) {
             homes.add(table.self());
         }
         return homes;

@@ -296,15 +296,16 @@ class DeadHostsTest {
     }
 
     @Test
-    void a_node_that_cannot_call_a_home_stops_skipping_its_instances() {
+    void nodes_stop_skipping_the_instances_of_a_home_that_none_can_call() {
         skipInstancesOfA();
 
         fleet.cluster.blockCalls(node("b"), node("a"));
+        fleet.cluster.blockCalls(node("c"), node("a"));
         fleet.renewAt("a", atA.subList(0, 1));
         fleet.pass(7);
 
-        fleet.assertOperatorsSee(SKIPPED, List.of(), "b");
-        fleet.assertOperatorsSee(SKIPPED, atA.subList(1, MANY), "a", "c");
+        fleet.assertOperatorsSee(SKIPPED, List.of(), "b", "c");
+        fleet.assertOperatorsSee(SKIPPED, atA.subList(1, MANY), "a");
     }
 
     @Test

@@ -11,9 +11,13 @@ import io.rollcall.server.registry.crashes.Workload.Program;
 import io.rollcall.server.registry.holds.HoldReason;
 import io.rollcall.server.registry.holds.PortFindings;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Crash detection when requests reach other nodes, and when nodes restart. */
 class CrashesInClusterTest {
@@ -95,6 +99,36 @@ class CrashesInClusterTest {
         fleet.pass(2);
 
         assertThat(shop.hold()).isEqualTo(HoldReason.ADDRESS_REUSED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "a b c"})
+    void an_instance_that_dies_with_its_home_loses_its_address_after_one_interval(String stopped) {
+        shop.renews = false;
+        fleet.pass(6);
+        Stream.of(stopped.split(" ")).map(cluster::member).forEach(VirtualNode::kill);
+        cluster.start();
+        fleet.start(cluster.node("b"), "BILLING", "10.0.0.9");
+
+        fleet.pass(25);
+        assertListedAs("UP");
+        fleet.pass(12);
+        assertListedAs("UNKNOWN");
+    }
+
+    @ParameterizedTest(name = "{0} cannot call {1}")
+    @CsvSource({"a, b", "b, a"})
+    void a_third_node_passes_a_crash_and_a_return_around_a_broken_link(String from, String to) {
+        cluster.blockCalls(cluster.member(from), cluster.member(to));
+        fleet.pass(10);
+
+        shop.kill();
+        fleet.pass(7);
+        fleet.passChecking(6, () -> assertListedAs("UNKNOWN"));
+
+        shop.renew();
+        fleet.pass(3);
+        assertListedAs("UP");
     }
 
     @Test
