@@ -3,6 +3,7 @@ package io.rollcall.benchmarks;
 import io.rollcall.benchmarks.clients.ClientsCommand;
 import io.rollcall.benchmarks.compare.CompareCommand;
 import io.rollcall.benchmarks.consensus.ConsensusCommand;
+import io.rollcall.benchmarks.crashes.CrashesCommand;
 import io.rollcall.benchmarks.dns.DnsCommand;
 import io.rollcall.benchmarks.footprint.FootprintCommand;
 import io.rollcall.benchmarks.kubernetes.KubernetesCommand;
@@ -20,6 +21,7 @@ public final class Benchmarks {
               clients                            clients that follow some applications, beside Netflix's
               compare [--quick]                  beside a Spring Cloud Eureka server
               consensus writes|failover|restart  persistent entries, beside etcd
+              crashes kill|cost                  crash detection in a large fleet
               dns                                DNS queries, beside dnsmasq
               footprint                          commands, starts and idle nodes, beside Consul
               kubernetes                         one reading of a Kubernetes remote
@@ -52,6 +54,7 @@ public final class Benchmarks {
             case "clients" -> ClientsCommand.run(rest);
             case "compare" -> CompareCommand.run(rest);
             case "consensus" -> ConsensusCommand.run(rest);
+            case "crashes" -> CrashesCommand.run(rest);
             case "dns" -> DnsCommand.run(rest);
             case "footprint" -> FootprintCommand.run(rest);
             case "jmh" -> org.openjdk.jmh.Main.main(rest);

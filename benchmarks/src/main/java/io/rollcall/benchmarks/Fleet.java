@@ -39,19 +39,31 @@ public record Fleet(int applications, int perApplication) {
 
     /** The i-th instance, from 0 to {@link #size()} - 1. Instances of one application are consecutive. */
     public Instance instance(int i) {
-        int application = i / perApplication;
         int number = i % perApplication;
+        return instance(
+                i,
+                String.format(Locale.ROOT, "10.%d.%d.%d", (i / perApplication) & 255, number >> 8, number & 255),
+                8080);
+    }
+
+    /** The i-th instance at a loopback address of its own, to which a node may connect. */
+    public Instance onLoopback(int i, int port) {
+        // The JDK cannot bind a loopback address that ends in 255.
+        return instance(i, "127." + (1 + (i >> 15)) + "." + ((i >> 7) & 255) + "." + (i & 127), port);
+    }
+
+    private Instance instance(int i, String host, int port) {
+        int application = i / perApplication;
         SplittableRandom random = new SplittableRandom(i);
         String name = String.format(Locale.ROOT, "orders-service-%04d", application);
-        String host = String.format(Locale.ROOT, "10.%d.%d.%d", application & 255, number >> 8, number & 255);
-        String base = "http://" + host + ":8080/";
+        String base = "http://" + host + ":" + port + "/";
         return new Instance(
-                new InstanceKey(name, host + ":" + name + ":" + 8080),
+                new InstanceKey(name, host + ":" + name + ":" + port),
                 true,
                 host,
                 host,
                 InstanceStatus.UP,
-                new Port(8080, true),
+                new Port(port, true),
                 new Port(443, false),
                 DataCenter.MY_OWN,
                 LeaseTerms.DEFAULT,
