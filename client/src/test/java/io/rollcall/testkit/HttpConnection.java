@@ -40,14 +40,23 @@ public final class HttpConnection implements AutoCloseable {
     }
 
     private HttpConnection(Socket socket, InetSocketAddress address, int receiveBuffer) throws IOException {
+        this(connect(socket, address, receiveBuffer));
+    }
+
+    /** Uses a connected socket, and keeps its options. */
+    public HttpConnection(Socket socket) throws IOException {
         this.socket = socket;
+        in = new BufferedInputStream(socket.getInputStream(), 65_536);
+    }
+
+    private static Socket connect(Socket socket, InetSocketAddress address, int receiveBuffer) throws IOException {
         if (receiveBuffer > 0) {
             socket.setReceiveBufferSize(receiveBuffer);
         }
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(TIMEOUT_MILLIS);
         socket.connect(address, TIMEOUT_MILLIS);
-        in = new BufferedInputStream(socket.getInputStream(), 65_536);
+        return socket;
     }
 
     /** Returns the socket, for tests of broken connections. */

@@ -16,8 +16,8 @@ import java.nio.file.Path;
 public final class Gateway {
     private Gateway() {}
 
-    static UnixDomainSocketAddress socket(Path folder, String host) {
-        return UnixDomainSocketAddress.of(folder.resolve(host + ".socket"));
+    static UnixDomainSocketAddress socket(Path folder, String host, int port) {
+        return UnixDomainSocketAddress.of(folder.resolve(host + "-" + port + ".socket"));
     }
 
     /**
@@ -33,11 +33,12 @@ public final class Gateway {
             switch (words[0]) {
                 case "dns" -> names.become(NameServer.State.valueOf(words[1]));
                 case "record" -> names.put(HostNetwork.dnsName(words[1]), InetAddress.getByName(words[2]));
-                case "forward" ->
+                case "forward" -> {
+                    int port = Integer.parseInt(words[2]);
                     SocketRelay.start(
-                            socket(Path.of(arguments[1]), words[1]),
-                            () -> new InetSocketAddress(
-                                    names.get(HostNetwork.dnsName(words[1])), HostNetwork.HTTP_PORT));
+                            socket(Path.of(arguments[1]), words[1], port),
+                            () -> new InetSocketAddress(names.get(HostNetwork.dnsName(words[1])), port));
+                }
                 default -> throw new IllegalArgumentException("unknown command: " + line);
             }
             done++;

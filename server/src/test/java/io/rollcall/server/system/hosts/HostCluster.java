@@ -63,7 +63,8 @@ final class HostCluster implements AutoCloseable {
                 // The defaults are too short for a busy machine.
                 .with("sync.timeout=1m", "raft.election-timeout=1s");
         node.launchWith(network.add(name).launcher());
-        node.callAs(new SecuredNode("https://127.0.0.1:" + network.forwardTo(name), client, setup.operator()));
+        node.callAs(new SecuredNode(
+                "https://127.0.0.1:" + network.forwardTo(name, HostNetwork.HTTP_PORT), client, setup.operator()));
         return node;
     }
 

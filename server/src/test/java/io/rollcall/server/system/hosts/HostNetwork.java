@@ -101,11 +101,11 @@ final class HostNetwork implements AutoCloseable {
         return Objects.requireNonNull(addresses.get(host), host);
     }
 
-    /** Returns a port on this JVM's loopback that leads to the HTTP port of a host. */
-    int forwardTo(String host) throws IOException {
-        tellGateway("forward " + host);
+    /** Returns a port on this JVM's loopback that leads to a port of a host. */
+    int forwardTo(String host, int target) throws IOException {
+        tellGateway("forward " + host + " " + target);
         int port = Ports.free();
-        relays.add(SocketRelay.start(Ports.loopback(port), () -> Gateway.socket(folder, host)));
+        relays.add(SocketRelay.start(Ports.loopback(port), () -> Gateway.socket(folder, host, target)));
         return port;
     }
 
@@ -156,6 +156,11 @@ final class HostNetwork implements AutoCloseable {
     void dropBothWays(String one, String other, String match) {
         drop(one, other, match);
         drop(other, one, match);
+    }
+
+    /** Makes a host's firewall answer as if nothing listened on a port. */
+    void reject(String host, int port) {
+        host(host).run("nft \"$1\"", "add rule ip faults input tcp dport " + port + " reject with tcp reset");
     }
 
     /** Makes a host refuse connections from all hosts that are added after this call. */

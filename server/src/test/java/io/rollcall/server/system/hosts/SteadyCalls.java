@@ -1,30 +1,40 @@
 package io.rollcall.server.system.hosts;
 
 import io.rollcall.testkit.Eventually;
-import io.rollcall.testkit.HttpTarget;
-import java.net.URI;
 import java.time.Duration;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.Locale;
+import java.util.function.BooleanSupplier;
 
-/** Calls URLs four times a second, and prints the port and the result of each call. */
-public final class SteadyCalls {
-    /** A call to a host without power hangs, so a slower call counts as failed. */
-    private static final Duration TIME_OUT = Duration.ofSeconds(2);
+/**
+ * The result of repeating a call after a crash.
+ *
+ * @param failing time from the crash to the call that follows the last failed one
+ */
+record SteadyCalls(Duration failing, int failures, boolean hasRecovered) {
+    private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    private SteadyCalls() {}
+    /** The calls end after this many good ones in a row, which outlast each poll interval and cache of a caller. */
+    private static final int GOOD_CALLS = 40;
 
-    public static void main(String[] urls) {
-        ExecutorService threads = Executors.newCachedThreadPool();
-        while (true) {
-            for (String url : urls) {
-                threads.execute(
-                        () -> System.out.println("call " + URI.create(url).getPort() + " "
-                                + HttpTarget.of(url)
-                                        .trySend("GET", "/call/orders", "", TIME_OUT)
-                                        .isGood()));
+    static SteadyCalls run(long crashNanos, Duration longest, BooleanSupplier call) {
+        Duration failing = Duration.ZERO;
+        int failures = 0;
+        for (int good = 0; good < GOOD_CALLS && failing.compareTo(longest) < 0; ) {
+            boolean isGood = call.getAsBoolean();
+            Eventually.pass(PAUSE);
+            if (isGood) {
+                good++;
+            } else {
+                good = 0;
+                failures++;
+                failing = Duration.ofNanos(System.nanoTime() - crashNanos);
             }
-            Eventually.pass(Duration.ofMillis(250));
         }
+        return new SteadyCalls(failing, failures, failing.compareTo(longest) < 0);
+    }
+
+    String summary() {
+        return String.format(
+                Locale.ROOT, "%s%.1f (%d)", hasRecovered ? "" : "over ", failing.toMillis() / 1e3, failures);
     }
 }

@@ -11,6 +11,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.client.RestClientException;
 import org.springframework.web.client.RestTemplate;
 
 /** A Spring application that calls others by name. Its class path decides whether it uses Nacos or Eureka. */
@@ -48,6 +49,16 @@ public class CallingApplication {
         @GetMapping("/call/{other}")
         String call(@PathVariable("other") String other) {
             return name + " called " + calls.getForObject("http://" + other + "/name", String.class);
+        }
+
+        /** Saves the stack trace and the error page of a failed call. */
+        @GetMapping("/try/{other}")
+        String tryCall(@PathVariable("other") String other) {
+            try {
+                return String.valueOf(calls.getForObject("http://" + other + "/name", String.class));
+            } catch (RestClientException failed) {
+                return "failed";
+            }
         }
 
         @GetMapping("/count/{other}")
