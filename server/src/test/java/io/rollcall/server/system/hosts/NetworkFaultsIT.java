@@ -153,6 +153,25 @@ class NetworkFaultsIT {
     }
 
     @Test
+    void a_killed_process_loses_its_calls_but_a_paused_one_keeps_them_even_behind_a_reject_rule() {
+        try (ListeningClient killed = new ListeningClient(cluster, "killed");
+                ListeningClient paused = new ListeningClient(cluster, "paused");
+                ListeningClient rejecting = new ListeningClient(cluster, "rejecting")) {
+            List.of(killed, paused, rejecting).forEach(ListeningClient::awaitEmptyConnection);
+
+            paused.process.signal("STOP");
+            network.reject(rejecting.name, ListeningClient.PORT);
+            rejecting.process.signal("STOP");
+            Eventually.until("a refused connect", () -> cluster.nodes.stream().allMatch(rejecting::isHeldAt));
+            killed.process.kill();
+
+            Eventually.until("the end of calls", () -> cluster.nodes.stream().noneMatch(killed::getsCallsAt));
+            assertThat(cluster.nodes).allMatch(paused::getsCallsAt).noneMatch(paused::isHeldAt);
+            assertThat(cluster.nodes).allMatch(rejecting::getsCallsAt);
+        }
+    }
+
+    @Test
     void a_leader_whose_raft_port_is_closed_hands_over() {
         shop.assertNothingLostDuring(() -> {
             RollcallProcess leader = cluster.awaitLeader();
