@@ -294,7 +294,6 @@ final class Truth {
 
     /** The nodes may hold each dead instance that is still listed. If {@link #halfRenews}, they must skip it after half a lease. */
     void deadMayBeHeld() {
-
         for (Facts facts : byAddress.values()) {
             End end = facts.end;
             if (end != null && !end.expired.hasPassed()) {
@@ -449,12 +448,13 @@ final class Truth {
         if (!byAddress.keySet().containsAll(usable)) {
             throw ListRule.TRUE_LIST_SOON.broken(describe(reader, list, isNew) + " with an unknown address");
         }
-        long skippedLiving = list.skipped().stream()
-                .map(byAddress::get)
-                .filter(facts -> facts != null && demands(facts, list.node()).isPresent())
+        Set<String> skipped = list.skipped();
+        long skippedLiving = byAddress.values().stream()
+                .filter(facts -> skipped.contains(facts.writer.address)
+                        && demands(facts, list.node()).isPresent())
                 .count();
         if (skippedLiving > usable.size() + lostInFault) {
-            throw ListRule.HALF_GET_CALLS.broken(describe(reader, list, isNew) + " that skips " + list.skipped());
+            throw ListRule.HALF_GET_CALLS.broken(describe(reader, list, isNew) + " that skips " + skipped);
         }
         for (Facts facts : byAddress.values()) {
             boolean isListed = usable.contains(facts.writer.address);

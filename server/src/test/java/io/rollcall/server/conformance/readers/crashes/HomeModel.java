@@ -37,7 +37,7 @@ public final class HomeModel {
         this.clock = clock;
     }
 
-    /** @param receivers more than one if a paused node may get the request too */
+    /** Records a registration, after which any of these nodes may be the home. */
     public void registered(List<VirtualNode> receivers) {
         homes.clear();
         receivers.forEach(node -> homes.add(new Run(node)));

@@ -2,13 +2,12 @@ package io.rollcall.server.conformance.readers.crashes;
 
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.platform.network.PortConnector.Result;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Stream;
 
 /** The ports of a cluster's instances, by IP address. All nodes get the same result, and no socket is opened. */
 public final class InstancePorts {
@@ -31,6 +30,10 @@ public final class InstancePorts {
 
     /** Returns the addresses to which nodes have connected since the last call. */
     public List<String> takeConnects() {
-        return Stream.generate(connects::poll).takeWhile(Objects::nonNull).toList();
+        List<String> taken = new ArrayList<>();
+        while (!connects.isEmpty()) {
+            taken.add(connects.remove());
+        }
+        return taken;
     }
 }
