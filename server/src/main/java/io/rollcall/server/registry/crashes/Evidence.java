@@ -167,7 +167,7 @@ final class Evidence {
         if (isConcluded()) {
             hasReopened = accepts;
             rechecksLeft = accepts ? 0 : rechecksLeft - 1;
-            connectAt = now + (2 * SECOND << (RECHECKS - rechecksLeft));
+            connectAt = now + ((2 * SECOND) << (RECHECKS - rechecksLeft));
             return accepts ? "has opened its port again" : null;
         }
         closesWhileAlive |= accepts && attempt.isClosed;

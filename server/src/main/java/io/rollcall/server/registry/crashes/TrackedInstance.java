@@ -63,7 +63,8 @@ final class TrackedInstance {
 
     /** Notes a renewal, and returns whether the detector must examine the instance. */
     synchronized boolean renewed(@Nullable InetAddress from, @Nullable ClientConnection over, long now) {
-        boolean isNews = evidence.heard(now) || over != connection;
+        // A balancer moves renewals between its connections, whose ends mean nothing.
+        boolean isNews = evidence.heard(now) || (over != connection && target != null && target.isAt(source));
         connection = over;
         if (over != null && from != null && !from.equals(source)) {
             if (source == null || evidence.coverage() == PortCoverage.NOT_ALLOWED) {
@@ -92,7 +93,7 @@ final class TrackedInstance {
     boolean follow(LiveInstance instance, boolean isHome, ReplicaSettings settings, long now) {
         boolean isFirst = statement == null;
         EncodedInstance listed = instance.encoded();
-        if (!listed.equals(statement)) {
+        if (!Objects.equals(listed, statement)) {
             InstancePort port = InstancePort.of(listed);
             if (!hasJustRegistered && !Objects.equals(port, registeredPort)) {
                 // The permission of the earlier sender does not extend to a port that someone else has registered.
