@@ -56,7 +56,7 @@ public final class ClusterHolds {
     private final AtomicBoolean isSleeping = new AtomicBoolean();
 
     /** The applications that the followers get at the next tick. */
-    private final Set<StoredName> changed = new HashSet<>();
+    private Set<StoredName> changed = new HashSet<>();
 
     private volatile PortFindings findings = PortFindings.NONE;
     private volatile long changedAtMillis;
@@ -202,7 +202,7 @@ public final class ClusterHolds {
             returning.tick(reports.heard(), mayLackSkips, merger, this::adoptSkips);
         }
         followers.forEach(follower -> follower.accept(changed));
-        changed.clear();
+        changed = new HashSet<>();
         if (!hasWork() && !reports.hasWork()) {
             next.cancel();
             isSleeping.set(true);

@@ -29,7 +29,7 @@ class ClusterHoldsTest {
     private final List<Set<StoredName>> calls = new CopyOnWriteArrayList<>();
 
     @AutoClose
-    private final LocalNode node = LocalNode.with("limits.instances=10000")
+    private final LocalNode node = LocalNode.with("limits.instances=20000")
             .feature(context -> {
                 context.holds().follow(calls::add, () -> true);
                 return Feature.Part.of(List.of());
@@ -107,7 +107,7 @@ class ClusterHoldsTest {
 
     @Test
     void an_oversized_report_marks_an_application_as_held_only_if_no_instance_lives() {
-        IntStream.range(0, 5_000)
+        IntStream.range(0, 9_500)
                 .forEach(number -> node.register(
                         Instance.of("ORDERS", "x".repeat(200) + number, "host", "10.0.0.1", new Port(80, true))));
         holdOrdersAndCart();

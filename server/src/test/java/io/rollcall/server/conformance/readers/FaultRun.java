@@ -335,7 +335,8 @@ final class FaultRun implements AutoCloseable {
     }
 
     void crashInAnyWay(InstanceWriter writer) {
-        crash(writer, Crash.values()[variants.nextInt(Crash.values().length)]);
+        List<Crash> ways = List.of(Crash.values());
+        crash(writer, ways.get(variants.nextInt(ways.size())));
     }
 
     /** Nodes can tell the ways apart only for a {@link DirectWriter}. */
