@@ -183,7 +183,7 @@ class NacosClusterTest {
     }
 
     @Test
-    void held_instances_are_unhealthy_at_all_nodes_while_half_of_their_service_renews() {
+    void held_instances_are_unhealthy_at_all_nodes_and_stay_so_after_a_further_loss() {
         register(a, 10, 19);
         register(b, 20, 25);
         a.pass(1);
@@ -195,7 +195,7 @@ class NacosClusterTest {
         assertThat(healthy(subscriber.nextPush())).hasSize(8);
 
         passWithBeats(30, 19, 25);
-        assertHealthyAtBothNodes(10, 25);
+        assertHealthyAtBothNodes(18, 25);
     }
 
     @Test
