@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the simulator. {@code -Dseeds=10000} sets the number of seeds, and {@code -Dseed=4711} the first one. */
 class SimulatorTest {
     /** Seeds in which the rarest mechanisms fire. If a change of the histories spoils them, the test tries others. */
-    private static final long[] RARE_SEEDS = {42, 62, 78, 90, 158, 181, 196};
+    private static final long[] RARE_SEEDS = {42, 62, 85, 90, 124, 158, 196, 474};
 
     private static final int MOST_SEEDS = 1_000;
 
