@@ -85,7 +85,8 @@ public final class InstanceReport {
                         .filter(drain -> !instance.metadata().containsKey(Origin.KEY))
                         .findFirst()
                         .map(drain -> LastingDrainDocument.of(drain, showsAuthors))
-                        .orElse(null));
+                        .orElse(null),
+                List.of());
     }
 
     static @Nullable String override(LiveInstance shown) {

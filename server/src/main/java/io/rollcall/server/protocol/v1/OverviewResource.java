@@ -54,7 +54,7 @@ public record OverviewResource(Registry registry, RegistryReader reader, History
                     ? reader.own().pinnedInstances(namespace, name)
                     : reader.list(namespace).pinnedInstances(name);
             List<ListedInstance> listed = new InstanceReport(registry, reader.holds(), showsAuthors).of(instances);
-            instances.whilePinned(() -> Documents.write(out, new ApplicationDocument(name, listed)));
+            instances.whilePinned(() -> Documents.write(out, new ApplicationDocument(name, listed, List.of())));
         });
     }
 

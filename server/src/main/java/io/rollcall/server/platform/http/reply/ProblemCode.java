@@ -28,6 +28,7 @@ public enum ProblemCode {
     LAST_INSTANCE(409, "Last living instance"),
     NOT_RETIRED(409, "Not retired"),
     NO_LASTING_DRAIN(409, "No lasting drain"),
+    NO_MAINTENANCE(409, "No maintenance rule"),
     NO_RAFT_GROUP(409, "No group"),
     MEMBERSHIP_REFUSED(409, "The members stay as they are"),
     MEMBER_CATCHING_UP(409, "The members stay as they are"),

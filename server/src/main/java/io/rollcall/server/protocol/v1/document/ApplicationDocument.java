@@ -1,7 +1,15 @@
 package io.rollcall.server.protocol.v1.document;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
-/** The answer to {@code GET applications/APP}. */
-public record ApplicationDocument(@JsonProperty(required = true) String name, List<ListedInstance> instances) {}
+/**
+ * The answer to {@code GET applications/APP}.
+ *
+ * @param unlisted the namespace's own instances that callers do not get, because another source replaces them
+ */
+public record ApplicationDocument(
+        @JsonProperty(required = true) String name,
+        List<ListedInstance> instances,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ListedInstance> unlisted) {}

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param skipped whether it is held, and gets no calls
  * @param remembered whether the instance comes from a last list, and its client has not returned since the restart.
  *     {@code renewedSecondsAgo} then counts from the restart, and the instance goes after {@code leaseSecondsLeft}
+ * @param maintenance the rules that cover the instance, including that of {@code hostDrain}
  */
 public record ListedInstance(
         String id,
@@ -42,7 +43,8 @@ public record ListedInstance(
         boolean onlyThroughEureka,
         Map<String, String> metadata,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SetValue> values,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LastingDrainDocument hostDrain) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LastingDrainDocument hostDrain,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MaintenanceRuleDocument> maintenance) {
 
     /** The text that replaces the status of a skipped instance. */
     public static final String SKIPPED = "held, gets no calls";

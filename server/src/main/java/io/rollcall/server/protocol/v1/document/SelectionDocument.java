@@ -28,5 +28,6 @@ public record SelectionDocument(List<Located> instances, @Nullable String next) 
             @Nullable String overriddenStatus,
             String mode,
             boolean held,
-            boolean skipped) {}
+            boolean skipped,
+            boolean inMaintenance) {}
 }

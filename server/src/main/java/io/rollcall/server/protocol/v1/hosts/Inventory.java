@@ -65,7 +65,8 @@ record Inventory(RegistryReader reader) {
                         : shown.overriddenStatus().name(),
                 shown.kind().isPersistent() ? "persistent" : "ephemeral",
                 reader.holds().contains(shown.key()),
-                reader.holds().liveness(shown) == Liveness.SKIPPED);
+                reader.holds().liveness(shown) == Liveness.SKIPPED,
+                shown.isHostDrained());
     }
 
     HostsDocument hosts(Namespace namespace) {
