@@ -43,6 +43,9 @@ public final class SilentHomes {
     private final ConcurrentSkipListMap<NodeId, Found> found = new ConcurrentSkipListMap<>();
     /** The last silence of each home that has answered again, until its time limit is over. */
     private final Map<NodeId, Ended> ended = new TreeMap<>();
+    /** Since when each peer has answered no request of this node. */
+    private final Map<NodeId, Long> unanswered = new TreeMap<>();
+
     /** When an operator released the instances of each home. A later confirmation by the home ends that. */
     private final Map<NodeId, Long> released = new TreeMap<>();
     /**
@@ -76,6 +79,9 @@ public final class SilentHomes {
     public void linked(LinkedNodes nodes) {
         linked = nodes;
         stopped.keySet().removeAll(nodes.answering());
+        nodes.known().forEach(peer -> unanswered.putIfAbsent(peer, state.now()));
+        unanswered.keySet().retainAll(nodes.known());
+        unanswered.keySet().removeAll(nodes.answering());
     }
 
     /**
@@ -305,10 +311,22 @@ public final class SilentHomes {
                 judge(home, now);
             }
         }
+        unanswered.forEach(this::noteOneWayLink);
         ended.values().removeIf(last -> now - last.since > limitNanos);
         boolean since = changed;
         changed = false;
         return since;
+    }
+
+    /**
+     * A peer that this node hears but cannot call may lack its takeovers, and then forwards no renewals. For the
+     * routes of leases, that counts as a silence which has just ended.
+     */
+    private void noteOneWayLink(NodeId peer, long since) {
+        long heardAt = vouches.vouchedAt(peer);
+        if (heardAt - since > state.settings().homeDeadAfter().toNanos() && !stopped.containsKey(peer)) {
+            ended.put(peer, new Ended(since, heardAt));
+        }
     }
 
     /**
