@@ -57,8 +57,10 @@ final class HeldReports {
 
         /** The home runs, but has not reported since its silence or this node's start. Its instances keep their holds. */
         AWAITED,
-        /** The home runs and may hold instances, but its report is outdated or incomplete. */
-        UNREPORTED,
+        /** The home runs and may hold instances, but does not answer. Its instances keep their holds. */
+        UNANSWERED,
+        /** The home holds more instances than its report can name. */
+        INCOMPLETE,
         SILENT
     }
 
@@ -98,8 +100,11 @@ final class HeldReports {
         }
 
         Contact contact() {
-            if (report.isTooLong() || unanswered >= OUTDATED_AFTER) {
-                return Contact.UNREPORTED;
+            if (report.isTooLong()) {
+                return Contact.INCOMPLETE;
+            }
+            if (unanswered >= OUTDATED_AFTER) {
+                return Contact.UNANSWERED;
             }
             return isAwaited ? Contact.AWAITED : Contact.CURRENT;
         }
@@ -126,7 +131,7 @@ final class HeldReports {
     Map<NodeId, HeldReport> update(boolean isAnyHeld) {
         ClusterView view = peers.get().view();
         Map<NodeId, HeldReport> all = new HashMap<>(Map.of(view.self(), own));
-        contacts = new HashMap<>(Map.of(view.self(), own.isTooLong() ? Contact.UNREPORTED : Contact.CURRENT));
+        contacts = new HashMap<>(Map.of(view.self(), own.isTooLong() ? Contact.INCOMPLETE : Contact.CURRENT));
         for (KnownNode node : view.nodes()) {
             if (isHeardWithin(SILENT_AFTER, node)
                     && !node.id().name().equals(view.self().name())) {

@@ -54,8 +54,8 @@ final class HoldTracker {
     private final Map<StoredName, Long> dueAt = new HashMap<>();
 
     private final Map<StoredName, HoldEvidence> evidence = new HashMap<>();
-    /** The home of each instance in {@link #evidence}, by application and id. */
-    private final Map<StoredName, Map<String, NodeId>> homes = new HashMap<>();
+    /** Has each instance of {@link #evidence}, by application and id. */
+    private final Map<StoredName, Map<String, HeldProcess>> processes = new HashMap<>();
 
     /** The holds that peers or the file know, and the keys in them that no update has found listed yet. */
     private List<KnownHolds> inherited = List.of();
@@ -71,6 +71,9 @@ final class HoldTracker {
     private Map<NodeId, HeldReport> byHome = Map.of();
     private Map<NodeId, Long> silences = Map.of();
     private volatile boolean isTracking;
+
+    /** The home and the {@code lastDirtyTimestamp} that an instance had when its hold began. */
+    private record HeldProcess(NodeId home, long dirty) {}
 
     HoldTracker(RegistryCore core, HeldReports reports) {
         this.core = core;
@@ -135,7 +138,7 @@ final class HoldTracker {
     private void examine(StoredName application, long nanos) {
         dueAt.remove(application);
         Map<String, HoldReason> held = new HashMap<>();
-        Map<String, NodeId> heldAt = new HashMap<>();
+        Map<String, HeldProcess> heldAt = new HashMap<>();
         Set<String> uncertain = new HashSet<>();
         List<LiveInstance> instances =
                 mayBeHeld(application) ? core.reader().own().instances(application) : List.of();
@@ -144,11 +147,12 @@ final class HoldTracker {
                 String id = instance.key().id();
                 Contact contact = reports.contacts().getOrDefault(home, Contact.SILENT);
                 HoldReason reason = reason(instance, home, contact, nanos);
+                HeldProcess listed = new HeldProcess(home, instance.encoded().lastDirtyTimestamp());
                 if (reason != null) {
                     held.put(id, reason);
-                    heldAt.put(id, home);
+                    heldAt.put(id, heldProcess(instance.key(), home).orElse(listed));
                 }
-                if (contact == Contact.UNREPORTED || (contact == Contact.SILENT && reason == null)) {
+                if (!isCertain(contact, reason, listed.equals(heldAt.get(id)))) {
                     uncertain.add(id);
                 }
             });
@@ -156,30 +160,51 @@ final class HoldTracker {
         HoldEvidence now = new HoldEvidence(held, uncertain);
         // Unchanged sets stay the same objects, so that comparing them is free.
         evidence.compute(application, (same, old) -> held.isEmpty() ? null : now.equals(old) ? old : now);
-        homes.compute(application, (same, old) -> held.isEmpty() ? null : heldAt);
+        processes.compute(application, (same, old) -> held.isEmpty() ? null : heldAt);
+    }
+
+    /** Whether this node can tell if an instance renews. A home that does not answer still sends new registrations. */
+    private static boolean isCertain(Contact contact, @Nullable HoldReason reason, boolean isHeldProcess) {
+        return switch (contact) {
+            case CURRENT, AWAITED -> true;
+            case UNANSWERED -> reason != null && reason.isProof() && isHeldProcess;
+            case INCOMPLETE -> false;
+            case SILENT -> reason != null;
+        };
+    }
+
+    /** Empty unless the last update found the instance held at this home. */
+    private Optional<HeldProcess> heldProcess(InstanceKey key, NodeId home) {
+        return Optional.ofNullable(
+                        processes.getOrDefault(StoredName.of(key), Map.of()).get(key.id()))
+                .filter(process -> process.home.equals(home));
     }
 
     /** Returns null if the instance is not held. Only the report of its present home counts, because it may have moved. */
     private @Nullable HoldReason reason(LiveInstance instance, NodeId home, Contact contact, long nanos) {
         HoldReason earlier = earlierReason(instance, home);
-        HoldReason known = contact == Contact.SILENT || contact == Contact.AWAITED
-                ? earlier
-                : byHome.getOrDefault(home, HeldReport.NONE).reason(instance);
+        HoldReason known = contact == Contact.CURRENT || contact == Contact.INCOMPLETE
+                ? byHome.getOrDefault(home, HeldReport.NONE).reason(instance)
+                : earlier;
         boolean hasExpired = !silences.isEmpty() && hasExpiredWithoutHome(instance.key(), nanos);
-        if (known == HoldReason.CRASHED || known == HoldReason.ADDRESS_REUSED) {
+        if (known != null && known.isProof()) {
             return known;
         }
         if (contact == Contact.SILENT && hasLostAddress(instance.key(), home)) {
             return HoldReason.ADDRESS_REUSED;
         }
         if (known == HoldReason.NOT_RETURNED || (hasExpired && expiry.isOnlyRemembered(instance.key()))) {
-            boolean mayAccept = (known == HoldReason.EXPIRED
-                            && reports.contacts().containsValue(Contact.AWAITED))
+            boolean mayAccept = (known != HoldReason.NOT_RETURNED && lacksReport())
                     || byHome.values().stream()
                             .anyMatch(report -> report.findings().accepting().contains(instance.key()));
             return mayAccept ? HoldReason.EXPIRED : HoldReason.NOT_RETURNED;
         }
         return known == null && hasExpired ? HoldReason.EXPIRED : known;
+    }
+
+    /** Whether a node may know of accepting ports, or receive renewals, without this node's knowledge. */
+    private boolean lacksReport() {
+        return expiry.hasSilentNode() || !reports.contacts().values().stream().allMatch(Contact.CURRENT::equals);
     }
 
     /** A restarted home watches the addresses of its earlier process's instances. */
@@ -193,7 +218,7 @@ final class HoldTracker {
     private @Nullable HoldReason earlierReason(LiveInstance instance, NodeId home) {
         StoredName application = StoredName.of(instance.key());
         String id = instance.key().id();
-        HoldReason last = home.equals(homes.getOrDefault(application, Map.of()).get(id))
+        HoldReason last = heldProcess(instance.key(), home).isPresent()
                 ? evidence.getOrDefault(application, HoldEvidence.NONE).held().get(id)
                 : null;
         if (!unlisted.remove(instance.key()) || (last != null && last.isConclusive())) {

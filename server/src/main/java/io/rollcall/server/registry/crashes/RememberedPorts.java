@@ -24,13 +24,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects once to each instance of this node's earlier process that has not returned, shortly before its stay ends.
+ * Connects to each instance of this node's earlier process that has not returned, shortly before its stay ends.
  * After an outage, Spring's clients may wait minutes before they renew. It also finds those whose address another
  * instance has registered. Confined to the detector's loop after the load.
  */
 final class RememberedPorts {
     /** Enough for a connect, and for its result to reach the peers. Each waiting instance adds a millisecond. */
     private static final Duration LEAD = Duration.ofSeconds(10);
+
+    /** Only a connect without an answer is repeated, because a network is often busy after an outage. */
+    private static final int TRIES = 3;
 
     private final Replica replica;
     private final PortClaims claims;
@@ -45,8 +48,12 @@ final class RememberedPorts {
     private static final class Awaited {
         final PortFile.Row row;
         final PortClaims.Watch claims;
-        boolean isTried;
-        boolean accepts;
+        boolean isConnecting;
+        int triesLeft = TRIES;
+
+        /** The port has accepted before the restart. That stands until a connect fails, which may take long on a busy node. */
+        boolean accepts = true;
+
         volatile boolean hasRival;
 
         Awaited(PortFile.Row row, PortClaims.Watch claims) {
@@ -90,10 +97,13 @@ final class RememberedPorts {
                 if (findings.held().containsKey(each.row.key()) || hasLostAddress(each.row, rival)) {
                     held.put(each.row.key(), HoldReason.ADDRESS_REUSED);
                 }
-            } else if (each.accepts) {
-                now.add(each.row.key());
-            } else if (!each.isTried && endsWithin(each.row.key(), lead)) {
-                connects.add(each, ConnectQueue.Priority.DOUBT, () -> connect(each));
+            } else if (each.triesLeft < TRIES || endsWithin(each.row.key(), lead)) {
+                if (each.accepts) {
+                    now.add(each.row.key());
+                }
+                if (each.triesLeft > 0 && !each.isConnecting) {
+                    connects.add(each, ConnectQueue.Priority.DOUBT, () -> connect(each));
+                }
             }
         }
         findings = new PortFindings(Collections.unmodifiableMap(held), Collections.unmodifiableSet(now));
@@ -145,19 +155,26 @@ final class RememberedPorts {
 
     private void connect(Awaited each) {
         PortFile.Row row = each.row;
-        each.isTried = true;
-        if (listedAt(row) == null) {
+        each.isConnecting = listedAt(row) != null
+                && connects.connect(row.target(), row.registrar(), result -> connected(each, result));
+        if (!each.isConnecting) {
+            each.accepts = false;
+            each.triesLeft = 0;
+        }
+    }
+
+    private void connected(Awaited each, PortConnector.Result result) {
+        each.isConnecting = false;
+        if (result == PortConnector.Result.LOCAL_FAILURE) {
             return;
         }
-        connects.connect(row.target(), row.registrar(), result -> {
-            each.accepts = result == PortConnector.Result.ACCEPTED;
-            each.isTried = result != PortConnector.Result.LOCAL_FAILURE;
-            if (each.isTried) {
-                history.accept(
-                        row.key(),
-                        "has not renewed since the restart; " + row.target().describe(result));
-            }
-        });
+        each.accepts = result == PortConnector.Result.ACCEPTED;
+        each.triesLeft = result == PortConnector.Result.UNANSWERED ? each.triesLeft - 1 : 0;
+        if (each.triesLeft == 0) {
+            history.accept(
+                    each.row.key(),
+                    "has not renewed since the restart; " + each.row.target().describe(result));
+        }
     }
 
     boolean isEmpty() {

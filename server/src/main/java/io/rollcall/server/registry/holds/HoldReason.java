@@ -29,7 +29,12 @@ public enum HoldReason {
 
     /** Whether the instance is skipped at once, even as the last one of its group. */
     public boolean isConclusive() {
-        return this == CRASHED || this == ADDRESS_REUSED || this == NOT_RETURNED;
+        return isProof() || this == NOT_RETURNED;
+    }
+
+    /** Whether its home has seen that the process has ended. */
+    public boolean isProof() {
+        return this == CRASHED || this == ADDRESS_REUSED;
     }
 
     /** For how long half of its group must renew before an instance without a conclusive reason is skipped. */

@@ -159,4 +159,64 @@ class CrashesInClusterTest {
         fleet.pass(2);
         assertThat(findings().accepting()).isEmpty();
     }
+
+    @ParameterizedTest(name = "after a silence: {0}")
+    @ValueSource(booleans = {false, true})
+    void a_crashed_process_stays_skipped_while_no_peer_can_ask_its_home(boolean wasSilent) {
+        // With this further hold, the summaries of the home do not show that the first one has ended.
+        Program other = fleet.start(cluster.node("a"), "OTHER", "10.0.0.3");
+        fleet.pass(3);
+        other.kill();
+        shop.kill();
+        fleet.pass(5);
+        if (wasSilent) {
+            cluster.isolate(cluster.member("a"));
+            fleet.pass(10);
+            cluster.heal();
+        }
+        Stream.of("b", "c").forEach(peer -> cluster.blockCalls(cluster.member(peer), cluster.member("a")));
+        fleet.passChecking(30, () -> assertListedAs("UNKNOWN"));
+
+        fleet.start(cluster.node("a"), "SHOP", "10.0.0.9");
+        fleet.pass(3);
+        assertListedAs("UP");
+    }
+
+    private void restartAllWithoutRenewals(Result port) {
+        shop.renews = false;
+        fleet.pass(10);
+        cluster.members().forEach(VirtualNode::kill);
+        cluster.start();
+        shop.node = cluster.node("a");
+        shop.setPort(port);
+    }
+
+    @Test
+    void a_remembered_instance_gets_calls_while_its_home_is_too_busy_to_connect() {
+        restartAllWithoutRenewals(Result.LOCAL_FAILURE);
+        fleet.pass(100);
+        assertListedAs("UP");
+
+        shop.setPort(Result.REFUSED);
+        fleet.pass(5);
+        assertListedAs("UNKNOWN");
+    }
+
+    @Test
+    void a_remembered_instance_gets_calls_after_one_lost_connect() {
+        restartAllWithoutRenewals(Result.UNANSWERED);
+        fleet.pass(70);
+        cluster.time.passUntil(() -> shop.connects() == 1);
+        shop.setPort(Result.ACCEPTED);
+        fleet.passChecking(20, () -> assertListedAs("UP"));
+    }
+
+    @Test
+    void a_remembered_instance_gets_calls_while_its_restarted_home_is_silent() {
+        restartAllWithoutRenewals(Result.ACCEPTED);
+        fleet.pass(60);
+        cluster.isolate(cluster.member("a"));
+        fleet.pass(45);
+        assertListedAs("UP");
+    }
 }
