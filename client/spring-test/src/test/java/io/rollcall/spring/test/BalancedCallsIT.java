@@ -266,6 +266,30 @@ class BalancedCallsIT {
     }
 
     @Test
+    void blocking_health_checks_find_a_new_instance(TestRegistry registry) {
+        try (ExampleInstance sick = ExampleInstance.unavailable();
+                ExampleInstance added = ExampleInstance.answering()) {
+            registry.register("stock", sick.port());
+            try (ConfigurableApplicationContext caller = ExampleApplication.startOrders(
+                    registry.url(),
+                    "spring.cloud.rollcall.instance.register=false",
+                    "spring.cloud.discovery.reactive.enabled=false",
+                    "spring.cloud.loadbalancer.configurations=health-check",
+                    "spring.cloud.loadbalancer.health-check.interval=1h")) {
+                caller.getBeanFactory()
+                        .registerSingleton(
+                                "checks",
+                                RestClient.builder().requestFactory(JDK).build());
+                LoadBalancerClient checked = caller.getBean(LoadBalancerClient.class);
+                assertThat(checked.choose("stock")).isNull();
+                registry.register("stock", added.port());
+                Eventually.until(() -> checked.choose("stock") != null);
+                assertThat(checked.choose("stock").getPort()).isEqualTo(added.port());
+            }
+        }
+    }
+
+    @Test
     void all_instances_may_leave_at_once(TestRegistry registry) {
         List<RegistryClient> registrations = IntStream.rangeClosed(1, 10)
                 .mapToObj(port -> registry.register("orders", port))
