@@ -26,6 +26,7 @@ import io.rollcall.server.cli.instances.StatusCommand;
 import io.rollcall.server.cli.instances.UndrainCommand;
 import io.rollcall.server.cli.instances.WatchCommand;
 import io.rollcall.server.cli.login.LoginCommand;
+import io.rollcall.server.cli.maintenance.MaintenanceCommand;
 import io.rollcall.server.cli.migration.DiffCommand;
 import io.rollcall.server.cli.migration.ImportCommand;
 import io.rollcall.server.cli.serve.ConfigCommand;
@@ -44,6 +45,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -69,8 +71,7 @@ public final class Commands {
               demo                       runs a node with sample services, or a cluster
               init                       writes certificates and passwords for nodes
               access, login              change who may use a node, sign in as a person
-              config                     prints the settings in force and their sources
-              doctor                     finds what keeps a node or cluster from working
+              config, doctor             print the settings, find what does not work
               cluster, status            shows nodes, links and what is wrong
               raft, snapshot             manage who stores persistent entries, and backups
             Instances:
@@ -78,7 +79,8 @@ public final class Commands {
               get, watch                 show an instance, follow changes
               why, callers, retire       explain an outage, list callers, end an outage
               register                   registers a program, or a persistent entry
-              drain, undrain             take an instance or host out of service, and back
+              maintenance                takes instances out for a deployment, and back
+              drain, undrain             do the same without checks and delay
               override, set              set a status, or a weight and metadata
               cancel, deregister, evict  remove an instance, or all held instances
               import, export, diff       copy from a registry, copy to Nacos, compare two
@@ -107,6 +109,7 @@ public final class Commands {
                 CallersCommand.class,
                 WatchCommand.class,
                 RegisterCommand.class,
+                MaintenanceCommand.class,
                 OverrideCommand.class,
                 SetCommand.class,
                 DrainCommand.class,
@@ -176,7 +179,8 @@ public final class Commands {
             withSettings.addSettings(showsAllSettings);
         }
         spec.mixinStandardHelpOptions(true).version(Release.describe(), "release " + Releases.CURRENT);
-        UsageMessageSpec usage = spec.usageMessage().exitCodeListHeading("Exit codes:%n");
+        UsageMessageSpec usage = spec.usageMessage().exitCodeListHeading("%nExit codes:%n");
+        CommandUsage.applyTo(usage);
         if (usage.exitCodeList().isEmpty()) {
             usage.exitCodeList(UsageMessageSpec.keyValuesMap("0:done", "2:failed; the message says why"));
         }
@@ -222,7 +226,10 @@ public final class Commands {
                 }
                 return command.run(console);
             }
-            String choices = String.join(", ", named.getSubcommands().keySet());
+            String choices = named.getSubcommands().values().stream()
+                    .map(CommandLine::getCommandName)
+                    .distinct()
+                    .collect(Collectors.joining(", "));
             throw new CommandFailedException("say which: " + choices.replaceFirst(", (\\w+)$", " or $1"));
         } catch (CommandFailedException failed) {
             console.err().println("rollcall: " + failed.getMessage());

@@ -13,10 +13,11 @@ final class SharedOptions {
     private SharedOptions() {}
 
     static boolean isOne(String name) {
-        return name.equals(JSON) || takesValue(name);
+        return name.equals(JSON) || isForConnection(name);
     }
 
-    private static boolean takesValue(String name) {
+    /** Each of these options takes a value. */
+    static boolean isForConnection(String name) {
         return Arrays.stream(CommandVariable.values())
                 .anyMatch(variable -> variable.option().equals(name));
     }
@@ -29,7 +30,7 @@ final class SharedOptions {
         for (Iterator<String> rest = arguments.subList(0, end).iterator(); rest.hasNext(); ) {
             String argument = rest.next();
             (isOne(argument.split("=", 2)[0]) ? shared : ordered).add(argument);
-            if (takesValue(argument) && rest.hasNext()) {
+            if (isForConnection(argument) && rest.hasNext()) {
                 shared.add(rest.next());
             }
         }

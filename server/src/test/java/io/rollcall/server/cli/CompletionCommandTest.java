@@ -59,6 +59,8 @@ class CompletionCommandTest {
                 "rollcall dere|deregister",
                 "rollcall list --j|--json",
                 "rollcall raft st|status",
+                "rollcall maintenance of|off",
+                "rollcall maintenance on orders --ex|--expect",
                 "rollcall access add --pa|--password",
                 "rollcall serve --port 1 --cluster-s|--cluster-secret-file",
                 "rollcall completion f|fish",

@@ -38,14 +38,14 @@ class HeldInstancesTest {
         loseHalf(40, "fallback=dev=public");
 
         for (String node : List.of("a", "b", "c")) {
-            assertThat(out(node, "ls").lines()).contains("SHOP 12 6 up; 6 held, get no calls");
+            assertThat(out(node, "ls").lines()).contains("SHOP 12 6 up, 6 held without calls");
             assertThat(out(node, "ls --namespace dev"))
-                    .contains("SHOP 12 6 up; 6 held, get no calls; borrowed from public");
+                    .contains("SHOP 12 6 up, 6 held without calls; borrowed from public");
             assertThat(out(node, "ls shop")).contains("dead-a0 held, gets no calls dead:80");
             assertThat(out(node, "ls --host dead")).contains("dead:80 held, gets no calls");
             assertThat(out(node, "drain --host dead --dry-run")).contains("dead-a0 held, gets no calls");
             assertThat(out(node, "get shop dead-a0")).contains("status held, gets no calls");
-            assertThat(out(node, "why shop")).contains("Instances: 12 listed, 6 of them up, 6 held, get no calls.");
+            assertThat(out(node, "why shop")).contains("Instances: 12 listed (6 up, 6 held without calls).");
             assertThat(out(node, "why shop dead-a0"))
                     .startsWith("SHOP dead-a0 is held, gets no calls: it has not renewed")
                     .doesNotContain("still gets calls", "still offer");
@@ -62,14 +62,14 @@ class HeldInstancesTest {
 
         assertThat(out("a", "ls shop")).contains("dead-a0 up dead:80 26 s ago, held");
         assertThat(out("b", "ls shop")).contains("dead-a0 up dead:80 held by node a");
-        assertThat(out("b", "ls")).contains("12 up; 6 of them held");
+        assertThat(out("b", "ls")).contains("6 up, 6 held with calls");
         assertThat(out("b", "get shop dead-a0")).contains("lease expired, and held by node a");
         assertThat(out("b", "why shop dead-a0"))
                 .contains(
                         "is still listed, although it has not renewed at node a.",
                         "it is held by node a.",
                         "It still gets calls. They stop once it has been held for 10 s",
-                        "Its application has 6 of 12 up, 6 held.");
+                        "Its application has 6 of 12 up, 6 held with calls.");
         assertThat(out("b", "cancel shop dead-a0").lines()).containsExactly("SHOP dead-a0 is removed.");
     }
 
@@ -84,7 +84,7 @@ class HeldInstancesTest {
                 .contains("It still gets calls, because self-preservation.skip-held is false.");
         assertThat(CommandRun.onClock(() -> 0, pause -> {}, "doctor", "--at", a + "," + c)
                         .out())
-                .contains("have no lasting difference", "6 of 12 up, 6 held, get no calls");
+                .contains("have no lasting difference", "6 of 12 up, 6 held without calls");
         CommandRun.of(List.of("diff", a, c)).expect(0);
     }
 

@@ -99,4 +99,42 @@ class HelpCommandTest {
         CommandRun.of("settings", "remotes").expectFailure(2, "did you mean help settings?");
         assertThat(CommandRun.of("help", "ls", "orders")).isEqualTo(CommandRun.of("help", "ls"));
     }
+
+    private static Stream<CommandLine> below(CommandLine command) {
+        return command.getSubcommands().values().stream()
+                .distinct()
+                .filter(each -> !each.getCommandSpec().usageMessage().hidden())
+                .flatMap(each -> Stream.concat(Stream.of(each), below(each)));
+    }
+
+    @Test
+    void every_command_has_examples_that_its_parser_accepts() {
+        CommandLine rollcall = Commands.describe();
+        below(rollcall).forEach(command -> {
+            List<String> examples = command.getUsageMessage()
+                    .lines()
+                    .dropWhile(line -> !line.equals("Examples:"))
+                    .skip(1)
+                    .takeWhile(line -> !line.isEmpty())
+                    .toList();
+            assertThat(examples).as(command.getCommandName()).isNotEmpty().allSatisfy(example -> {
+                assertThat(example).hasSizeLessThanOrEqualTo(80);
+                assertThat(rollcall.parseArgs(example.replace("  rollcall ", "").split(" ", -1))
+                                .asCommandLineList())
+                        .contains(command);
+            });
+        });
+    }
+
+    @Test
+    void the_connection_options_are_listed_apart() {
+        String[] parts =
+                CommandRun.of("maintenance", "on", "--help").expect(0).out().split("Connection options:", -1);
+
+        assertThat(parts[0]).contains("--delay", "--json").doesNotContain("--at", "--key-file");
+        assertThat(parts[1]).contains("--at", "--key-file", "  3   ").doesNotContain("--delay");
+        assertThat(CommandRun.of("help", "access", "add").out())
+                .contains("--namespace")
+                .doesNotContain("Connection");
+    }
 }

@@ -22,7 +22,7 @@ record CoverageCheck(List<RunningNode> nodes) implements Check {
                                 node,
                                 PortCoverage.UNREACHED,
                                 "the registered port has accepted no connect",
-                                "Let the node through the firewall, or stop the connects with the metadata rollcall.check=none or with 'health.ephemeral: false'."),
+                                "See whether they still run. If they do, let the node through the firewall, or stop the connects with the metadata rollcall.check=none or with 'health.ephemeral: false'."),
                         note(
                                 node,
                                 PortCoverage.NO_ADDRESS,

@@ -8,6 +8,7 @@ import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.remote.AccessOptions;
 import io.rollcall.server.cli.remote.ClockReading;
+import io.rollcall.server.cli.remote.MaintenanceNotes;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.serve.NodeProcess;
 import io.rollcall.server.cli.serve.SettingsCommand;
@@ -18,7 +19,6 @@ import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.AddressesDocument;
 import io.rollcall.server.protocol.v1.document.Documents;
-import io.rollcall.server.protocol.v1.document.LastingDrainDocument;
 import io.rollcall.server.protocol.v1.document.VerdictDocument;
 import io.rollcall.server.protocol.v1.findings.AddressFindings;
 import java.security.SecureRandom;
@@ -101,7 +101,7 @@ public final class DoctorCommand extends SettingsCommand {
         List<AddressesDocument> addresses = new ArrayList<>();
         List<String> earlier = new ArrayList<>();
         List<VerdictDocument> inTrouble = new ArrayList<>();
-        Set<Finding> drains = new LinkedHashSet<>();
+        Set<Finding> maintenance = new LinkedHashSet<>();
         SortedMap<String, NodeClient> ready = new TreeMap<>();
         Consumer<String> unanswered = why -> found.add(Finding.problem(why, "start that node, or correct --at"));
         for (NodeClient node : nodes.eachAlive(unanswered)) {
@@ -112,13 +112,9 @@ public final class DoctorCommand extends SettingsCommand {
                         .ifPresentOrElse(addresses::add, () -> earlier.add(running.name()));
                 node.findIfServed("verdicts/trouble", VerdictDocument.Listing.class)
                         .ifPresent(listing -> inTrouble.addAll(listing.applications()));
-                node.findIfServed("host-drains", LastingDrainDocument.Listing.class)
-                        .ifPresent(listing -> {
-                            listing.problems().forEach(problem -> drains.add(Finding.problem(problem)));
-                            listing.drains()
-                                    .forEach(drain -> drains.add(
-                                            Finding.note("Host " + drain.describe() + ".", drain.undrainCommand())));
-                        });
+                MaintenanceNotes rules = MaintenanceNotes.ofAllNamespaces(node);
+                rules.problems().forEach(problem -> maintenance.add(Finding.problem(problem)));
+                maintenance.addAll(rules.describe(Finding::note));
                 clocks.add(ClockReading.of(node.http(), node.addresses().get(0), console.wall()));
                 if (running.cluster().ready()) {
                     ready.putIfAbsent(running.name(), node);
@@ -133,7 +129,7 @@ public final class DoctorCommand extends SettingsCommand {
         found.addAll(doctor.examineNodes(reports, AddressFindings.of(addresses, earlier), clocks));
         found.addAll(new ListCheck(ready, console::sleep).run());
         found.addAll(new ApplicationCheck(inTrouble).run());
-        found.addAll(drains);
+        found.addAll(maintenance);
         return found;
     }
 

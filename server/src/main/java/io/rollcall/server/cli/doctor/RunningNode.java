@@ -15,7 +15,7 @@ public record RunningNode(String url, NodeReport report) {
 
     public static RunningNode ask(NodeClient node) {
         return new RunningNode(
-                node.toString(),
+                node.addresses().get(0).withoutNamespace(),
                 new NodeReport(
                         node.get("cluster", ClusterDocument.class),
                         node.get("protection", ProtectionDocument.class),

@@ -5,25 +5,23 @@ import io.rollcall.server.cli.remote.KnownNames;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ApplicationDocument;
-import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.OverviewDocument;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;
 import io.rollcall.server.protocol.v1.document.VerdictDocument;
 import io.rollcall.server.protocol.v1.why.Borrowed;
 import java.io.PrintWriter;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** The table of {@code ls} without arguments. */
 record ApplicationTable(NodeClient node, OverviewDocument overview, List<VerdictDocument> served) {
-    /** The status of a skipped instance in the overview. */
-    private static final String UNKNOWN = "UNKNOWN";
-
     /**
      * Prints one row for each application.
      *
@@ -40,11 +38,19 @@ record ApplicationTable(NodeClient node, OverviewDocument overview, List<Verdict
             return;
         }
         Map<String, Held> held = held();
+        Map<String, Map<String, String>> marks =
+                node.findOfPage("page.json", Marks.class).map(Marks::groups).orElse(Map.of());
         Map<String, Counts> rows = new TreeMap<>();
         overview.applications()
                 .forEach(application -> rows.put(
                         application.name(),
-                        counts(application, held.getOrDefault(application.name(), new Held(0, 0)))));
+                        row(
+                                application,
+                                count(
+                                        application,
+                                        held.getOrDefault(application.name(), new Held(0, 0)),
+                                        marks.getOrDefault(application.name(), Map.of())
+                                                .values()))));
         Map<String, String> words = new HashMap<>();
         for (VerdictDocument verdict : verdicts) {
             rows.putIfAbsent(verdict.name(), new Counts(Integer.toString(verdict.instances()), verdict.reason()));
@@ -66,19 +72,50 @@ record ApplicationTable(NodeClient node, OverviewDocument overview, List<Verdict
     /** The numbers of an application's held instances that get calls, and that get none. */
     private record Held(int offered, int skipped) {}
 
-    private Counts counts(OverviewDocument.Application application, Held held) {
-        int skipped = application.origin() == null ? held.skipped : skippedOfBorrowed(application);
-        Map<String, Integer> statuses = new LinkedHashMap<>(application.statuses());
-        statuses.computeIfPresent(UNKNOWN, (status, count) -> count > skipped ? count - skipped : null);
-        String text = statuses.entrySet().stream()
-                .map(count -> count.getValue() + " " + Words.words(count.getKey()))
-                .collect(Collectors.joining(", "));
-        if (application.origin() == null && held.offered > 0) {
-            text += "; " + held.offered + " of them held";
+    /** The instances that the web page does not count as up, whatever their status. */
+    record Marks(List<Name> held, List<Name> remembered, List<Name> checkProblems) {
+        record Name(String app, String id) {}
+
+        /** Returns the group of {@link InstanceCounts} by application and id. */
+        Map<String, Map<String, String>> groups() {
+            Map<String, Map<String, String>> groups = new HashMap<>();
+            BiConsumer<List<Name>, String> add = (names, group) -> names.forEach(name ->
+                    groups.computeIfAbsent(name.app, app -> new HashMap<>()).putIfAbsent(name.id, group));
+            add.accept(held, InstanceCounts.HELD);
+            add.accept(remembered, InstanceCounts.REMEMBERED);
+            add.accept(checkProblems, InstanceCounts.UNCHECKED);
+            return groups;
         }
-        if (skipped > 0) {
-            text += "; " + ListedInstance.countSkipped(skipped);
+    }
+
+    /** Reads the instances only if the sums are ambiguous, because a restart or a fault can concern every application. */
+    private InstanceCounts count(OverviewDocument.Application application, Held held, Collection<String> marks) {
+        InstanceCounts counts = new InstanceCounts(application.statuses());
+        if (application.origin() != null) {
+            // After a failover, the verdict counts only the own instances.
+            return marks.isEmpty() && !application.statuses().containsKey("UNKNOWN")
+                    ? counts
+                    : read(application).orElse(counts);
         }
+        counts.move(held.skipped, "unknown", InstanceCounts.SKIPPED);
+        counts.move(held.offered, "up", InstanceCounts.HELD);
+        List<String> unconfirmed = marks.stream()
+                .filter(group -> !group.equals(InstanceCounts.HELD))
+                .toList();
+        if (!unconfirmed.isEmpty() && application.statuses().size() > 1) {
+            return read(application).orElse(counts);
+        }
+        unconfirmed.forEach(group -> counts.move(1, "up", group));
+        return counts;
+    }
+
+    private Optional<InstanceCounts> read(OverviewDocument.Application application) {
+        return node.findDetail(NodeClient.path("applications", application.name()), ApplicationDocument.class)
+                .map(found -> InstanceCounts.of(found.instances()));
+    }
+
+    private Counts row(OverviewDocument.Application application, InstanceCounts counts) {
+        String text = counts.describe();
         if (!application.sources().isEmpty()) {
             Map<String, Integer> joined = new LinkedHashMap<>(application.sources());
             joined.remove(node.namespace().name());
@@ -86,22 +123,7 @@ record ApplicationTable(NodeClient node, OverviewDocument overview, List<Verdict
         } else if (application.origin() != null) {
             text += "; borrowed from " + application.origin();
         }
-        return new Counts(
-                application.statuses().values().stream().reduce(0, Integer::sum).toString(), text);
-    }
-
-    /** Reads the instances, because the verdict after a failover counts only the own ones. */
-    private int skippedOfBorrowed(OverviewDocument.Application application) {
-        if (!application.statuses().containsKey(UNKNOWN)) {
-            return 0;
-        }
-        return (int)
-                node
-                        .findIfServed(NodeClient.path("applications", application.name()), ApplicationDocument.class)
-                        .stream()
-                        .flatMap(found -> found.instances().stream())
-                        .filter(ListedInstance::skipped)
-                        .count();
+        return new Counts(Integer.toString(counts.total()), text);
     }
 
     /** The verdicts of earlier releases have no counts. Such a node reports only the instances that it holds itself. */

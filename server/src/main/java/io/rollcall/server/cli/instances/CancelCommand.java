@@ -30,7 +30,7 @@ public final class CancelCommand extends InstanceCommand {
             console.out()
                     .println(client + " will come back within " + Words.time(before.renewalInterval())
                             + " unless you stop it.");
-            console.out().println("To keep callers away from a running instance, use rollcall drain.");
+            console.out().println("To keep callers away from a running instance, use rollcall maintenance on.");
         } else if (before.listed().remembered()) {
             console.out().println("If its client runs, it will register again.");
         }

@@ -6,6 +6,8 @@ import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.protocol.v1.document.DrainDocument;
+import io.rollcall.server.protocol.v1.document.InstanceDocument;
+import io.rollcall.server.registry.holds.HoldReason;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +16,8 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "drain",
-        description = "Takes an instance or a host out of service, and ends when all watching clients know it.")
+        description =
+                "Takes an instance or a host out of service, and ends when all watching clients know it. For deployments, use maintenance on.")
 public final class DrainCommand extends InstanceOrHostCommand {
     /** Longest wait of one request at the node. It leaves room below the time-out of the request. */
     private static final long MAX_REQUEST_SECONDS = 16;
@@ -92,18 +95,29 @@ public final class DrainCommand extends InstanceOrHostCommand {
                     instance.name() + " is out of service, but not all clients know: " + report.missing()
                             + ". Drain it again to wait longer, or put it back: " + at.suggest("undrain", instance));
         }
+        new DeploymentWarnings(console)
+                .ifNoneLives(instance.node(), instance.key().app());
         if (json.isWanted()) {
             console.printJson(answer);
             return 0;
         }
         console.out()
-                .println(
-                        instance.name() + " is out of service. " + String.join(System.lineSeparator(), report.lines()));
+                .println(instance.name() + " is out of service. "
+                        + String.join(System.lineSeparator(), report.lines(hasCrashed(instance))));
         console.out().println("To put it back: " + at.suggest("undrain", instance));
         return 0;
     }
 
     private static DrainReport report(InstanceClient instance, JsonNode answer) {
         return new DrainReport(List.of(instance.node().as(DrainDocument.class, answer)));
+    }
+
+    private static boolean hasCrashed(InstanceClient instance) {
+        return instance.node()
+                .findDetail(instance.path(), InstanceDocument.class)
+                .map(InstanceDocument::holdReason)
+                .map(HoldReason::named)
+                .filter(HoldReason::isConclusive)
+                .isPresent();
     }
 }

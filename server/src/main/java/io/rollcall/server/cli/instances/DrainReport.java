@@ -19,13 +19,18 @@ record DrainReport(Collection<DrainDocument> parts) {
         return parts.stream().allMatch(DrainDocument::complete);
     }
 
-    List<String> lines() {
+    /** @param isDead whether the instances seem dead and got no calls, so that waiting for callers is useless */
+    List<String> lines(boolean isDead) {
         List<String> lines = new ArrayList<>();
         int confirmed = sum(DrainDocument::confirmed);
         lines.add("Watchers that know of the drain: " + confirmed + ".");
         int sent = sum(DrainDocument::watchers) - confirmed;
         if (sent > 0) {
             lines.add("Watchers that were sent the drain, and do not confirm: " + sent + ".");
+        }
+        if (isDead) {
+            lines.add("It seems to have crashed, and already got no calls. You need not wait.");
+            return lines;
         }
         if (sum(DrainDocument::pollers) > 0) {
             long slowest = parts.stream()
@@ -35,6 +40,10 @@ record DrainReport(Collection<DrainDocument> parts) {
             // Words.time would round down to minutes, and a shorter wait lets calls fail.
             long seconds = (slowest + 999) / 1_000;
             lines.add("Others ask from time to time. Wait another " + seconds + " s before you stop it.");
+        }
+        if (sum(DrainDocument::pollers) + sum(DrainDocument::watchers) > 0) {
+            lines.add(
+                    "Spring callers without the starter cache it for 35 s more. rollcall maintenance on waits for that too.");
         }
         return lines;
     }

@@ -5,11 +5,12 @@ import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.remote.InstanceClient;
+import io.rollcall.server.cli.remote.MaintenanceNotes;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.why.InstanceFacts;
 import java.io.PrintWriter;
-import java.util.Optional;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 @Command(name = "get", description = "Shows an instance: status, address, lease, metadata.")
@@ -31,7 +32,10 @@ public final class GetCommand extends InstanceCommand {
                 ? ListedInstance.SKIPPED
                 : facts.document().status();
         line(out, "status", PrintedText.status(status) + whose(facts));
-        Optional.ofNullable(facts.listed().hostDrain()).ifPresent(drain -> line(out, "host", drain.describe()));
+        MaintenanceNotes.of(instance.node())
+                .filter(MaintenanceNotes.covering(List.of(facts.listed())))
+                .notes()
+                .forEach(note -> line(out, "rule", note.rule().describe()));
         line(out, "address", address(facts.listed()));
         line(out, "registered", facts.registeredWhen(console.wall().instant()));
         line(out, "lease", lease(facts));

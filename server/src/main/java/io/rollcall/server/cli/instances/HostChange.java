@@ -11,6 +11,8 @@ import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.HostChangeDocument;
 import io.rollcall.server.protocol.v1.document.HostChangeDocument.Step;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Runs the drain or the undrain of a host: the preview, the confirmation, the action and its report. */
@@ -37,6 +39,13 @@ record HostChange(HostClient client, NodeOptions at, JsonOption json, Console co
         }
         HostChangeDocument result = perform(UNDRAIN, client::undrain);
         report(UNDRAIN, result);
+        result.instances().stream()
+                .filter(row -> row.has(Step.CHANGE) || row.has(Step.ALREADY))
+                .map(HostChangeDocument.Row::instance)
+                .filter(instance -> !instance.status().equals("UP") || instance.held())
+                .findFirst()
+                .ifPresent(
+                        instance -> new DeploymentWarnings(console).notInService(instance.app() + " " + instance.id()));
         if (result.lasting() != null && !result.lasting().unconfirmed().isEmpty()) {
             throw CommandFailedException.refused("some nodes may keep the host drained; look at rollcall cluster");
         }
@@ -49,20 +58,24 @@ record HostChange(HostClient client, NodeOptions at, JsonOption json, Console co
         }
         HostChangeDocument result;
         Duration left = wait;
+        List<HostChangeDocument> previews = new ArrayList<>();
         do {
             Duration atMost = left;
             result = perform(DRAIN, preview -> {
                 confirm(preview, takesLast);
+                previews.add(preview);
                 return client.drain(preview, atMost);
             });
             left = left.minus(Parameters.LONGEST_DRAIN);
         } while (!new DrainReport(result.deliveries().values()).isComplete() && left.toSeconds() > 0);
         report(DRAIN, result);
+        recommendMaintenance(previews.get(0));
         DrainReport deliveries = new DrainReport(result.deliveries().values());
         if (!json.isWanted()) {
-            deliveries.lines().forEach(console.out()::println);
+            deliveries.lines(previews.stream().allMatch(HostChange::isDead)).forEach(console.out()::println);
             if (result.lasting() == null) {
-                console.out().println("A reboot of the host can end this drain. To keep it, add --lasting.");
+                console.out()
+                        .println("A reboot of the host can end this drain. To keep it, use rollcall maintenance on.");
             }
             client.endOfDrain(result)
                     .ifPresent(end -> console.out().println("The drain ends at " + Words.printable(end) + "."));
@@ -75,6 +88,21 @@ record HostChange(HostClient client, NodeOptions at, JsonOption json, Console co
         }
         requireNoNewInstance(result);
         return exitCode;
+    }
+
+    private static boolean isDead(HostChangeDocument preview) {
+        long skipped = preview.instances().stream()
+                .filter(row -> row.instance().skipped())
+                .count();
+        return skipped > 0 && skipped == preview.steps().values().stream().reduce(0, Integer::sum);
+    }
+
+    private void recommendMaintenance(HostChangeDocument preview) {
+        if (!preview.lastOf().isEmpty()) {
+            new DeploymentWarnings(console).noneLives(preview.lastOf());
+        } else if (preview.instances().isEmpty()) {
+            new DeploymentWarnings(console).emptyHost();
+        }
     }
 
     private int dryRun(String action) {

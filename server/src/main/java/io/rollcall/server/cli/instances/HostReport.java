@@ -1,7 +1,6 @@
 package io.rollcall.server.cli.instances;
 
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.console.TextTable;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.HostChangeDocument;
@@ -27,14 +26,7 @@ record HostReport(String action, HostChangeDocument document) {
     void printPreview(PrintWriter out, Namespace namespace) {
         TextTable table = new TextTable("APPLICATION", "INSTANCE", "STATUS", "ADDRESS", "CHANGE");
         for (Row row : document.instances()) {
-            Located instance = row.instance();
-            String place = instance.namespace().equals(namespace.name()) ? "" : " in " + instance.namespace();
-            table.add(
-                    PrintedText.of(instance.app() + place),
-                    PrintedText.of(instance.id()),
-                    InstanceSelection.status(instance),
-                    PrintedText.of(instance.address()),
-                    PrintedText.of(change(row)));
+            table.add(InstanceCells.row(row.instance(), namespace, change(row)));
         }
         if (!document.instances().isEmpty()) {
             table.print(out);
@@ -65,7 +57,8 @@ record HostReport(String action, HostChangeDocument document) {
     private String change(Step step, Located instance) {
         String override = instance.overriddenStatus();
         return switch (step) {
-            case CHANGE -> "UP".equals(override) && !changesLasting() ? "drain, which ends its override up" : action;
+            case CHANGE ->
+                "UP".equals(override) && !changesLasting() ? "drain, which replaces its override up" : action;
             case ALREADY -> action.equals("undrain") ? "none: not drained at this node" : "none: already drained";
             case OTHER_OVERRIDE -> "none: keeps its override " + Words.words(String.valueOf(override));
             case FORBIDDEN -> "none: this login may not change it";

@@ -7,11 +7,11 @@ import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.console.TextTable;
 import io.rollcall.server.cli.remote.HostClient;
 import io.rollcall.server.cli.remote.InstanceClient;
+import io.rollcall.server.cli.remote.MaintenanceNotes;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.platform.network.Placement;
-import io.rollcall.server.protocol.v1.document.LastingDrainDocument;
-import io.rollcall.server.protocol.v1.document.ListedInstance;
+import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
 import io.rollcall.server.protocol.v1.document.SelectionDocument;
 import io.rollcall.server.protocol.v1.document.SelectionDocument.Located;
 import java.io.PrintWriter;
@@ -66,18 +66,13 @@ final class InstanceSelection {
     int show(NodeClient node, @Nullable String app, JsonOption json, Console console) {
         MetadataOption.warnOfLists("--where", where, console);
         List<Located> found = find(node, app);
-        for (LastingDrainDocument drain : HostClient.lastingDrains(node)) {
-            if (found.stream().anyMatch(each -> each.host().equals(drain.host()))
-                    || hosts().map(Placement::normalize).anyMatch(drain.host()::equals)) {
-                console.err().println("rollcall: host " + drain.describe());
-            }
-        }
+        MaintenanceNotes.of(node).filter(rule -> concerns(rule, found)).warn(console);
         List<String> notes = hosts().map(named -> new HostClient(node, named, false).preview("drain"))
                 .flatMap(preview -> new HostReport("drain", preview).otherPlaces(node.namespace()).stream())
                 .toList();
         if (found.isEmpty()) {
             String problem = "no instance of the namespace " + node.namespace() + " matches "
-                    + String.join(" and ", conditions());
+                    + String.join(" and ", conditions()) + metadataNote();
             throw CommandFailedException.refused(
                     Words.printable(notes.stream().reduce(problem, (text, note) -> text + "; " + note)));
         }
@@ -88,6 +83,31 @@ final class InstanceSelection {
         }
         notes.forEach(note -> console.err().println("rollcall: " + Words.printable(note)));
         return 0;
+    }
+
+    /** The list has no metadata, so a rule with conditions counts if an instance in maintenance matches its other parts. */
+    private boolean concerns(MaintenanceRuleDocument rule, List<Located> found) {
+        String ruleHost = rule.host();
+        if (ruleHost != null) {
+            return hosts().map(Placement::normalize).anyMatch(ruleHost::equals)
+                    || found.stream().anyMatch(each -> each.host().equals(ruleHost) && names(rule, each));
+        }
+        return found.stream().anyMatch(each -> each.inMaintenance() && names(rule, each));
+    }
+
+    private static boolean names(MaintenanceRuleDocument rule, Located instance) {
+        return (rule.app() == null || rule.app().equals(instance.app()))
+                && (rule.id() == null || rule.id().equals(instance.id()))
+                && (rule.zone() == null || rule.zone().equalsIgnoreCase(instance.zone()));
+    }
+
+    private String metadataNote() {
+        return where.stream()
+                .map(condition -> condition.split("=", 2)[0].strip())
+                .filter(name -> !name.equals("host") && !name.equals("zone"))
+                .reduce((one, other) -> one + " and " + other)
+                .map(names -> "; --where looks for " + names + " in the metadata")
+                .orElse("");
     }
 
     private List<Located> find(NodeClient node, @Nullable String app) {
@@ -117,15 +137,8 @@ final class InstanceSelection {
                     PrintedText.of(instance.host()),
                     PrintedText.of(Objects.requireNonNullElse(instance.zone(), "-")),
                     PrintedText.of(instance.address()),
-                    status(instance));
+                    InstanceCells.status(instance));
         }
         table.print(out);
-    }
-
-    static PrintedText status(Located instance) {
-        if (instance.skipped()) {
-            return PrintedText.status(ListedInstance.SKIPPED);
-        }
-        return PrintedText.status(instance.status() + (instance.held() ? ", held" : ""));
     }
 }

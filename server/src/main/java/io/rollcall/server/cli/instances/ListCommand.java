@@ -9,9 +9,9 @@ import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.console.TextTable;
-import io.rollcall.server.cli.remote.HostClient;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.KnownNames;
+import io.rollcall.server.cli.remote.MaintenanceNotes;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.platform.logging.Words;
@@ -82,7 +82,7 @@ public final class ListCommand extends NodeCommand {
         List<VerdictDocument> verdicts = served.orElse(List.of());
         new ApplicationTable(node, node.as(OverviewDocument.class, found), verdicts)
                 .print(showsVerdicts, console.out());
-        HostClient.lastingDrains(node).forEach(drain -> console.err().println("rollcall: host " + drain.describe()));
+        MaintenanceNotes.of(node).warn(console);
         if (!showsVerdicts) {
             verdicts.forEach(verdict -> warnOfTrouble(verdict, console));
         } else if (served.isEmpty()) {
@@ -129,38 +129,47 @@ public final class ListCommand extends NodeCommand {
     }
 
     private static void print(ApplicationDocument application, NodeClient node, PrintWriter out) {
+        // An unlisted instance that is UP is held behind a fallback. Its row would look as if it got calls.
+        List<ListedInstance> instances = Stream.concat(
+                        application.instances().stream(),
+                        application.unlisted().stream()
+                                .filter(each -> !each.status().equals("UP")))
+                .toList();
         Map<String, Function<ListedInstance, PrintedText>> columns = new LinkedHashMap<>();
         columns.put("INSTANCE", instance -> PrintedText.of(instance.id()));
         columns.put(
                 "STATUS",
                 instance -> PrintedText.status(instance.skipped() ? ListedInstance.SKIPPED : instance.status()));
         columns.put("ADDRESS", instance -> PrintedText.of(address(instance)));
-        if (haveUnequalWeights(application.instances())) {
+        if (instances.stream().anyMatch(instance -> !weight(instance).equals("1"))) {
             columns.put("WEIGHT", instance -> PrintedText.of(weight(instance)));
+        }
+        if (instances.stream().map(ListCommand::version).distinct().count() > 1) {
+            columns.put("VERSION", instance -> PrintedText.of(version(instance)));
         }
         columns.put("RENEWED", instance -> PrintedText.of(renewed(instance)));
         Function<ListedInstance, String> origin =
                 instance -> Borrowed.origin(instance).orElse(node.namespace().name());
-        List<String> origins =
-                application.instances().stream().map(origin).distinct().toList();
+        List<String> origins = instances.stream().map(origin).distinct().toList();
         if (origins.size() > 1) {
             columns.put("FROM", origin.andThen(PrintedText::of));
         }
         TextTable table = new TextTable(columns.keySet().toArray(String[]::new));
-        application.instances().stream()
+        instances.stream()
                 .sorted(Comparator.comparing(ListedInstance::id))
                 .forEach(instance -> table.add(columns.values().stream()
                         .map(cell -> cell.apply(instance))
                         .toArray(PrintedText[]::new)));
         table.print(out);
-        application.instances().stream()
-                .flatMap(instance -> Stream.ofNullable(instance.hostDrain()))
-                .distinct()
-                .forEach(drain -> out.println("Host " + drain.describe() + "."));
-        List<ListedInstance> up = application.instances().stream()
+        MaintenanceNotes.of(node)
+                .filter(MaintenanceNotes.covering(instances)
+                        .or(rule -> application.name().equals(rule.app())))
+                .lines()
+                .forEach(out::println);
+        List<ListedInstance> up = instances.stream()
                 .filter(instance -> instance.status().equals("UP"))
                 .toList();
-        if (haveUnequalWeights(up)) {
+        if (up.stream().map(ListCommand::weight).distinct().count() > 1) {
             out.println(
                     up.stream().anyMatch(instance -> instance.metadata().containsKey(Destination.OPERATOR_WEIGHT))
                             ? "Netflix clients ignore these weights."
@@ -172,8 +181,8 @@ public final class ListCommand extends NodeCommand {
         }
     }
 
-    private static boolean haveUnequalWeights(List<ListedInstance> instances) {
-        return instances.stream().map(ListCommand::weight).distinct().count() > 1;
+    private static String version(ListedInstance instance) {
+        return instance.metadata().getOrDefault("version", "-");
     }
 
     private static String weight(ListedInstance instance) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** The values of the option {@code --metadata}. */
-final class MetadataOption {
+public final class MetadataOption {
     private static final Pattern FURTHER_PAIR = Pattern.compile(",[^,=]+=");
 
     private MetadataOption() {}
@@ -30,7 +30,7 @@ final class MetadataOption {
     }
 
     /** Warns of each entry such as {@code a=1,b=2}. It is not split, because a value may contain commas. */
-    static void warnOfLists(String option, List<String> entries, Console console) {
+    public static void warnOfLists(String option, List<String> entries, Console console) {
         for (String entry : entries) {
             String[] pair = entry.split("=", 2);
             if (pair.length == 2 && FURTHER_PAIR.matcher(pair[1]).find()) {

@@ -25,6 +25,7 @@ public final class OverrideCommand extends InstanceCommand {
     public int run(Console console) {
         String status = status(typedStatus);
         InstanceClient instance = connect(console);
+        instance.maintenance().warn(console);
         StatusChange change = new StatusChange(at, json);
         if (status.equals(NONE)) {
             return change.removeOverride(instance, instance.document(), console);

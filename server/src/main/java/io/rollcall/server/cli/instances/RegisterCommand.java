@@ -37,14 +37,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "register",
-        description = {
-            "Registers an instance and renews it until this command is stopped. With -- COMMAND, it runs the program,"
-                    + " registers once the port answers, and ends with the program's exit code. With --persistent, it stores an"
-                    + " entry that needs no renewals, and ends.",
-            "Examples:",
-            "  register shop --port 8000 -- python3 -m http.server",
-            "  register db --id db-1 --host db.example --port 5432 --persistent"
-        })
+        description =
+                "Registers an instance and renews it until this command is stopped. With -- COMMAND, it runs the program,"
+                        + " registers once the port answers, and ends with the program's exit code. With --persistent, it stores an"
+                        + " entry that needs no renewals, and ends.")
 public final class RegisterCommand implements Subcommand {
     /** A node's first persistent write waits up to 30 s for the Raft engine. */
     private static final Duration TIMEOUT_OF_ENTRY = Duration.ofMinutes(1);

@@ -59,6 +59,10 @@ public final class SetCommand extends NodeCommand {
                         + "' as one key; repeat the option for each key"));
         NodeClient node = at.connect(console);
         JsonNode answer = node.ask("PATCH", path, patch);
+        // The node has accepted the weight, so it is a number.
+        if (weight != null && !removesWeight() && Double.parseDouble(weight.strip()) == 0) {
+            new DeploymentWarnings(console).ifNoneLives(node, name);
+        }
         if (json.isWanted()) {
             console.printJson(answer);
             return 0;

@@ -3,18 +3,16 @@ package io.rollcall.server.cli.instances;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.remote.HostClient;
 import io.rollcall.server.cli.remote.InstanceClient;
+import io.rollcall.server.cli.remote.MaintenanceNotes;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.platform.network.Placement;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
-import io.rollcall.server.protocol.v1.document.LastingDrainDocument;
-import java.util.List;
 import picocli.CommandLine.Command;
 
 @Command(
         name = "undrain",
-        description = "Ends the drain of an instance or a host. Each instance gets the status that it reports itself.")
+        description =
+                "Ends the drain of an instance or a host. Each instance gets the status that it reports itself, and a standby gets its override up again.")
 public final class UndrainCommand extends InstanceOrHostCommand {
     @Override
     int run(HostChange change) {
@@ -25,22 +23,25 @@ public final class UndrainCommand extends InstanceOrHostCommand {
     int run(InstanceClient instance, Console console) {
         InstanceDocument before = instance.document();
         String override = before.overriddenStatus();
-        Placement place = new Placement(
-                before.instance().path("hostName").asText(),
-                before.instance().path("ipAddr").asText(),
-                "");
-        List<LastingDrainDocument> drains = HostClient.lastingDrains(instance.node()).stream()
-                .filter(drain -> place.isOn(drain.host()))
-                .toList();
-        drains.forEach(drain ->
-                console.err().println("rollcall: host " + drain.describe() + "; to end it: " + drain.undrainCommand()));
-        if (override == null && drains.isEmpty()) {
+        MaintenanceNotes rules = instance.maintenance();
+        rules.warn(console);
+        StatusChange change = new StatusChange(at, json);
+        if (before.promoted()) {
+            instance.ask("PUT", "/override?status=UP");
+            return change.report(instance, now -> ", with the override up that it had before.", console);
+        }
+        if (override == null && rules.notes().isEmpty()) {
             console.err().println("rollcall: " + instance.name() + " is not drained at this node");
         } else if (override != null && !override.equals(InstanceStatus.OUT_OF_SERVICE.name())) {
             throw CommandFailedException.refused(instance.name() + " is not drained, but has the override "
                     + Words.words(override) + ". To remove that: " + at.suggest("override", instance, "none"));
         }
         // Send the request even if this node has no override, because a partitioned node may have the drain.
-        return new StatusChange(at, json).removeOverride(instance, before, console);
+        int exitCode = change.removeOverride(instance, before, console);
+        instance.node()
+                .findDetail(instance.path(), InstanceDocument.class)
+                .filter(now -> !now.status().equals("UP") || now.holdReason() != null)
+                .ifPresent(now -> new DeploymentWarnings(console).notInService(instance.name()));
+        return exitCode;
     }
 }

@@ -61,8 +61,12 @@ public final class AccessOptions {
                         .map(file -> CredentialsFile.authorization(file.source(), Path.of(file.value()))),
                 credentialsFile != null,
                 SavedLogins.of(console.environment()),
-                OptionValue.of(namespace, CommandVariable.NAMESPACE, console).map(AccessOptions::checked),
+                namespace(console),
                 console.timeouts());
+    }
+
+    Optional<OptionValue> namespace(Console console) {
+        return OptionValue.of(namespace, CommandVariable.NAMESPACE, console).map(AccessOptions::checked);
     }
 
     /** Returns the options that name files, with their values. */

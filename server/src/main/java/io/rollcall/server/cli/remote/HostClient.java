@@ -41,7 +41,7 @@ public record HostClient(NodeClient node, String host, boolean allNamespaces, St
     }
 
     /** Returns the lasting drains that apply in the client's namespace; none at a node of an earlier release. */
-    public static List<LastingDrainDocument> lastingDrains(NodeClient node) {
+    private static List<LastingDrainDocument> lastingDrains(NodeClient node) {
         return node.findIfServed("host-drains", LastingDrainDocument.Listing.class).stream()
                 .flatMap(listing -> listing.drains().stream())
                 .filter(drain -> drain.target().covers(node.namespace()))

@@ -88,14 +88,26 @@ public record InstanceClient(NodeClient node, InstanceKey key) {
         if (!facts.isCheckedElsewhere()) {
             return facts;
         }
-        try {
-            String query = "?app=" + NodeClient.path(key.app()) + "&id=" + NodeClient.path(key.id());
-            InstanceDocument.HealthCheck check =
-                    node.getOfPage("story" + query, Story.class).check();
-            return check == null ? facts : new InstanceFacts(facts.document().with(check), facts.listed());
-        } catch (CommandFailedException earlierRelease) {
-            return facts;
+        String query = "?app=" + NodeClient.path(key.app()) + "&id=" + NodeClient.path(key.id());
+        return node.findOfPage("page/story" + query, Story.class)
+                .map(Story::check)
+                .map(check -> new InstanceFacts(facts.document().with(check), facts.listed()))
+                .orElse(facts);
+    }
+
+    /** Returns the maintenance rules that cover the instance. */
+    public MaintenanceNotes maintenance() {
+        MaintenanceNotes all = MaintenanceNotes.of(node);
+        if (all.notes().isEmpty()) {
+            return all;
         }
+        return all.filter(
+                MaintenanceNotes.covering(node
+                        .findDetail(NodeClient.path("applications", key.app()) + "?own=true", ApplicationDocument.class)
+                        .stream()
+                        .flatMap(found -> found.instances().stream())
+                        .filter(listed -> listed.id().equals(key.id()))
+                        .toList()));
     }
 
     /** A part of the page's document of an instance, for which the node asks its peers. */

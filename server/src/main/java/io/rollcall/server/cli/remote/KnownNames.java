@@ -8,18 +8,24 @@ import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.NearNames;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ApplicationDocument;
+import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.NamespacesDocument;
 import io.rollcall.server.protocol.v1.document.OutageDocument;
 import io.rollcall.server.protocol.v1.document.OverviewDocument;
 import io.rollcall.server.protocol.v1.why.OtherPlaces;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Explains that a node does not know a name, with the name or the namespace that was probably meant. */
 public record KnownNames(NodeClient node) {
     /** Each namespace costs a request. */
     private static final int MOST_SEARCHED_NAMESPACES = 200;
+
+    private static final Set<String> REMOVALS = Set.of("CANCELLED", "EXPIRED", "ORPHANED", "DROPPED", "HIDDEN");
 
     /** Returns an {@link ApplicationDocument} as the node has sent it. */
     public JsonNode application(String app) {
@@ -119,6 +125,22 @@ public record KnownNames(NodeClient node) {
                     + " is not registered here; it is " + OtherPlaces.describe(wanted, found) + ": rollcall get "
                     + OtherPlaces.arguments(wanted, found.get(0)) + " " + Words.argument(key.id()));
         }
+        return gone(key).orElseGet(() -> neverKnown(key));
+    }
+
+    /** Says when an instance has gone. A similar id would name another instance, which the user must not change. */
+    private Optional<CommandFailedException> gone(InstanceKey key) {
+        InstanceClient instance = new InstanceClient(node, key);
+        return node.findDetail(instance.path() + "/history", HistoryDocument.class).stream()
+                .flatMap(history -> history.events().stream())
+                .filter(event -> REMOVALS.contains(event.event()))
+                .reduce((earlier, later) -> later)
+                .map(last -> CommandFailedException.refused(instance.name() + " has gone: at "
+                        + Instant.parse(last.at()).truncatedTo(ChronoUnit.SECONDS) + ", it "
+                        + Words.printable(last.says())));
+    }
+
+    private CommandFailedException neverKnown(InstanceKey key) {
         return node.find("GET", "applications/" + NodeClient.path(key.app()))
                 .map(application -> unknown(
                         key.app() + " has no instance " + key.id(),

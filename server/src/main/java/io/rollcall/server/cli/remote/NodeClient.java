@@ -31,6 +31,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -54,6 +55,7 @@ public record NodeClient(
     private static final int NONE = -1;
 
     private static final String API = "api/v1/";
+    private static final String STATE = "state";
     private static final int MAX_DETAIL_LENGTH = 300;
 
     /** An application with 100,000 instances takes about 50 MB. */
@@ -177,11 +179,6 @@ public record NodeClient(
         }
     }
 
-    /** Same as {@link #get}, for a document of the web page. Its form may differ between releases. */
-    <T extends Record> T getOfPage(String path, Class<T> type) {
-        return as(type, orRefused(send("GET", "page/" + path)));
-    }
-
     /** Same as {@link #ask}, for a path below {@code /eureka/}. */
     JsonNode askEureka(String method, String path) {
         return orRefused(send(method, "eureka/" + path));
@@ -204,6 +201,25 @@ public record NodeClient(
     public JsonNode ask(String method, String path, byte[] document) {
         return orRefused(first(address ->
                 answer(address, request(address, method, API + path).withBody("application/json", document))));
+    }
+
+    /**
+     * Sends a POST whose answer is a document with a {@code state}, also with the status 409 or 429.
+     *
+     * @throws CommandFailedException with the problem {@code OTHER} and the exit code 2 if a repetition may succeed
+     */
+    public JsonNode postForState(String path) {
+        Answer answer = first(address -> {
+            Answer read = read(address, http.send(address, request(address, "POST", API + path), MAX_ANSWER_BYTES));
+            return read.json.has(STATE) || read.status == 400 || read.status == 507 ? read : accepted(address, read);
+        });
+        if (answer.status == 400) {
+            throw new CommandFailedException(answer.detail()).withProblem(ProblemCode.BAD_REQUEST);
+        }
+        if (answer.status == 507) {
+            throw CommandFailedException.refused(answer.detail(), answer.problem);
+        }
+        return orRefused(answer);
     }
 
     /** Returns a file that the node creates. Throws like {@link #ask}. */
@@ -291,7 +307,7 @@ public record NodeClient(
         }
         ProblemCode problem = answer.problem();
         boolean isUnknownPath = problem == ProblemCode.NO_SUCH_PATH;
-        if (answer.status() / 100 != 2 && (!json.has("detail") || isUnknownPath)) {
+        if (answer.status() / 100 != 2 && (!(json.has("detail") || json.has(STATE)) || isUnknownPath)) {
             if (isUnknownPath && address.namespace().isPresent()) {
                 throw new CommandFailedException(
                                 address + " answers 404: is its URL right, and does its release have namespaces?")
@@ -308,8 +324,13 @@ public record NodeClient(
 
     /** Same as {@link #ask}, for a route that earlier releases lack. The failure then names the alternative. */
     public JsonNode askOrAdvise(String method, String path, String alternative) {
+        return orAdvise(() -> ask(method, path), alternative);
+    }
+
+    /** Same as {@link #askOrAdvise}, for any request of this client. */
+    public JsonNode orAdvise(Supplier<JsonNode> request, String alternative) {
         try {
-            return ask(method, path);
+            return request.get();
         } catch (CommandFailedException failed) {
             throw failed.problem() == ProblemCode.NO_SUCH_PATH
                     ? failed.withMessage(
@@ -327,6 +348,20 @@ public record NodeClient(
             if (failed.exitCode() == CommandFailedException.REFUSED) {
                 throw failed;
             }
+            return Optional.empty();
+        }
+    }
+
+    /** Asks for a document that only adds to a message. Empty after any failure, so that the exit code stays the same. */
+    public <T extends Record> Optional<T> findDetail(String path, Class<T> type) {
+        return findOfPage(API + path, type);
+    }
+
+    /** Same as {@link #findDetail}, for a document of the web page. Its form may differ between releases. */
+    public <T extends Record> Optional<T> findOfPage(String path, Class<T> type) {
+        try {
+            return Optional.of(as(type, orRefused(send("GET", path))));
+        } catch (CommandFailedException failed) {
             return Optional.empty();
         }
     }

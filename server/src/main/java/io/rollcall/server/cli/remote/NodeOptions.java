@@ -60,7 +60,7 @@ public final class NodeOptions {
         List<String> words = new ArrayList<>(List.of(
                 "rollcall", command, instance.key().app(), instance.key().id()));
         words.addAll(List.of(more));
-        return withOptions(words, instance.node());
+        return suggest(words, instance.node());
     }
 
     /** Returns the command line to suggest for a host. */
@@ -69,10 +69,16 @@ public final class NodeOptions {
         if (host.allNamespaces()) {
             words.add("--all-namespaces");
         }
-        return withOptions(words, host.node());
+        return suggest(words, host.node());
     }
 
-    private String withOptions(List<String> command, NodeClient node) {
+    /** Whether the option or its variable names a namespace. */
+    public boolean hasNamespace(Console console) {
+        return access.namespace(console).isPresent();
+    }
+
+    /** Adds the options that reach the same nodes and namespace to the words of a command. */
+    public String suggest(List<String> command, NodeClient node) {
         List<String> words = new ArrayList<>(command);
         if (urls != null) {
             words.add(CommandVariable.AT.option());

@@ -81,7 +81,8 @@ public record RegistryAddress(URI typed, Optional<Supplier<String>> login) {
         return withoutNamespace().equals(other.withoutNamespace());
     }
 
-    String withoutNamespace() {
+    /** Returns the URL of the node itself, without a login. */
+    public String withoutNamespace() {
         return root().toString().replaceFirst("(?<!/)/ns/[^/]+/$", "/");
     }
 

@@ -37,7 +37,6 @@ public abstract class SettingsCommand implements Subcommand {
         spec.usageMessage()
                 .customSynopsis("rollcall " + spec.name() + " [OPTION]...")
                 .sortOptions(false)
-                .optionListHeading("%n")
                 .footer("", "Every setting is an option: rollcall help settings lists them.");
         for (Key<?> key : Features.KEYS.all()) {
             boolean flag = isSwitch(key);

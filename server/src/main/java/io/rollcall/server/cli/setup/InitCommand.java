@@ -17,13 +17,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "init",
-        description = {
-            "Writes certificates, secrets and configuration for one node or for all nodes of a cluster.",
-            "Examples: init a=registry.example.org,10.0.0.5",
-            "          init a=10.0.0.5 b=10.0.0.6 c=10.0.0.7",
-            "          init a=127.0.0.1:8761 b=127.0.0.1:8762 c=127.0.0.1:8763",
-            "          init --add d=10.0.0.8"
-        })
+        description = "Writes certificates, secrets and configuration for one node or for all nodes of a cluster.")
 public final class InitCommand implements Subcommand {
     @Parameters(
             arity = "0..*",

@@ -2,16 +2,17 @@ package io.rollcall.server.cli.why;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.server.cli.remote.HostClient;
+import io.rollcall.server.cli.instances.InstanceCounts;
 import io.rollcall.server.cli.remote.KnownNames;
+import io.rollcall.server.cli.remote.MaintenanceNotes;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ApplicationDocument;
 import io.rollcall.server.protocol.v1.document.CallersDocument;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
-import io.rollcall.server.protocol.v1.document.LastingDrainDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
+import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
 import io.rollcall.server.protocol.v1.document.OutageDocument;
 import io.rollcall.server.protocol.v1.document.VerdictDocument;
 import io.rollcall.server.protocol.v1.why.Borrowed;
@@ -71,26 +72,27 @@ record ApplicationReport(
             Optional<String> origin =
                     listed.flatMap(all -> all.stream().findFirst()).flatMap(Borrowed::origin);
             story.addAll(Borrowed.story(node.namespace().stored(app), origin, WhyCommand.ranking(node, app), cluster));
-            story.addAll(InstanceStory.ofMemory(history, now));
+
             OutageDocument outage =
                     node.findIfServed(path + "/outage", OutageDocument.class).orElse(null);
-            story.addAll(drains(node, listed.orElse(List.of()), outage));
+            List<OutageDocument.Lost> lost = outage == null ? List.of() : outage.lost();
+            // The history of an application omits crashes, but the report names them among the lost instances.
+            if (history == null || lost.isEmpty()) {
+                story.addAll(InstanceStory.ofMemory(history, now));
+            }
+            story.addAll(MaintenanceNotes.of(node)
+                    .filter(MaintenanceNotes.covering(listed.orElse(List.of())).or(rule -> concerns(rule, app, lost)))
+                    .lines());
             String name = Words.printable(cluster.node());
             return new Findings(name, listed.map(List::size).orElse(0), history, story, verdict, outage);
         }
 
-        /** Names the lasting drains on the hosts of listed and lost instances. */
-        private static List<String> drains(
-                NodeClient node, List<ListedInstance> listed, @Nullable OutageDocument outage) {
-            Stream<LastingDrainDocument> ofLost =
-                    outage == null || outage.lost().isEmpty()
-                            ? Stream.empty()
-                            : HostClient.lastingDrains(node).stream().filter(drain -> outage.lost().stream()
-                                    .anyMatch(lost -> drain.host().equals(lost.host())));
-            return Stream.concat(listed.stream().flatMap(each -> Stream.ofNullable(each.hostDrain())), ofLost)
-                    .distinct()
-                    .map(drain -> "Host " + drain.describe() + ". To end it: " + drain.undrainCommand())
-                    .toList();
+        /** Whether a rule names the application, or the host of one of its lost instances. */
+        private static boolean concerns(MaintenanceRuleDocument rule, String app, List<OutageDocument.Lost> lost) {
+            return rule.app() == null
+                    ? lost.stream()
+                            .anyMatch(each -> each.host() != null && each.host().equals(rule.host()))
+                    : app.equals(rule.app());
         }
 
         private static String missing(
@@ -110,23 +112,8 @@ record ApplicationReport(
         }
 
         private static String count(List<ListedInstance> instances) {
-            long up = instances.stream()
-                    .filter(each -> each.status().equals("UP") && !each.held() && !each.remembered())
-                    .count();
-            long held = instances.stream()
-                    .filter(each -> each.status().equals("UP") && each.held() && !each.skipped())
-                    .count();
-            long skipped = instances.stream().filter(ListedInstance::skipped).count();
-            long remembered =
-                    instances.stream().filter(ListedInstance::remembered).count();
-            long unchecked = instances.stream()
-                    .filter(each -> each.checkProblem() != null)
-                    .count();
-            return "Instances: " + instances.size() + " listed, " + up + " of them up"
-                    + (held == 0 ? "" : ", " + held + " held without renewals")
-                    + (skipped == 0 ? "" : ", " + ListedInstance.countSkipped(skipped))
-                    + (remembered == 0 ? "" : ", " + remembered + " remembered from before the node's restart")
-                    + (unchecked == 0 ? "." : ", " + unchecked + " with a health check that cannot run.");
+            return "Instances: " + instances.size() + " listed ("
+                    + InstanceCounts.of(instances).describe() + ").";
         }
     }
 

@@ -25,7 +25,9 @@ public final class Words {
 
     /** Returns a name as it is typed at a shell, in quotes if it needs them. */
     public static String argument(String name) {
-        return name.matches("[\\w.:@%+/,-]+") ? name : "'" + printable(name).replace("'", "'\\''") + "'";
+        return name.matches("(?!=)[\\w.:@%+/,=-]+")
+                ? name
+                : "'" + printable(name).replace("'", "'\\''") + "'";
     }
 
     /** Replaces control characters, and those that change the direction of text or are invisible. */

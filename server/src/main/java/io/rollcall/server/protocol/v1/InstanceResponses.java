@@ -86,6 +86,8 @@ public final class InstanceResponses {
                 registry.addresses().violation(stored).orElse(null),
                 reader.holds().reason(stored.key()).map(Enum::name).orElse(null),
                 stillOffered(stored),
+                registry.history()
+                        .isPromotedStandby(Objects.requireNonNullElse(registry.registered(stored.key()), stored)),
                 new POJONode(new RawValue(new String(reader.eureka().entity(stored), StandardCharsets.UTF_8))));
     }
 

@@ -1,8 +1,10 @@
 package io.rollcall.server.registry.history;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.RegistryFullException.Limit;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -102,6 +104,31 @@ public final class InstanceHistory {
         return events.stream().anyMatch(event -> event.type() == EventType.STATUS_SET)
                 ? events
                 : Stream.concat(override.stream(), events.stream()).toList();
+    }
+
+    /**
+     * Whether an instance reports OUT_OF_SERVICE, and its last drain has replaced the override UP. It stays true once that
+     * override is back, so that an undrain can be repeated. No record keeps a replaced override, so a restart forgets it.
+     */
+    public boolean isPromotedStandby(LiveInstance registered) {
+        if (registered.encoded().status() != InstanceStatus.OUT_OF_SERVICE
+                || registered.overriddenStatus() == InstanceStatus.UNKNOWN) {
+            return false;
+        }
+        boolean wasUp = false;
+        boolean wasDrained = false;
+        for (InstanceEvent event : of(registered.key())) {
+            InstanceStatus override = event.type() == EventType.STATUS_SET ? event.status() : null;
+            if (override == InstanceStatus.OUT_OF_SERVICE) {
+                wasDrained = wasUp;
+            } else if (override == InstanceStatus.UP) {
+                wasUp = true;
+            } else if (event.changesAvailability()) {
+                wasUp = false;
+                wasDrained = false;
+            }
+        }
+        return wasDrained;
     }
 
     /** An event, and the instance that it concerns. */

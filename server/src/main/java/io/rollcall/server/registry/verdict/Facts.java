@@ -106,8 +106,8 @@ record Facts(
         List<String> parts = new ArrayList<>();
         parts.add(census.total() == 0 ? "no instance is left" : census.living() + " of " + census.total() + " up");
         count(parts, census.down(), "down");
-        count(parts, census.held() - census.skipped(), "held");
-        count(parts, census.skipped(), census.skipped() == 1 ? "held, gets no calls" : "held, get no calls");
+        count(parts, census.held() - census.skipped(), "held with calls");
+        count(parts, census.skipped(), "held without calls");
         count(parts, census.starting(), "starting");
         count(parts, census.drained(), "out of service");
         count(parts, past.flapping.size(), "flapping");

@@ -116,7 +116,7 @@ public final class Pollers {
         long now = nanos.getAsLong();
         forgetOld(now);
         long slowest = polls.values().stream()
-                .mapToLong(poll -> Math.max(Math.max(poll.interval, now - poll.last), poll.cachedUntil - now))
+                .mapToLong(poll -> Math.max(poll.interval, poll.cachedUntil - now))
                 .reduce(Math.max(DEFAULT_INTERVAL.toNanos(), assumedNanos), Math::max);
         int addresses = Math.max(polls.size(), assumedNanos > 0 ? 1 : 0);
         return new Polling(addresses, addresses == 0 ? Duration.ZERO : Duration.ofNanos(slowest));

@@ -72,7 +72,9 @@ class DoctorCommandTest {
             LocalNode a = cluster.member("a").start();
             a.pass(Duration.ofSeconds(5));
 
-            assertThat(atNodes(a.url() + "," + b.url()).expect(1).out())
+            assertThat(atNodes(a.url().replace("//", "//ops:secret@") + "/eureka/," + b.url())
+                            .expect(1)
+                            .out())
                     .contains(
                             "problem The setting 'peers' of node b does not lead to node a.",
                             "        peers: " + a.url() + "   (node b)",

@@ -26,7 +26,7 @@ class CancelCommandTest {
                 .containsPattern("client renewed [0-9]+ s ago, so it will come back within 100 s unless you stop it");
         assertThat(node.find("SHOP", "s-1")).isNull();
         assertThat(again.code()).isEqualTo(1);
-        assertThat(again.err()).contains("no instance of SHOP is registered");
+        assertThat(again.err()).contains("SHOP s-1 has gone");
     }
 
     @Test

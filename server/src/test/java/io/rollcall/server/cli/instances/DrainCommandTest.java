@@ -6,15 +6,19 @@ import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.stubbing.Scenario;
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.PatientMock;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.testkit.Instances;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DrainCommandTest {
     private static final String BEHIND =
@@ -37,8 +41,9 @@ class DrainCommandTest {
                     .containsExactly(
                             "SHOP s-1 is out of service. Watchers that know of the drain: 0.",
                             "Others ask from time to time. Wait another 30 s before you stop it.",
+                            "Spring callers without the starter cache it for 35 s more. rollcall maintenance on waits for that too.",
                             "To put it back: rollcall undrain SHOP s-1");
-            assertThat(run.err()).isEmpty();
+            assertThat(run.expect(0).err()).contains("no living instance of SHOP is left", "rollcall maintenance on");
             assertThat(node.stored(key).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
             CommandRun.at(node, "drain", "SHOP", "s-2").expect(1);
         }
@@ -149,6 +154,43 @@ class DrainCommandTest {
             assertThat(CommandRun.at(node, "undrain", "shop", "s-1").out().strip())
                     .isEqualTo(
                             "SHOP s-1 is out of service without an override. To see the cause: rollcall why SHOP s-1");
+        }
+    }
+
+    private static CommandRun run(LocalNode node, String line) {
+        return CommandRun.at(node, line.split(" ", -1)).expect(0);
+    }
+
+    @Test
+    void a_repeated_drain_says_when_the_instance_has_gone_and_suggests_no_sibling() {
+        try (LocalNode node = new LocalNode()) {
+            InstanceKey key = node.register("SHOP", "shop-1");
+            node.register("SHOP", "shop-2");
+            assertThat(run(node, "drain shop shop-1").err()).isEmpty();
+            node.cancel(key);
+
+            CommandRun.at(node, "drain", "shop", "shop-1")
+                    .expectFailure(1, "SHOP shop-1 has gone: at 2026-03-01T12:00:00Z");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop s, false", "shop s, true", "--host 10.0.0.1, false", "--host 10.0.0.1, true"})
+    void an_undrain_puts_a_standby_into_service_only_if_it_was_promoted(String target, boolean isPersistent) {
+        try (LocalNode node = new LocalNode()) {
+            Instance standby = Instances.up("SHOP", "s").withStatus(InstanceStatus.OUT_OF_SERVICE);
+            InstanceKey key = isPersistent ? node.persist(standby) : node.register(standby);
+            run(node, "override shop s up");
+            for (String command : List.of("drain --take-last ", "drain ", "undrain ", "undrain ")) {
+                run(node, command + target);
+            }
+            assertThat(node.stored(key).status()).isEqualTo(InstanceStatus.UP);
+
+            run(node, "override shop s none");
+            run(node, "drain " + target);
+            assertThat(run(node, "undrain " + target).err())
+                    .contains("SHOP s is not in service", "rollcall maintenance");
+            assertThat(node.stored(key).status()).isNotEqualTo(InstanceStatus.UP);
         }
     }
 }

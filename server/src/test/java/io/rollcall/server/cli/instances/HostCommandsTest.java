@@ -79,7 +79,7 @@ class HostCommandsTest {
                         "SHOP         i-1       up      10.0.0.1:80  drain",
                         "The drain has changed 2 instances on web-1.",
                         "Watchers that know of the drain: 0.",
-                        "A reboot of the host can end this drain. To keep it, add --lasting.",
+                        "A reboot of the host can end this drain. To keep it, use rollcall maintenance on.",
                         "To put the host back: rollcall undrain --host web-1");
         assertThat(run("drain --host web-1").expect(0).out()).contains("already drained");
         run("undrain --host web-1 --dry-run").expect(0);

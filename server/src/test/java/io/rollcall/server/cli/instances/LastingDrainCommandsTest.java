@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LastingDrainCommandsTest {
-    private static final String STORY = "web-1 has a lasting drain, set 2026-03-01T12:00:00Z by 127.0.0.1 (disk&fan)";
+    private static final String STORY = "maintenance of --host web-1, set 2026-03-01T12:00:00Z by 127.0.0.1 (disk&fan)";
     private static final String DRAIN = "/api/v1/hosts/web-1/drain?lasting=true&take-last=true";
 
     @AutoClose
@@ -86,7 +86,7 @@ class LastingDrainCommandsTest {
         for (String command : List.of("why shop 1", "why shop", "get shop 1", "ls shop")) {
             assertThat(run(command).out()).as(command).contains(STORY);
         }
-        assertThat(run("undrain shop 1").err()).contains(STORY, "rollcall undrain --host web-1");
+        assertThat(run("undrain shop 1").err()).contains(STORY, "rollcall maintenance off --host web-1");
         node.cancel(shop);
         assertThat(run("ls").err()).contains(STORY);
         assertThat(run("ls --host WEB-1").err()).contains(STORY);
@@ -150,7 +150,7 @@ class LastingDrainCommandsTest {
         node.register(on("web-1", "CART", "c0").withStatus(DOWN));
         node.pass(Duration.ofSeconds(100));
         assertThat(node.registry.size()).isZero();
-        assertThat(run("why cart").out()).contains("CART is stopped", "web-1 has a lasting drain");
+        assertThat(run("why cart").out()).contains("CART is stopped", "maintenance of --host web-1");
     }
 
     @Test
@@ -175,7 +175,8 @@ class LastingDrainCommandsTest {
 
     @Test
     void a_host_without_instances_is_drained_with_a_warning() {
-        assertThat(run("drain --host wep-1 --lasting").expect(0).err()).contains("did you mean web-1?");
+        assertThat(run("drain --host wep-1 --lasting").expect(0).err())
+                .contains("did you mean web-1?", "rollcall maintenance on");
     }
 
     @Test

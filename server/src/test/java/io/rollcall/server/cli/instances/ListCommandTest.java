@@ -7,13 +7,17 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.CommandRun;
+import io.rollcall.server.cli.why.RestartedNodes;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Instances;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ListCommandTest {
@@ -118,7 +122,7 @@ class ListCommandTest {
     }
 
     @Test
-    void weights_are_listed_if_they_differ() {
+    void weights_other_than_1_are_listed() {
         node.register(Instances.up("SHOP", "s-1").withMetadata(Map.of("weight", "10")));
         node.register(Instances.up("SHOP", "s-2").withMetadata(Map.of("nacos.weight", "0.5")));
         CommandRun registered = CommandRun.at(node, "ls", "shop");
@@ -134,6 +138,45 @@ class ListCommandTest {
         assertThat(registered.out()).contains("so does the starter");
         assertThat(set.out().lines())
                 .endsWith("s-2       up      10.0.0.1:8080  2       0 s ago", "Netflix clients ignore these weights.");
-        assertThat(CommandRun.at(node, "ls", "shop").out()).doesNotContainIgnoringCase("weight");
+        assertThat(CommandRun.at(node, "ls", "shop").out()).contains("WEIGHT").doesNotContain("Netflix");
+    }
+
+    @Test
+    void versions_are_listed_if_they_differ() {
+        node.register(Instances.up("SHOP", "s-1").withMetadata(Map.of("version", "2.1")));
+        assertThat(CommandRun.at(node, "ls", "shop").out()).doesNotContain("VERSION");
+
+        node.register(Instances.up("SHOP", "s-2"));
+        assertThat(CommandRun.at(node, "ls", "shop").out()).contains("VERSION", "8080  2.1 ", "8080  - ");
+    }
+
+    @Test
+    void an_empty_selection_says_which_names_are_metadata_keys() {
+        register("SHOP", "s-1", InstanceStatus.UP);
+
+        CommandRun.at(node, "ls", "shop", "--where", "status=up").expectFailure(1, "looks for status in the metadata");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UP, remembered", "DOWN, down"})
+    void a_remembered_instance_counts_once(InstanceStatus status, String group, @TempDir Path folder) {
+        try (LocalNode restarted =
+                RestartedNodes.remembering(Instances.up("SHOP", "old").withStatus(status), folder)) {
+            restarted.register("SHOP", "new");
+
+            assertThat(CommandRun.at(restarted, "ls").out().strip()).endsWith("2          1 up, 1 " + group);
+        }
+    }
+
+    @Test
+    void a_drained_last_instance_is_listed_beside_joined_ones() {
+        try (LocalNode joined = new LocalNode("fallback=public=+old")) {
+            joined.register(Instance.of("OLD/SHOP", "other", "other", "10.0.0.2", new Port(80, true)));
+            joined.override(joined.register("SHOP", "own"), InstanceStatus.OUT_OF_SERVICE);
+
+            assertThat(CommandRun.at(joined, "ls", "shop").out())
+                    .containsPattern("other +up .* old")
+                    .containsPattern("own +out of service .* public");
+        }
     }
 }

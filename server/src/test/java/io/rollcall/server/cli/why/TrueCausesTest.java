@@ -64,7 +64,7 @@ class TrueCausesTest {
         assertThat(why("DB", "d")).contains("as up, but its health check cannot run: ", cause, next);
         assertThat(out("get", "DB", "d")).contains("check       cannot run: ", cause);
         assertThat(out("ls", "DB")).contains("persistent; its health check cannot run");
-        assertThat(out("why", "DB")).contains("1 with a health check that cannot run");
+        assertThat(out("why", "DB")).contains("1 with a check that cannot run");
         assertThat(node.json("/page.json").at("/checkProblems/0/why").asText()).contains(cause);
         assertThat(node.json("/ns/dev/page.json").path("checkProblems")).isEmpty();
     }
@@ -184,8 +184,8 @@ class TrueCausesTest {
     void held_instances_count_apart() {
         node.holdTen();
 
-        assertThat(out("why", "held")).contains("Instances: 10 listed, 0 of them up, 10 held");
-        assertThat(out("ls")).contains("10 up; 10 of them held");
+        assertThat(out("why", "held")).contains("Instances: 10 listed (10 held with calls)");
+        assertThat(out("ls")).contains("10 held with calls");
     }
 
     @Test
@@ -205,7 +205,7 @@ class TrueCausesTest {
             }
             assertThat(CommandRun.at(restarted, "ls", "ORDERS").out())
                     .contains("not since the restart, remembered for 80 s more");
-            assertThat(CommandRun.at(restarted, "why", "ORDERS").out()).contains("0 of them up, 1 remembered");
+            assertThat(CommandRun.at(restarted, "why", "ORDERS").out()).contains("(1 remembered)");
             assertThat(restarted.json("/page.json").at("/remembered/0/id").asText())
                     .isEqualTo("o-1");
             assertThat(restarted

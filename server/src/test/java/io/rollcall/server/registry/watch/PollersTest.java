@@ -77,4 +77,12 @@ class PollersTest {
 
         assertThat(pollers.count()).isEqualTo(new Pollers.Polling(0, Duration.ZERO));
     }
+
+    @Test
+    void a_stopped_caller_does_not_lengthen_the_reported_interval() {
+        pollers.polled(ADDRESS);
+        pass(200);
+
+        assertThat(pollers.count().slowest()).isEqualTo(Duration.ofSeconds(30));
+    }
 }

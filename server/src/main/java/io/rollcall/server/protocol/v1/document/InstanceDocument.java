@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param addressProblem why {@code addresses.allow} would refuse it, if it were not listed
  * @param holdReason as in {@link ListedInstance}
  * @param stillOffered sentences on why callers get it as UP, although it is held
+ * @param promoted whether it is a standby to which an undrain returns the override UP
  * @param instance in Eureka's format
  */
 public record InstanceDocument(
@@ -30,6 +31,7 @@ public record InstanceDocument(
         @JsonInclude(NON_NULL) @Nullable String addressProblem,
         @JsonInclude(NON_NULL) @Nullable String holdReason,
         @JsonInclude(NON_NULL) @Nullable String stillOffered,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean promoted,
         JsonNode instance) {
 
     public InstanceDocument with(HealthCheck other) {
@@ -45,6 +47,7 @@ public record InstanceDocument(
                 addressProblem,
                 holdReason,
                 stillOffered,
+                promoted,
                 instance);
     }
 

@@ -61,11 +61,6 @@ public record ListedInstance(
      */
     public record SetValue(String name, String value, String by, String at) {}
 
-    /** Returns a text such as "2 held, get no calls". */
-    public static String countSkipped(long count) {
-        return count + " " + (count == 1 ? SKIPPED : "held, get no calls");
-    }
-
     public boolean isPersistent() {
         return mode.equals("persistent");
     }

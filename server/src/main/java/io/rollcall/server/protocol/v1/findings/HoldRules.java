@@ -2,7 +2,6 @@ package io.rollcall.server.protocol.v1.findings;
 
 import static io.rollcall.server.protocol.v1.findings.Sentences.ended;
 import static io.rollcall.server.protocol.v1.findings.Sentences.instances;
-import static io.rollcall.server.protocol.v1.findings.Sentences.lookAt;
 
 import io.rollcall.server.feature.Finding;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;
@@ -34,7 +33,7 @@ public final class HoldRules {
         return Finding.problem(
                 ended("Self-preservation at node " + node + " holds " + instances(held) + " without renewals: "
                         + reason),
-                "Check the network of their clients. rollcall ls APP marks them as held. If they are gone, rollcall evict removes them.");
+                advice("the network of their clients"));
     }
 
     /**
@@ -45,7 +44,15 @@ public final class HoldRules {
         return Finding.problem(
                 ended("Node " + holder + " holds " + instances(held) + " of node " + node + " until " + until + ": "
                         + reason),
-                lookAt("the network of their clients, whether node " + node + " runs, and the links to it")
-                        + " If the instances are gone, rollcall evict removes them.");
+                advice(
+                        holder.equals(node)
+                                ? "the network of their clients"
+                                : "the network of their clients, whether node " + node + " runs, and the links to it"));
+    }
+
+    /** Instances that have crashed look the same as those behind a network fault, so the advice names both. */
+    private static String advice(String suspects) {
+        return "See whether the instances still run; rollcall ls APP marks them as held. If they have crashed, start them, or remove them with rollcall evict. If they run, check "
+                + suspects + ".";
     }
 }

@@ -30,7 +30,10 @@ enum HostAction {
         return step(instance) == Step.CHANGE && (this == UNDRAIN || instance.status() != InstanceStatus.OUT_OF_SERVICE);
     }
 
-    Change change(InstanceKey key, Precondition precondition) {
+    Change change(InstanceKey key, Precondition precondition, boolean isPromotedStandby) {
+        if (this == UNDRAIN && isPromotedStandby) {
+            return new Change.SetOverride(key, InstanceStatus.UP, null, precondition);
+        }
         return this == DRAIN
                 ? new Change.SetOverride(key, InstanceStatus.OUT_OF_SERVICE, null, precondition)
                 : new Change.ClearOverride(key, null, precondition);

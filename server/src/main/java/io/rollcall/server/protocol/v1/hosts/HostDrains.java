@@ -250,7 +250,10 @@ final class HostDrains {
      */
     private Outcome write(HostRequest request, Item item) {
         try {
-            return registry.apply(request.action().change(item.key(), item.precondition()), request.caller());
+            LiveInstance registered = registry.registered(item.key());
+            boolean isPromoted = registered != null && registry.history().isPromotedStandby(registered);
+            return registry.apply(
+                    request.action().change(item.key(), item.precondition(), isPromoted), request.caller());
         } catch (InvalidInstanceException changed) {
             return new Outcome.Refused(Outcome.Reason.PRECONDITION_FAILED, String.valueOf(changed.getMessage()));
         }

@@ -1,0 +1,10 @@
+package io.rollcall.server.cli.maintenance;
+
+import picocli.CommandLine.Command;
+
+@Command(
+        name = "maintenance",
+        description =
+                "Takes instances out of service for a deployment or a reboot, and puts them back. The exit code 0 means that it is safe to go on.",
+        subcommands = {MaintenanceOn.class, MaintenanceOff.class, MaintenanceList.class})
+public final class MaintenanceCommand {}

@@ -1,0 +1,67 @@
+package io.rollcall.server.cli.maintenance;
+
+import io.rollcall.server.cli.console.OptionValue;
+import io.rollcall.server.cli.remote.NodeClient;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "on",
+        description =
+                "Takes the matching instances out of service, also later ones, and waits until they get no more calls. The rule lasts through restarts.")
+final class MaintenanceOn extends MaintenanceChange {
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Tells others why the instances are out of service.")
+    private @Nullable String reason;
+
+    @Option(
+            names = "--expect",
+            paramLabel = "N",
+            description = "Announces N instances of APP, for which maintenance off waits. They need not run yet.")
+    private @Nullable Integer expected;
+
+    @Option(names = "--take-last", description = "Confirms that an application may lose its last living instance.")
+    private boolean takesLast;
+
+    private @Nullable Duration length;
+    private @Nullable Duration delay;
+
+    MaintenanceOn() {
+        super("on");
+    }
+
+    @Option(names = "--for", paramLabel = "TIME", description = "Ends the rule after this time, such as 2h.")
+    void setLength(String typed) {
+        length = OptionValue.duration("for", typed, "1s", "365d");
+    }
+
+    @Option(
+            names = "--delay",
+            paramLabel = "TIME",
+            description = "How long callers may use an old list. Default: the node's maintenance.delay, usually 70s.")
+    void setDelay(String typed) {
+        delay = OptionValue.duration("delay", typed, "0s", "1h");
+    }
+
+    @Override
+    Query withOwnOptions(Query query) {
+        return query.with("reason", reason)
+                .with("expect", expected)
+                .withFlag("take-last", takesLast)
+                .withTime("for", length)
+                .withTime("delay", delay);
+    }
+
+    @Override
+    Optional<String> nextStep(NodeClient node) {
+        return Optional.of("To end the maintenance: " + at.suggest(selector.command("off"), node));
+    }
+
+    /** A waiting command must not bring back a rule that someone has ended meanwhile. */
+    @Override
+    Query repetition(Query first) {
+        return first.withFlag("resume", true);
+    }
+}

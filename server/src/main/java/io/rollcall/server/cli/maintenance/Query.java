@@ -1,0 +1,31 @@
+package io.rollcall.server.cli.maintenance;
+
+import io.rollcall.server.cli.remote.NodeClient;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A path with its encoded query parameters. The methods leave out a parameter that is null or false. */
+record Query(String text) {
+    Query with(String name, @Nullable Object value) {
+        return value == null
+                ? this
+                : new Query(text + (text.contains("?") ? "&" : "?") + name + "=" + NodeClient.path(value.toString()));
+    }
+
+    Query withEach(String name, List<String> values) {
+        Query query = this;
+        for (String value : values) {
+            query = query.with(name, value);
+        }
+        return query;
+    }
+
+    Query withFlag(String name, boolean isSet) {
+        return isSet ? with(name, "true") : this;
+    }
+
+    Query withTime(String name, @Nullable Duration time) {
+        return time == null ? this : with(name, time.toMillis() + "ms");
+    }
+}

@@ -1,0 +1,71 @@
+package io.rollcall.server.cli.maintenance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.platform.http.reply.ProblemCode;
+import io.rollcall.server.protocol.v1.document.MaintenanceDocument;
+import io.rollcall.server.protocol.v1.document.MaintenanceDocument.State;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Repeats a maintenance request while the node waits, and while no node answers. */
+record RepeatedRequest(NodeClient node, Console console, MaintenanceReport report) {
+    private static final Duration DEFAULT_LIMIT = Duration.ofMinutes(10);
+
+    /** The limit until the first answer. It outlasts a restart, but a wrong URL does not block a script for long. */
+    private static final Duration FIRST_ANSWER_LIMIT = Duration.ofMinutes(1);
+
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    JsonNode preview(Query query) {
+        return send(query.withFlag("dry-run", true));
+    }
+
+    /**
+     * Returns the final answer, or the last one at the time-out.
+     *
+     * @param repetition replaces {@code first} once a node has accepted that
+     * @param wait null for the default
+     */
+    JsonNode await(Query first, Query repetition, @Nullable Duration wait) {
+        Query query = first;
+        long start = console.nanos().getAsLong();
+        Duration limit = Objects.requireNonNullElse(wait, FIRST_ANSWER_LIMIT);
+        // The first short requests show progress early. A slow link needs the longer ones.
+        for (long seconds = 1; ; seconds = Math.min(2 * seconds, MaintenanceReport.INTERVAL.toSeconds())) {
+            long sentAt = console.nanos().getAsLong();
+            long left = Math.max(1, limit.minus(console.since(start)).toSeconds());
+            try {
+                JsonNode answer = send(query.with("wait", Math.min(seconds, left) + "s"));
+                MaintenanceDocument state = node.as(MaintenanceDocument.class, answer);
+                limit = wait != null
+                        ? wait
+                        : Duration.ofSeconds(Math.max(DEFAULT_LIMIT.toSeconds(), 2 * state.delaySeconds()));
+                if (!state.has(State.WAITING) || console.since(start).compareTo(limit) >= 0) {
+                    return answer;
+                }
+                query = repetition;
+                report.printProgress(state, console.since(start), limit);
+            } catch (CommandFailedException failed) {
+                if (failed.exitCode() == CommandFailedException.REFUSED || failed.problem() != ProblemCode.OTHER) {
+                    throw failed;
+                }
+                if (console.since(start).compareTo(limit) >= 0) {
+                    throw failed.withMessage(
+                            "no node has answered in time, so it is not safe to go on: " + failed.getMessage());
+                }
+                report.printNoAnswer(failed.getMessage(), console.since(start), limit);
+            }
+            if (console.since(sentAt).compareTo(PAUSE) < 0) {
+                console.sleep(PAUSE);
+            }
+        }
+    }
+
+    private JsonNode send(Query request) {
+        return node.orAdvise(() -> node.postForState(request.text()), "use rollcall drain and undrain");
+    }
+}

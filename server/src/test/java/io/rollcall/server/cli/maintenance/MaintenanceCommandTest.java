@@ -1,0 +1,124 @@
+package io.rollcall.server.cli.maintenance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.Port;
+import io.rollcall.server.CommandRun;
+import io.rollcall.server.node.LocalNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class MaintenanceCommandTest {
+    @AutoClose
+    private final LocalNode node = new LocalNode();
+
+    private final InstanceKey first = start("1");
+
+    @BeforeEach
+    void startSurvivor() {
+        start("2");
+    }
+
+    /** Uses entries, because no lease may end while the clock runs ahead of the command. */
+    private InstanceKey start(String id) {
+        return node.persist(Instance.of("SHOP", id, "web-" + id, "10.0.0." + id, new Port(80, true)));
+    }
+
+    private CommandRun run(String line) {
+        return CommandRun.at(node, line.split(" ", -1));
+    }
+
+    /** The command's clock moves only in its pauses, so a slow machine causes no time-out. */
+    private CommandRun maintenance(String line) {
+        AtomicLong nanos = new AtomicLong();
+        String[] words = ("maintenance " + line + " --at " + node.url()).split(" ", -1);
+        var run = CompletableFuture.supplyAsync(
+                () -> CommandRun.onClock(nanos::get, pause -> nanos.addAndGet(pause.toNanos()), words));
+        node.time.passUntil(run::isDone);
+        return run.join();
+    }
+
+    @Test
+    void a_canary_waits_for_the_delay_and_the_restart_and_gets_its_weight() {
+        assertThat(maintenance("on shop --host web-1 --delay 3s").expect(0).out())
+                .contains("out of service", "To end the maintenance: rollcall maintenance off shop --host web-1 --at ");
+        assertThat(Duration.ofNanos(node.time.nanos())).isGreaterThanOrEqualTo(Duration.ofSeconds(3));
+        assertThat(maintenance("off shop --host web-1 --wait 1s").expect(1).err())
+                .contains("SHOP 1 has not restarted");
+        maintenance("on shop --host web-2").expectFailure(1, "--take-last");
+
+        node.cancel(first);
+        start("1");
+        maintenance("off shop --host web-1 --weight 0.1").expect(0);
+
+        assertThat(run("ls shop").out()).containsPattern("1 +up +10.0.0.1:80 +0.1");
+        run("set shop --where host=web-1 --weight none").expect(0);
+        assertThat(run("ls shop").out()).doesNotContain("WEIGHT", "maintenance");
+    }
+
+    @Test
+    void an_override_that_keeps_the_instance_out_gives_the_exit_code_3() {
+        maintenance("on shop 1 --delay 0s").expect(0);
+        run("drain shop 1").expect(0);
+
+        CommandRun off = maintenance("off shop 1 --no-restart --json").expect(3);
+
+        assertThat(off.json().path("state").asText()).isEqualTo("INCOMPLETE");
+        assertThat(off.err()).contains("SHOP 1 ", "override");
+    }
+
+    @Test
+    void a_dry_run_and_wrong_arguments_store_no_rule() {
+        assertThat(maintenance("on shop --dry-run").expect(0).out()).contains("needs --take-last", "Dry run");
+        run("maintenance").expectFailure(2, "on, off or ls");
+        maintenance("on").expectFailure(2, "select the instances");
+        maintenance("on shop --host=").expectFailure(2, "host");
+        maintenance("on shop --where color").expectFailure(2, "color");
+        maintenance("on shop 1 --ignore-node z").expectFailure(2, "z");
+        maintenance("on shop 1 --delay soon").expectFailure(2, "--delay");
+
+        assertThat(run("maintenance ls").out()).startsWith("No maintenance rule");
+    }
+
+    @Test
+    void the_other_commands_name_the_rule() {
+        maintenance("on shop 1 --reason disk&fan --delay 0s").expect(0);
+
+        for (String line : List.of(
+                "ls",
+                "ls shop",
+                "ls --host web-1",
+                "get shop 1",
+                "why shop",
+                "why shop 1",
+                "doctor",
+                "undrain shop 1",
+                "override shop 1 up")) {
+            CommandRun run = run(line).expect(0);
+            assertThat(run.out() + run.err()).as(line).contains("maintenance of SHOP 1", "(disk&fan)");
+        }
+        assertThat(run("ls --host web-2").err() + run("get shop 2").out()).doesNotContain("maintenance");
+    }
+
+    @Test
+    void a_rule_without_instances_is_listed_until_it_is_ended_by_force() {
+        maintenance("on shop --where color=green --expect 3 --reason maintenance --for 30d --delay 0s")
+                .expect(0);
+
+        assertThat(run("maintenance ls").out())
+                .containsPattern("SHOP --where color=green +0 +3 +2026-03-01\\S+ +2026-03-31.* maintenance");
+        assertThat(run("ls shop").out()).contains("rollcall maintenance off SHOP --where color=green");
+        assertThat(run("maintenance ls --namespace dev --json").json().path("rules"))
+                .isEmpty();
+
+        maintenance("off shop --where color=green --force").expect(0);
+        assertThat(run("maintenance ls --json").json().path("rules")).isEmpty();
+    }
+}
