@@ -5,6 +5,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.record.DigestKey;
+import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NamespaceBytes;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.OverrideRecord;
@@ -281,6 +282,14 @@ public final class Replica {
     /** The instance if it is listed or hidden. */
     public synchronized @Nullable LiveInstance present(InstanceKey key) {
         return state.live().get(key);
+    }
+
+    /** The timestamp by which the registrations of an instance are ordered; empty if there is no record. */
+    public synchronized OptionalLong versionDirty(InstanceKey key) {
+        InstanceRecord record = state.table().instance(key);
+        return record == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(record.version().dirty());
     }
 
     public synchronized @Nullable OverrideRecord override(InstanceKey key) {

@@ -191,7 +191,7 @@ public final class Node implements NodeContext, AutoCloseable {
                 core.registry().requests(),
                 core.registry().history(),
                 pauses);
-        drains = new ClusterDrains(core.registry().lastingDrains(), config, environment, this::peers, unsaved);
+        drains = new ClusterDrains(core.registry(), config, environment, this::peers, unsaved);
         parts = this.features.stream().map(feature -> feature.open(this)).toList();
         peers = parts.stream()
                 .flatMap(part -> part.peers().stream())

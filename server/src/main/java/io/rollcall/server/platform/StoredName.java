@@ -27,6 +27,11 @@ public record StoredName(String text) {
         return Namespace.shown(text);
     }
 
+    /** The name for a reader in some namespace. It includes its own namespace if that differs. */
+    public String shownIn(Namespace reader) {
+        return shown() + (namespace().equals(reader) ? "" : " in " + namespace());
+    }
+
     @Override
     public String toString() {
         return text;

@@ -146,7 +146,16 @@ public final class Permissions {
         return null;
     }
 
-    private Outcome.Refused refuse(Caller caller, String subject, String why) {
+    /** Writes a change to the audit log, whatever the caller's role. */
+    public void audit(Caller caller, String outcome) {
+        AccessControl control = access;
+        if (control != null) {
+            control.audit().changed(sender(caller), caller.request().get(), outcome);
+        }
+    }
+
+    /** Creates a refusal, and writes it to the audit log. */
+    public Outcome.Refused refuse(Caller caller, String subject, String why) {
         boolean hasExpired = caller.hasExpiredToken();
         AccessControl control = access;
         if (control != null) {

@@ -16,6 +16,7 @@ import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.crashes.ClientRequests;
+import io.rollcall.server.registry.drains.LastingDrain;
 import io.rollcall.server.registry.drains.LastingDrains;
 import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.history.EventType;
@@ -65,14 +66,12 @@ public final class Registry {
             InstanceHistory history,
             AddressGuard addresses,
             ClientRequests requests,
+            LastingDrains lastingDrains,
             HeapBudget budget) {
         this.requests = requests;
         this.addresses = addresses;
         this.budget = budget;
-        this.lastingDrains = new LastingDrains(budget.heapBytes(), hosts -> {
-            entries.drainHosts(hosts);
-            replica.drainHosts(hosts);
-        });
+        this.lastingDrains = lastingDrains;
         this.replica = replica;
         this.entries = entries;
         this.rules = rules;
@@ -330,6 +329,12 @@ public final class Registry {
 
     public LastingDrains lastingDrains() {
         return lastingDrains;
+    }
+
+    /** The maintenance rules that cover an instance of this cluster. */
+    public List<LastingDrain> rulesCovering(LiveInstance shown) {
+        LiveInstance registered = shown.isHostDrained() ? registered(shown.key()) : null;
+        return registered == null ? List.of() : lastingDrains.active().covering(registered);
     }
 
     public LateWriteGuard lateWrites() {

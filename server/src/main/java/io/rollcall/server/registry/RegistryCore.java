@@ -14,6 +14,7 @@ import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.EurekaPeerRequests.Sender;
 import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.crashes.ClientRequests;
+import io.rollcall.server.registry.drains.LastingDrains;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.history.LossLog;
 import io.rollcall.server.registry.history.RegistrationSources;
@@ -127,6 +128,11 @@ public record RegistryCore(
                 history,
                 new AddressGuard(config.get(Keys.ADDRESSES_ALLOW), replica, history, sources),
                 requests,
+                new LastingDrains(budget.heapBytes(), (covered, targets) -> {
+                    entries.drainHosts(covered);
+                    replica.drainHosts(covered);
+                    views.applyToFallbacks(targets);
+                }),
                 budget);
         budget.report(Share.REGISTRY, registry.lastingDrains()::bytes);
         boolean hasEurekaPeers = !config.get(Keys.EUREKA_PEERS).isEmpty();

@@ -1,6 +1,7 @@
 package io.rollcall.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.Instance;
@@ -16,8 +17,8 @@ import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.StoredName;
-import io.rollcall.server.registry.drains.LastingDrain.Target;
 import io.rollcall.server.registry.drains.LastingDrains;
+import io.rollcall.server.registry.drains.Target;
 import io.rollcall.testkit.HttpAnswer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,7 +69,7 @@ class ClusterDrainsTest {
     }
 
     private static List<String> drained(LocalNode node) {
-        return node.registry.lastingDrains().active().stream()
+        return node.registry.lastingDrains().active().all().stream()
                 .map(drain -> drain.target().host())
                 .toList();
     }
@@ -81,7 +82,12 @@ class ClusterDrainsTest {
         long now = cluster.time.millis();
         var spread = at.node
                 .drains()
-                .spread(drains ? table.begin(target, null, "", "", now) : table.end(target, now), Duration.ZERO);
+                .spread(
+                        drains
+                                ? assertDoesNotThrow(
+                                        () -> table.begin(target, new LastingDrains.Terms("", null), "", null, now))
+                                : table.end(target, now),
+                        Duration.ZERO);
         pass(3);
         assertThat(spread).isCompleted();
     }

@@ -205,6 +205,23 @@ class QuestionTextsTest {
     }
 
     @Test
+    void maintenance_rules_travel_as_lines_with_a_selector_and_a_baseline() throws MalformedMessageException {
+        cluster.start();
+        String row =
+                "\napp+ORDERS+metadata.color+blue dev 1000 9223372036854775807 anna v2 DEV%252FORDERS+2+0+900 0 later";
+
+        assertThat(answer("maintenance 1\nweb-3 public 1000 2000 anna new+disk"))
+                .isEmpty();
+        assertThat(answerOfSent("maintenance 0")).isEqualTo("0");
+        assertThat(answer("maintenance 1" + row)).isEqualTo("-6681483610930441720" + row);
+        assertThat(
+                        answer(
+                                "maintenance-state {\"rules\":[{\"conditions\":{\"app\":\"ORDERS\",\"metadata.color\":\"blue\"},"
+                                        + "\"namespace\":\"dev\"}],\"entries\":[{\"app\":\"DB\",\"id\":\"1\"}],\"withinMillis\":5}"))
+                .isEqualTo("{\"activations\":[" + cluster.time.millis() + "],\"passed\":[]}");
+    }
+
+    @Test
     void the_questions_of_operators_travel_as_json() throws MalformedMessageException {
         LocalNode b = cluster.start().node("b");
         b.get("/ns/dev/api/v1/applications/orders/callers").expect(200);

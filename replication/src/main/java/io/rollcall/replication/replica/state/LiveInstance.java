@@ -71,9 +71,9 @@ public record LiveInstance(
                 || overriddenStatus == InstanceStatus.OUT_OF_SERVICE;
     }
 
-    /** Whether the instance must be published again, because its host's drain has begun or ended. */
+    /** Whether the instance must be published again, because its maintenance has begun or ended. */
     public boolean isChangedBy(DrainedHosts hosts) {
-        return hosts.covers().test(key, encoded) != isHostDrained;
+        return hosts.mayDiffer().test(key) && hosts.covers().test(key, encoded) != isHostDrained;
     }
 
     public LiveInstance modified() {

@@ -13,6 +13,7 @@ public final class AuditedChange {
     private final Set<String> named = new LinkedHashSet<>();
     private int unnamed;
     private boolean isAnswered;
+    private boolean isOmitted;
 
     /** @param request the method and the target of the request */
     public AuditedChange(AuditLog audit, AuditLog.Sender sender, String request) {
@@ -30,6 +31,11 @@ public final class AuditedChange {
         }
     }
 
+    /** Drops the line of a request that only previews or waits, because clients repeat those often. */
+    public synchronized void omit() {
+        isOmitted = true;
+    }
+
     /** Writes the line. */
     public synchronized void answered(int status) {
         isAnswered = true;
@@ -44,6 +50,9 @@ public final class AuditedChange {
     }
 
     private void write(String outcome) {
+        if (isOmitted) {
+            return;
+        }
         String instances = String.join(", ", named) + (unnamed == 0 ? "" : " and " + unnamed + " more");
         audit.changed(sender, named.isEmpty() ? request : request + " (" + instances + ")", outcome);
     }

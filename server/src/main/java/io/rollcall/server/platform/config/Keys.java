@@ -261,6 +261,14 @@ public final class Keys {
             "self-preservation.skip-held",
             true,
             "Whether the node may stop offering a held instance to callers. See docs/dead-hosts.md."));
+    public static final Key<Duration> MAINTENANCE_DELAY = add(
+            Key.duration(
+                    "maintenance.delay",
+                    "70s",
+                    "0s",
+                    "1h",
+                    "How long `rollcall maintenance on` waits for the caches of callers. If it is not set, a longer `dns.ttl` replaces the default."));
+
     public static final Key<Boolean> DELTA_ENABLED = add(
             Key.flag("delta.enabled", true, "Whether the node serves `apps/delta`. If not, that route answers 403."));
     public static final Key<Duration> DELTA_RETENTION =

@@ -6,22 +6,37 @@ import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.registry.drains.LastingDrain;
 import io.rollcall.server.registry.drains.LastingDrains;
+import io.rollcall.server.registry.drains.Target;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** Exports the lasting drains of hosts. */
+/** Exports the maintenance rules. */
 record DrainMetrics(LastingDrains drains) implements MetricGroup {
     private static final int MOST_DRAINS = 1_000;
 
     @Override
     public void read(MetricPage page) {
+        Predicate<Target> isShown = target -> target.isEverywhere() || page.shows(new Namespace(target.namespace()));
         Metric drained = page.gauge(
                 "registry_host_drained",
                 "1 for each lasting drain of a host, up to " + MOST_DRAINS + "; the namespace * stands for all",
                 "registry_namespace",
                 "host");
-        drains.active().stream()
+        drains.active().ofWholeHosts().stream()
                 .map(LastingDrain::target)
-                .filter(target -> target.isEverywhere() || page.shows(new Namespace(target.namespace())))
+                .filter(isShown)
                 .limit(MOST_DRAINS)
                 .forEach(target -> drained.add(1, target.namespace(), target.host()));
+
+        Metric rules = page.gauge(
+                "registry_maintenance_rules",
+                "Maintenance rules that apply now; the namespace * stands for all",
+                "registry_namespace");
+        drains.active().all().stream()
+                .map(LastingDrain::target)
+                .filter(isShown)
+                .collect(Collectors.groupingBy(Target::namespace, TreeMap::new, Collectors.counting()))
+                .forEach((namespace, count) -> rules.add(count, namespace));
     }
 }

@@ -9,8 +9,10 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.MappedList;
 import io.rollcall.server.protocol.v1.document.LastingDrainDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
+import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.compose.Origin;
+import io.rollcall.server.registry.drains.LastingDrain;
 import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.holds.Liveness;
@@ -20,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes instances with their leases. */
 public final class InstanceReport {
+    private static final int MOST_RULES = 10;
+
     private final Registry registry;
     private final Holds holds;
 
@@ -44,6 +48,9 @@ public final class InstanceReport {
         boolean persistent = shown.kind().isPersistent();
         InstanceStatus health = persistent ? registry.health(shown.key()) : null;
         boolean isHeld = holds.contains(shown.key()) || shown.isSkipped();
+        // The reader of a borrowed instance may have no rights in its namespace.
+        List<LastingDrain> rules =
+                instance.metadata().containsKey(Origin.KEY) ? List.of() : registry.rulesCovering(shown);
         return new ListedInstance(
                 shown.key().id(),
                 shown.status().name(),
@@ -80,13 +87,15 @@ public final class InstanceReport {
                                 showsAuthors ? value.author() : "",
                                 Instant.ofEpochMilli(value.setAtMillis()).toString()))
                         .toList(),
-                // The reader of a borrowed instance may have no rights in its namespace.
-                registry.lastingDrains().covering(shown).stream()
-                        .filter(drain -> !instance.metadata().containsKey(Origin.KEY))
+                rules.stream()
+                        .filter(rule -> rule.target().isWholeHost())
                         .findFirst()
-                        .map(drain -> LastingDrainDocument.of(drain, showsAuthors))
+                        .map(rule -> LastingDrainDocument.of(rule, showsAuthors))
                         .orElse(null),
-                List.of());
+                rules.stream()
+                        .limit(MOST_RULES)
+                        .map(rule -> MaintenanceRuleDocument.of(rule, showsAuthors))
+                        .toList());
     }
 
     static @Nullable String override(LiveInstance shown) {

@@ -10,6 +10,7 @@ import io.rollcall.server.protocol.v1.eviction.EvictionResource;
 import io.rollcall.server.protocol.v1.hosts.HostsResource;
 import io.rollcall.server.protocol.v1.hosts.LastingDrainsResource;
 import io.rollcall.server.protocol.v1.hosts.SelectionResource;
+import io.rollcall.server.protocol.v1.maintenance.MaintenanceResource;
 import io.rollcall.server.protocol.v1.signin.SignInResource;
 import io.rollcall.server.protocol.v1.why.OutageResource;
 import io.rollcall.server.protocol.v1.why.RetirementResource;
@@ -35,6 +36,7 @@ public final class NativeApiFeature implements Feature {
         CallersResource callers = new CallersResource(node);
         EvictionResource eviction = new EvictionResource(node);
         RetirementResource retirement = new RetirementResource(node);
+        MaintenanceResource maintenance = new MaintenanceResource(node);
         List<?> routes = List.of(
                 new NativeInstanceResource(registry, new InstanceResponses(node), wall, node.deliveries(), node),
                 history,
@@ -56,6 +58,7 @@ public final class NativeApiFeature implements Feature {
                 new SelectionResource(node),
                 new HostsResource(node),
                 new LastingDrainsResource(node),
+                maintenance,
                 new VerdictsResource(node.verdicts(), reader),
                 new VerdictsResource.OfApplication(node.verdicts()),
                 new RaftResource(node.core().entries()),
@@ -79,6 +82,7 @@ public final class NativeApiFeature implements Feature {
                 callers.answerPeers();
                 eviction.answerPeers();
                 retirement.answerPeers();
+                maintenance.answerPeers();
                 node.peers().questions().answer(PeerHistoryResource.QUESTION, peerHistory::answer);
             }
         };

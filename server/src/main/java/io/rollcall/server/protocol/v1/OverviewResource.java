@@ -5,6 +5,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.feature.http.JsonResponse;
 import io.rollcall.server.feature.http.Parameters;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
@@ -13,7 +14,6 @@ import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.platform.memory.PinnedList;
 import io.rollcall.server.protocol.v1.document.ApplicationDocument;
 import io.rollcall.server.protocol.v1.document.Documents;
-import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.read.RegistryReader;
 import jakarta.ws.rs.GET;
@@ -53,9 +53,18 @@ public record OverviewResource(Registry registry, RegistryReader reader, History
             PinnedList<LiveInstance> instances = onlyOwn
                     ? reader.own().pinnedInstances(namespace, name)
                     : reader.list(namespace).pinnedInstances(name);
-            List<ListedInstance> listed = new InstanceReport(registry, reader.holds(), showsAuthors).of(instances);
-            instances.whilePinned(() -> Documents.write(out, new ApplicationDocument(name, listed, List.of())));
+            PinnedList<LiveInstance> unlisted =
+                    reader.pins().of(onlyOwn ? List.of() : unlisted(namespace, name), shown -> shown);
+            InstanceReport report = new InstanceReport(registry, reader.holds(), showsAuthors);
+            var document = new ApplicationDocument(name, report.of(instances), report.of(unlisted));
+            instances.whilePinned(() -> unlisted.whilePinned(() -> Documents.write(out, document)));
         });
+    }
+
+    private List<LiveInstance> unlisted(Namespace namespace, String app) {
+        return namespace.equals(reader.list(namespace).origin(app))
+                ? List.of()
+                : reader.own().instances(StoredName.of(namespace, app));
     }
 
     @GET

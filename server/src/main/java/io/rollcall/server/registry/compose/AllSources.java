@@ -24,7 +24,13 @@ import org.jspecify.annotations.Nullable;
  * @param joined how many views at the start of {@code lent} are joined
  * @param exceptions patterns of the applications that are never borrowed
  */
-record AllSources(RegistryView own, List<RegistryView> lent, int joined, Doubts doubts, List<String> exceptions) {
+record AllSources(
+        RegistryView own,
+        List<RegistryView> lent,
+        int joined,
+        Doubts doubts,
+        List<String> exceptions,
+        HostRules hostRules) {
     /**
      * Returns the sorted names of the applications whose instances, deltas or {@link Doubts} have changed in any
      * source.
@@ -33,7 +39,7 @@ record AllSources(RegistryView own, List<RegistryView> lent, int joined, Doubts 
         Set<String> names = own.partsChangedSince(before.own);
         for (int i = 0; i < lent.size(); i++) {
             names.addAll(lent.get(i).partsChangedSince(before.lent.get(i)));
-            if (!doubts.stale().equals(before.doubts.stale())) {
+            if (!doubts.stale().equals(before.doubts.stale()) || (i >= joined && !hostRules.equals(before.hostRules))) {
                 names.addAll(lent.get(i).applications().names());
             }
         }
@@ -126,6 +132,7 @@ record AllSources(RegistryView own, List<RegistryView> lent, int joined, Doubts 
                 Stream.concat(Stream.of(name), fallbacks.stream().flatMap(Source::aliases))
                         .filter(each -> served.test(each) || hasLiving(each))
                         .collect(Collectors.toUnmodifiableSet()),
+                hostRules.matches(hasLiving(name) ? List.of() : fallbacks),
                 isExcepted(name));
     }
 

@@ -3,6 +3,7 @@ package io.rollcall.server.registry.compose;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.config.Fallbacks;
+import io.rollcall.server.registry.drains.Target;
 import io.rollcall.server.registry.view.Block;
 import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.ViewPublisher;
@@ -33,6 +34,10 @@ final class BorrowedViews {
     private final Set<InstanceKey> unreported = new TreeSet<>();
 
     private volatile Doubts doubts = Doubts.NONE;
+    private volatile Map<String, HostRules> hostRules = Map.of();
+
+    /** The targets of {@link #hostRules}. Guarded by this. */
+    private Set<Target> hostTargets = Set.of();
 
     /** Deltas no longer include earlier switches. Guarded by this. */
     private long oldestNanos;
@@ -54,7 +59,7 @@ final class BorrowedViews {
 
     RegistryView current(Namespace borrower, List<Namespace> lenders) {
         RegistryView own = ownViews.apply(borrower);
-        Layer layer = own == RegistryView.EMPTY ? offers.get(rule(borrower)) : borrowers.get(borrower);
+        Layer layer = sharesOffer(borrower, own) ? offers.get(rule(borrower)) : borrowers.get(borrower);
         Layer.State known = layer == null ? null : layer.state();
         return (known != null && isCurrent(known.sources(), own, lenders)
                         ? known
@@ -70,6 +75,10 @@ final class BorrowedViews {
         return new Rule(fallbacks.of(borrower), fallbacks.joined(borrower).size(), fallbacks.exceptions(borrower));
     }
 
+    private boolean sharesOffer(Namespace borrower, RegistryView own) {
+        return own == RegistryView.EMPTY && !hostRules.containsKey(borrower.name());
+    }
+
     private boolean isCurrent(AllSources sources, RegistryView own, List<Namespace> lenders) {
         for (int i = 0; i < lenders.size(); i++) {
             if (sources.lent().get(i) != lent.apply(lenders.get(i))) {
@@ -82,7 +91,12 @@ final class BorrowedViews {
     private synchronized Layer offer(Rule rule) {
         Layer offer = offers.computeIfAbsent(rule, first -> new Layer(rule.lenders.size(), publisher.budget()));
         var sources = new AllSources(
-                RegistryView.EMPTY, rule.lenders.stream().map(lent).toList(), rule.joined, doubts, rule.exceptions);
+                RegistryView.EMPTY,
+                rule.lenders.stream().map(lent).toList(),
+                rule.joined,
+                doubts,
+                rule.exceptions,
+                hostRules.getOrDefault(Target.ALL, HostRules.NONE));
         offer.step(sources, publisher.nanos(), oldestNanos, unreported::add);
         return offer;
     }
@@ -90,14 +104,20 @@ final class BorrowedViews {
     private synchronized Layer update(Namespace borrower) {
         Layer offer = offer(rule(borrower));
         RegistryView own = ownViews.apply(borrower);
-        if (own == RegistryView.EMPTY && !borrowers.containsKey(borrower)) {
+        if (sharesOffer(borrower, own) && !borrowers.containsKey(borrower)) {
             return offer;
         }
         Layer layer = borrowers.computeIfAbsent(borrower, first -> new Layer(offer));
         AllSources offered = offer.state().sources();
-        var sources = new AllSources(own, offered.lent(), offered.joined(), doubts, offered.exceptions());
+        var sources = new AllSources(
+                own,
+                offered.lent(),
+                offered.joined(),
+                doubts,
+                offered.exceptions(),
+                hostRules.getOrDefault(borrower.name(), offered.hostRules()));
         layer.step(sources, publisher.nanos(), oldestNanos, unreported::add);
-        if (own != RegistryView.EMPTY) {
+        if (!sharesOffer(borrower, own)) {
             return layer;
         }
         borrowers.remove(borrower);
@@ -138,6 +158,18 @@ final class BorrowedViews {
         updateAll();
     }
 
+    /** Replaces the {@link HostRules}, and reports the switches that follow. */
+    void leaveOut(Set<Target> targets) {
+        synchronized (this) {
+            if (targets.equals(hostTargets)) {
+                return;
+            }
+            hostTargets = targets;
+            hostRules = HostRules.of(targets);
+        }
+        updateAll();
+    }
+
     /** Must be called regularly, also because an outdated layer keeps replaced instances in memory. */
     void expire(long oldest) {
         synchronized (this) {
@@ -154,6 +186,10 @@ final class BorrowedViews {
         offers.keySet().forEach(this::offer);
         Set<Namespace> namespaces = new TreeSet<>(borrowers.keySet());
         namespaces.addAll(publisher.all().keySet());
+        hostRules.keySet().stream()
+                .filter(Namespace::isName)
+                .map(Namespace::new)
+                .forEach(namespaces::add);
         namespaces.stream().filter(each -> !fallbacks.of(each).isEmpty()).forEach(this::update);
         List<InstanceKey> switched;
         synchronized (this) {

@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.compose;
 
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.view.ApplicationView;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param joined takes the place of {@code own}; null if no joined source has the application
  * @param fallbacks those that have the application and are not joined, in the order of the rule
  * @param served the names and virtual addresses of these fallbacks that an instance of rank 1 serves
+ * @param inMaintenance their instances that the {@link HostRules} match
  */
 record Borrowing(
         String name,
@@ -29,6 +31,7 @@ record Borrowing(
         Join.@Nullable Result joined,
         List<Source> fallbacks,
         Set<String> served,
+        Set<InstanceKey> inMaintenance,
         boolean isExcepted) {
     /**
      * The instances that callers get.
@@ -109,8 +112,14 @@ record Borrowing(
                 .filter(LiveInstance::isDrained)
                 .map(ProcessAddress::of)
                 .collect(Collectors.toSet());
-        return ProcessAddress.search(fallback.application(), drained).values().stream()
-                .flatMap(List::stream)
+        return Stream.concat(
+                        ProcessAddress.search(fallback.application(), drained).values().stream()
+                                .flatMap(List::stream),
+                        inMaintenance.stream()
+                                .filter(key ->
+                                        key.app().equals(fallback.application().name()))
+                                .flatMap(key ->
+                                        Stream.ofNullable(fallback.application().get(key.id()))))
                 .distinct();
     }
 

@@ -5,6 +5,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Fallbacks;
+import io.rollcall.server.registry.drains.Target;
 import io.rollcall.server.registry.holds.Census;
 import io.rollcall.server.registry.holds.HoldEvidence;
 import io.rollcall.server.registry.holds.Holds;
@@ -22,8 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -100,6 +103,14 @@ public final class ComposedViews {
         boolean hasChanged = skipping.update(evidence, when, inherited, this::isReplaced);
         borrowed.doubt(before -> new Doubts(holds(), before.stale()));
         return hasChanged;
+    }
+
+    /** Takes the targets of all maintenance rules. The caller must hold no lock of the publisher. */
+    public void applyToFallbacks(Set<Target> targets) {
+        borrowed.leaveOut(targets.stream()
+                .filter(target -> !target.host().isEmpty())
+                .filter(target -> target.isEverywhere() || borrows(new Namespace(target.namespace())))
+                .collect(Collectors.toSet()));
     }
 
     private boolean isReplaced(StoredName name) {

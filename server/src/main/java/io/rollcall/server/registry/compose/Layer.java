@@ -23,8 +23,9 @@ import org.jspecify.annotations.Nullable;
  * applications that a change affects.
  *
  * <p>Of the namespaces under one fallback rule, all that have no instances of their own share one layer, called the
- * <i>offer</i>. A namespace with instances has its own layer. That layer has entries only for the applications that
- * those instances affect, and takes the rest from the offer. Because namespaces share it, a borrowed instance keeps the
+ * <i>offer</i>. A namespace with instances or {@link HostRules} has its own layer.
+ * That layer has entries only for the applications that
+ * these affect, and takes the rest from the offer. Because namespaces share it, a borrowed instance keeps the
  * stored key of the namespace that it comes from. No answer shows that key.
  *
  * <p>Any thread may read the {@link #state}. The monitor of {@link BorrowedViews} guards the rest.
@@ -76,7 +77,9 @@ final class Layer {
         this.joined = new AliasTable(budget);
         RegistryView none = RegistryView.EMPTY;
         this.state = new State(
-                new AllSources(none, Collections.nCopies(fallbacks, none), 0, Doubts.NONE, List.of()), none, none);
+                new AllSources(none, Collections.nCopies(fallbacks, none), 0, Doubts.NONE, List.of(), HostRules.NONE),
+                none,
+                none);
     }
 
     Layer(Layer offer) {
@@ -182,6 +185,7 @@ final class Layer {
         boolean isConcerned = borrowing.own() != null
                 || sources.own().recent().gone().get(name) != null
                 || (offer == null && sources.joins(name))
+                || !borrowing.inMaintenance().isEmpty()
                 || (!borrowing.fallbacks().isEmpty()
                         && (offer == null || !borrowing.served().isEmpty()));
         Entry known = forget(name);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param origin the namespace or remote whose instances callers get, the first of several; null if they get none
  * @param excepted whether {@code fallback-except} matches the application
  * @param held own instances that are held, at any node
- * @param drainedHere instances of fallbacks that are left out, because their address and port is drained here
+ * @param drainedHere instances of fallbacks that are left out, because their address and port, or their host, is drained here
  * @param servedHere those that are left out, because a living own instance serves their name or virtual address
  * @param joined how many instances callers get from each joined source
  */

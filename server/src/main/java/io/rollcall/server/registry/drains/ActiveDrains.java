@@ -1,49 +1,126 @@
 package io.rollcall.server.registry.drains;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.wire.EncodedInstance;
-import io.rollcall.client.wire.Namespace;
-import io.rollcall.server.platform.network.Placement;
-import java.nio.charset.StandardCharsets;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.status.DrainedHosts;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The drains that apply at one moment, by host. Immutable. */
-record ActiveDrains(Map<String, List<LastingDrain>> byHost) {
-    /** A statement begins with its id, host name, application and IP address. */
-    private static final int HEAD_BYTES = 400;
+/** The rules that apply at this node. Any thread may read; the monitor of {@link LastingDrains} guards the changes. */
+public final class ActiveDrains {
+    private static final Logger log = LoggerFactory.getLogger(ActiveDrains.class);
 
-    List<LastingDrain> covering(InstanceKey key, EncodedInstance statement) {
-        if (byHost.isEmpty()) {
-            return List.of();
-        }
-        Placement place = placement(statement);
-        if (!byHost.containsKey(place.hostName()) && !byHost.containsKey(place.ipAddr())) {
-            return List.of();
-        }
-        return Stream.of(place.hostName(), place.ipAddr())
-                .distinct()
-                .flatMap(host -> byHost.getOrDefault(host, List.of()).stream())
-                .filter(drain -> drain.target().covers(Namespace.of(key)))
+    private static final Comparator<LastingDrain> ORDER = Comparator.comparing(
+                    (LastingDrain rule) -> rule.target().host())
+            .thenComparing(rule -> rule.target().namespace())
+            .thenComparingLong(LastingDrain::stamp);
+
+    private final Lists lists;
+    private final Map<Target, Long> activations = new ConcurrentHashMap<>();
+    private volatile Map<Target, LastingDrain> rules = Map.of();
+    private volatile TargetIndex index = TargetIndex.EMPTY;
+    private long lastActivation;
+
+    /** A hash of the targets of {@link DrainTable#MAINTENANCE}; 0 without any, as at a node of release 7. */
+    private long targetDigest;
+
+    private long publishedDigest;
+
+    /** Applies the rules to all lists of the node before it returns. */
+    @FunctionalInterface
+    public interface Lists {
+        void apply(DrainedHosts covered, Set<Target> targets);
+    }
+
+    ActiveDrains(Lists lists) {
+        this.lists = lists;
+    }
+
+    /** Sorted by host. */
+    public List<LastingDrain> all() {
+        return rules.values().stream().sorted(ORDER).toList();
+    }
+
+    public List<LastingDrain> ofWholeHosts() {
+        return all().stream().filter(rule -> rule.target().isWholeHost()).toList();
+    }
+
+    public Optional<LastingDrain> find(Target target) {
+        return Optional.ofNullable(rules.get(target));
+    }
+
+    /** Finds the rules for an instance without an operator's values. */
+    public List<LastingDrain> covering(LiveInstance registered) {
+        return index.matching(registered.key(), registered.encoded()).stream()
+                .flatMap(target -> find(target).stream())
                 .toList();
     }
 
-    /** Decodes only an unusual statement, because each registration passes here under the replica's lock. */
-    private static Placement placement(EncodedInstance statement) {
-        byte[] members = statement.members();
-        String head = new String(members, 0, Math.min(members.length, HEAD_BYTES), StandardCharsets.UTF_8);
-        String hostName = plainValue(head, "\"hostName\":\"");
-        String ipAddr = plainValue(head, "\"ipAddr\":\"");
-        return hostName == null || ipAddr == null
-                ? Placement.of(statement.instance())
-                : new Placement(hostName, ipAddr, "");
+    /**
+     * Returns a number that changes whenever a rule begins to apply here. It is 0 if the rule applied before the node's
+     * first read, and empty unless the lists have the rule.
+     */
+    public Optional<Long> activation(Target target) {
+        return Optional.ofNullable(activations.get(target));
     }
 
-    private static @Nullable String plainValue(String json, String prefix) {
-        int start = json.indexOf(prefix);
-        int end = start < 0 ? -1 : json.indexOf('"', start + prefix.length());
-        return end < 0 || json.lastIndexOf('\\', end) > start ? null : json.substring(start + prefix.length(), end);
+    void precedeReads() {
+        activations.replaceAll((target, number) -> 0L);
+    }
+
+    /** Watchers that resume with another digest get a snapshot. {@code hostDigest} is its part that release 7 has too. */
+    void replace(Map<Target, LastingDrain> next, long hostDigest, long now) {
+        List<Target> begun = missing(next, rules);
+        List<Target> ended = missing(rules, next);
+        List<Target> changed = Stream.concat(begun.stream(), ended.stream()).toList();
+        ended.forEach(activations::remove);
+        rules = next;
+        if (!changed.isEmpty()) {
+            index = new TargetIndex(next.keySet());
+        }
+        for (Target target : changed) {
+            targetDigest ^= target.isWholeHost() ? 0 : LastingDrain.hash(target.toString());
+            log.info("the maintenance of {} {} at this node", target, next.containsKey(target) ? "begins" : "ends");
+        }
+        if (!changed.isEmpty() || hostDigest + targetDigest != publishedDigest) {
+            publishedDigest = hostDigest + targetDigest;
+            lists.apply(new DrainedHosts(index::matches, concerning(changed), publishedDigest), next.keySet());
+        }
+        if (!begun.isEmpty()) {
+            lastActivation = Math.max(now, lastActivation + 1);
+            begun.forEach(target -> activations.put(target, lastActivation));
+        }
+    }
+
+    private static List<Target> missing(Map<Target, LastingDrain> some, Map<Target, LastingDrain> others) {
+        return some.keySet().stream()
+                .filter(target -> !others.containsKey(target))
+                .toList();
+    }
+
+    private static Predicate<InstanceKey> concerning(List<Target> changed) {
+        if (changed.stream().anyMatch(target -> target.application().isEmpty())) {
+            return any -> true;
+        }
+        Set<String> applications = changed.stream()
+                .map(target -> target.application().orElseThrow().text())
+                .collect(Collectors.toSet());
+        return key -> applications.contains(key.app());
+    }
+
+    long bytes() {
+        return TargetIndex.CONDITION_BYTES
+                * rules.keySet().stream()
+                        .mapToLong(target -> target.conditions().size())
+                        .sum();
     }
 }

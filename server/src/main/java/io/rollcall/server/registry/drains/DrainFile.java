@@ -9,19 +9,21 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The file {@code NAME+hosts}: the time of the write, and the {@link DrainRows}. Confined to one thread at a time. */
+/** The file of a {@link DrainTable}: the time of the write, and the {@link DrainRows}. Confined to one thread at a time. */
 public final class DrainFile {
     private static final Logger log = LoggerFactory.getLogger(DrainFile.class);
 
     /** An unchanged table is written again after this time, so that the file shows when the node last ran. */
     private static final Duration REWRITE = Duration.ofDays(1);
 
+    private final DrainTable kind;
     private final Path path;
     private final boolean hasPeers;
     private long savedChecksum;
     private long savedAt;
 
-    public DrainFile(Path path, boolean hasPeers) {
+    public DrainFile(DrainTable kind, Path path, boolean hasPeers) {
+        this.kind = kind;
         this.path = path;
         this.hasPeers = hasPeers;
     }
@@ -33,18 +35,18 @@ public final class DrainFile {
         }
         try {
             String[] parts = Files.readString(path).split("\n", 2);
-            DrainRows saved = DrainRows.parse(parts[parts.length - 1])
+            DrainRows saved = DrainRows.parse(kind, parts[parts.length - 1])
                     .filter(DrainRows::isWhole)
                     .orElseThrow(() -> new IOException("it is damaged"));
             savedAt = Long.parseLong(parts[0]);
             savedChecksum = saved.checksum();
-            if (hasPeers && !saved.rows().isEmpty() && now - savedAt > LastingDrain.END_KEPT.toMillis()) {
-                throw new IOException("it is so old that the peers may have forgotten an undrain");
+            if (hasPeers && !saved.rows().isEmpty() && now - savedAt > kind.endKeptMillis) {
+                throw new IOException("it is so old that the peers may have forgotten the end of a rule");
             }
             return saved.rows();
         } catch (IOException | NumberFormatException unusable) {
             log.warn(
-                    "this node ignores the lasting drains in {} ({}); repeat those that rollcall ls does not show",
+                    "this node ignores the maintenance rules in {} ({}); repeat those that rollcall maintenance ls does not show",
                     path,
                     unusable.getMessage());
             return List.of();

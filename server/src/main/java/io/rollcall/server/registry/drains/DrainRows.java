@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Some or all rows of a node's {@link LastingDrains}, for a peer or the disk.
+ * Some or all rows of a {@link DrainTable}, for a peer or the disk.
  *
  * @param checksum of the whole table
  */
@@ -15,13 +15,16 @@ public record DrainRows(long checksum, List<LastingDrain> rows) {
     }
 
     /** Returns empty for a malformed text. Ignores words after the checksum, which a later release may add. */
-    public static Optional<DrainRows> parse(String text) {
+    public static Optional<DrainRows> parse(DrainTable table, String text) {
         try {
             return text.lines()
                     .findFirst()
                     .map(first -> new DrainRows(
                             Long.parseLong(first.split(" ", 2)[0]),
-                            text.lines().skip(1).map(LastingDrain::parse).toList()));
+                            text.lines()
+                                    .skip(1)
+                                    .map(line -> LastingDrain.parse(table, line))
+                                    .toList()));
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }

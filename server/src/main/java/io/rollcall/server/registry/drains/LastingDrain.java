@@ -2,114 +2,125 @@ package io.rollcall.server.registry.drains;
 
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.client.wire.Sha256;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The lasting drain of a host, or its end. Times are milliseconds since the epoch.
+ * One row of a table: a maintenance rule, or its end. Times are milliseconds since the epoch.
  *
  * @param stamp when it was written. Of two rows with the same target, the later one wins
- * @param until when the drain ends; not after the stamp for an undrain, and 0 if that undrain knew of no drain
+ * @param until when the rule ends; not after the stamp for an end, and 0 if that end knew of no rule
+ * @param notes null in {@link DrainTable#HOSTS}
  * @param laterWords the words that a later release has added. They stay, because the checksums of files and peers cover them
  */
 public record LastingDrain(
-        Target target, long stamp, long until, String author, String reason, List<String> laterWords) {
+        Target target,
+        long stamp,
+        long until,
+        String author,
+        String reason,
+        @Nullable Notes notes,
+        List<String> laterWords) {
     public static final long FOREVER = Long.MAX_VALUE;
     public static final int MAX_REASON = 200;
 
-    /** How long nodes keep an ended drain, so that a peer that missed the end cannot bring the drain back. */
-    static final Duration END_KEPT = Duration.ofDays(30);
-
-    /** At equal stamps, a drain wins against an undrain. */
+    /** At equal stamps, a rule wins against an end. */
     static final Comparator<LastingDrain> NEWEST_LAST = Comparator.comparingLong(LastingDrain::stamp)
             .thenComparingLong(LastingDrain::until)
             .thenComparing(LastingDrain::author)
             .thenComparing(LastingDrain::reason)
-            .thenComparing(drain -> drain.laterWords.toString());
+            .thenComparing((one, other) -> one.equals(other) ? 0 : one.line().compareTo(other.line()));
 
     /** The heap of a row with its entries in the table, without the characters. */
     private static final int BYTES = 350;
 
-    private static final int WORDS = 6;
+    /** The same for each application of its baseline. */
+    private static final int APPLICATION_BYTES = 60;
+
+    private static final int HOST_WORDS = 6;
+
+    /**
+     * The two further words of a row in {@link DrainTable#MAINTENANCE}.
+     *
+     * @param unusedSince see {@link LastingDrains#endUnused}; 0 while the row is in use
+     */
+    public record Notes(Baseline baseline, long unusedSince) {}
 
     public LastingDrain {
         laterWords = List.copyOf(laterWords);
     }
 
+    /** Creates a row of {@link DrainTable#HOSTS}. */
     public LastingDrain(Target target, long stamp, long until, String author, String reason) {
-        this(target, stamp, until, author, reason, List.of());
+        this(target, stamp, until, author, reason, null, List.of());
     }
 
-    /**
-     * A host in one namespace, or in all.
-     *
-     * @param host a normalized name or IP address
-     */
-    public record Target(String host, String namespace) {
-        public static final String ALL = "*";
-
-        public boolean isEverywhere() {
-            return namespace.equals(ALL);
-        }
-
-        public boolean covers(Namespace other) {
-            return isEverywhere() || namespace.equals(other.name());
-        }
+    /** Returns this row for {@link DrainTable#MAINTENANCE}. */
+    LastingDrain with(long newStamp, Notes newNotes) {
+        return new LastingDrain(target, newStamp, until, author, reason, newNotes, laterWords);
     }
 
-    boolean isActive(long now) {
+    public DrainTable table() {
+        return notes == null ? DrainTable.HOSTS : DrainTable.MAINTENANCE;
+    }
+
+    public boolean isEnd() {
+        return until <= stamp;
+    }
+
+    public boolean isActive(long now) {
         return until > Math.max(stamp, now);
     }
 
     boolean isObsolete(long now) {
-        return now - END_KEPT.toMillis() > Math.max(stamp, until);
+        return now - table().endKeptMillis > Math.max(stamp, until);
     }
 
     long bytes() {
-        return BYTES + 2L * line().length();
+        long applications = notes == null ? 0 : notes.baseline.byApplication().size();
+        return BYTES + APPLICATION_BYTES * applications + 2L * line().length();
     }
 
     long hash() {
-        return ByteBuffer.wrap(Sha256.newDigest().digest(line().getBytes(StandardCharsets.UTF_8)))
+        return hash(line());
+    }
+
+    static long hash(String text) {
+        return ByteBuffer.wrap(Sha256.newDigest().digest(text.getBytes(StandardCharsets.UTF_8)))
                 .getLong();
     }
 
-    /** The form in files and messages: URL-encoded words. */
+    /** The form in files and messages. */
     String line() {
-        return Stream.concat(
-                        Stream.of(
-                                target.host,
-                                target.namespace,
-                                Long.toString(stamp),
-                                Long.toString(until),
-                                author,
-                                reason),
-                        laterWords.stream())
-                .map(word -> URLEncoder.encode(word, StandardCharsets.UTF_8))
-                .collect(Collectors.joining(" "));
+        String selector = notes == null ? target.host() : target.conditionsText();
+        List<Object> words = new ArrayList<>(List.of(selector, target.namespace(), stamp, until, author, reason));
+        if (notes != null) {
+            words.add(notes.baseline.text());
+            words.add(notes.unusedSince);
+        }
+        words.addAll(laterWords);
+        return EncodedWords.join(words.stream());
     }
 
     /** Throws IllegalArgumentException for a malformed line. */
-    static LastingDrain parse(String line) {
-        List<String> words = Stream.of(line.split(" ", -1))
-                .map(word -> URLDecoder.decode(word, StandardCharsets.UTF_8))
-                .toList();
-        if (words.size() < WORDS || !(words.get(1).equals(Target.ALL) || Namespace.isName(words.get(1)))) {
-            throw new IllegalArgumentException("a line is no drain");
+    static LastingDrain parse(DrainTable table, String line) {
+        List<String> words = EncodedWords.split(line);
+        boolean isHost = table == DrainTable.HOSTS;
+        int known = isHost ? HOST_WORDS : HOST_WORDS + 2;
+        if (words.size() < known || !(words.get(1).equals(Target.ALL) || Namespace.isName(words.get(1)))) {
+            throw new IllegalArgumentException("a line is no rule");
         }
         return new LastingDrain(
-                new Target(words.get(0), words.get(1)),
+                isHost ? new Target(words.get(0), words.get(1)) : Target.parse(words.get(0), words.get(1)),
                 Long.parseLong(words.get(2)),
                 Long.parseLong(words.get(3)),
                 words.get(4),
                 words.get(5),
-                words.subList(WORDS, words.size()));
+                isHost ? null : new Notes(Baseline.parse(words.get(6)), Long.parseLong(words.get(7))),
+                words.subList(known, words.size()));
     }
 }

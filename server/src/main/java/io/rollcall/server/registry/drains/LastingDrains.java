@@ -1,185 +1,227 @@
 package io.rollcall.server.registry.drains;
 
-import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.replication.replica.status.DrainedHosts;
-import io.rollcall.server.registry.drains.LastingDrain.Target;
+import io.rollcall.client.model.InstanceKey;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * One node's table of lasting drains. Each change is in the node's lists when its method returns. Times are milliseconds
- * since the epoch.
+ * One node's maintenance rules, in both {@linkplain DrainTable tables}. Each change is in the node's lists when its method
+ * returns. Times are milliseconds since the epoch.
  *
  * <p>Thread-safe. Changes take the replica's lock inside this object's monitor.
  */
 public final class LastingDrains {
-    private static final Logger log = LoggerFactory.getLogger(LastingDrains.class);
-
-    /** The whole table must fit into one message between peers. */
-    private static final long MAX_BYTES = 4 << 20;
+    /** A whole table must fit into one message between peers. Its text has less than half of this size. */
+    private static final long MAX_BYTES = 8 << 20;
 
     private static final int HEAP_PART = 100;
 
-    private final Map<Target, LastingDrain> rows =
-            new TreeMap<>(Comparator.comparing(Target::host).thenComparing(Target::namespace));
-    private final Consumer<DrainedHosts> lists;
-    private final long maxBytes;
+    /** The part of each limit that a write may fill. Known targets have a reserve, so a full table refuses only new ones. */
+    private static final int KNOWN_PERCENT = 125;
 
-    private volatile List<LastingDrain> active = List.of();
-    private volatile ActiveDrains index = new ActiveDrains(Map.of());
-    private final AtomicLong bytes = new AtomicLong();
-    private long checksum;
+    private static final int NEW_PERCENT = 100;
+    private static final int UNKNOWN_END_PERCENT = 50;
 
-    /** The checksum without the undrains of unknown drains. Watchers that resume with another value get a snapshot. */
-    private long listDigest;
+    private static final Duration UNUSED_KEPT = Duration.ofDays(7);
 
-    private long publishedDigest;
+    /** Longer than the skew of clocks, so that an operator's later write wins against {@link #endUnused}. */
+    private static final Duration SETTLED = Duration.ofHours(1);
 
-    public LastingDrains(long heapBytes, Consumer<DrainedHosts> lists) {
-        this.lists = lists;
-        maxBytes = Math.min(MAX_BYTES, heapBytes / HEAP_PART);
-    }
-
-    /** The drains that apply now, sorted by host. */
-    public List<LastingDrain> active() {
-        return active;
-    }
-
-    public List<LastingDrain> covering(LiveInstance instance) {
-        return instance.isHostDrained() ? index.covering(instance.key(), instance.encoded()) : List.of();
-    }
+    private final TableRows hosts;
+    private final TableRows others;
+    private final ActiveDrains active;
+    private volatile long bytes;
 
     /**
-     * Begins or replaces drains, and returns their rows. Returns none, and changes nothing, if the table is full.
+     * What an operator says about a rule.
      *
      * @param length null for no limit
      */
+    public record Terms(String reason, @Nullable Duration length) {}
+
+    public LastingDrains(long heapBytes, ActiveDrains.Lists lists) {
+        long maxBytes = Math.min(MAX_BYTES, heapBytes / HEAP_PART);
+        hosts = new TableRows(maxBytes);
+        others = new TableRows(maxBytes);
+        active = new ActiveDrains(lists);
+    }
+
+    private TableRows rows(DrainTable table) {
+        return table == DrainTable.HOSTS ? hosts : others;
+    }
+
+    public ActiveDrains active() {
+        return active;
+    }
+
+    /** The rules and ends with these conditions, in any namespace. */
+    public synchronized List<LastingDrain> withConditionsOf(Target target) {
+        return rows(DrainTable.of(target)).stream()
+                .filter(row -> row.target().conditions().equals(target.conditions()))
+                .toList();
+    }
+
+    /** The rows of both tables for some targets. */
+    public synchronized List<LastingDrain> rowsFor(List<Target> targets) {
+        return targets.stream()
+                .flatMap(target -> Stream.of(hosts, others).flatMap(rows -> Stream.ofNullable(rows.get(target))))
+                .toList();
+    }
+
+    /** Returns what was recorded with a rule or an end. A host rule from a lasting drain has no baseline. */
+    public synchronized Optional<Baseline> baseline(LastingDrain rule) {
+        return Optional.ofNullable(rule.notes() == null ? others.get(rule.target()) : rule)
+                .filter(row -> row.stamp() == rule.stamp())
+                .map(LastingDrain::notes)
+                .map(LastingDrain.Notes::baseline)
+                .filter(baseline -> !baseline.equals(Baseline.EMPTY));
+    }
+
+    /**
+     * Begins or replaces rules, and returns their rows.
+     *
+     * @param baseline null keeps that of a present rule
+     */
     public synchronized List<LastingDrain> begin(
-            List<Target> targets, @Nullable Duration length, String author, String reason, long now) {
+            List<Target> targets, Terms terms, String author, @Nullable Baseline baseline, long now)
+            throws TableFullException {
         List<LastingDrain> written = new ArrayList<>();
-        long growth = 0;
         for (Target target : targets) {
             long stamp = nextStamp(target, now);
-            var drain = new LastingDrain(
-                    target, stamp, length == null ? LastingDrain.FOREVER : stamp + length.toMillis(), author, reason);
-            LastingDrain stored = rows.get(target);
-            growth += drain.bytes() - (stored == null ? 0 : stored.bytes());
-            written.add(drain);
+            long until = terms.length == null ? LastingDrain.FOREVER : stamp + terms.length.toMillis();
+            written.addAll(rowsOf(
+                    new LastingDrain(target, stamp, until, author, terms.reason),
+                    baseline == null
+                            ? active.find(target).flatMap(this::baseline).orElse(Baseline.EMPTY)
+                            : baseline));
         }
-        if (growth > 0 && bytes() + growth > maxBytes) {
-            return List.of();
+        boolean isKnown =
+                targets.stream().allMatch(target -> rows(DrainTable.of(target)).get(target) != null);
+        for (DrainTable table : DrainTable.values()) {
+            Optional<String> full = rows(table)
+                    .exceededBy(
+                            written.stream().filter(row -> row.table() == table).toList(),
+                            isKnown ? KNOWN_PERCENT : NEW_PERCENT);
+            if (full.isPresent()) {
+                throw new TableFullException(table, full.get());
+            }
         }
         merge(written, now);
         return written;
     }
 
-    /**
-     * Ends drains, and returns the rows that say so. An unknown target gets a row too, because a node beyond a partition
-     * may have the drain. Such rows leave half of the table to real drains.
-     */
-    public synchronized List<LastingDrain> end(List<Target> targets, long now) {
+    /** Ends rules, and returns the rows that say so. Such an end has no baseline. */
+    public List<LastingDrain> end(List<Target> targets, long now) {
+        return end(targets, Baseline.EMPTY, now);
+    }
+
+    /** An unknown host gets a row too while there is room, because a node beyond a partition may have its rule. */
+    public synchronized List<LastingDrain> end(List<Target> targets, Baseline baseline, long now) {
         List<LastingDrain> written = new ArrayList<>();
         for (Target target : targets) {
-            LastingDrain stored = rows.get(target);
-            if (stored != null || bytes() < maxBytes / 2) {
-                long stamp = nextStamp(target, now);
-                var end = new LastingDrain(target, stamp, stored == null || stored.until() == 0 ? 0 : stamp, "", "");
-                put(end);
-                written.add(end);
+            LastingDrain stored = rows(DrainTable.of(target)).get(target);
+            long stamp = nextStamp(target, now);
+            var end = new LastingDrain(target, stamp, stored == null || stored.until() == 0 ? 0 : stamp, "", "");
+            if (stored != null
+                    || (target.isWholeHost()
+                            && hosts.exceededBy(List.of(end), UNKNOWN_END_PERCENT)
+                                    .isEmpty())) {
+                for (LastingDrain row : rowsOf(end, baseline)) {
+                    rows(row.table()).merge(row);
+                    written.add(row);
+                }
             }
         }
         refresh(now);
         return written;
     }
 
-    private long nextStamp(Target target, long now) {
-        LastingDrain stored = rows.get(target);
-        return stored == null ? now : Math.max(now, stored.stamp() + 1);
+    /** The equal stamp ties a host's baseline to its rule, which a node of release 7 may replace alone. */
+    private List<LastingDrain> rowsOf(LastingDrain rule, Baseline baseline) {
+        Target target = rule.target();
+        LastingDrain noted = rule.with(rule.stamp(), new LastingDrain.Notes(baseline.within(target), 0));
+        if (!target.isWholeHost()) {
+            return List.of(noted);
+        }
+        return baseline.equals(Baseline.EMPTY) && others.get(target) == null ? List.of(rule) : List.of(rule, noted);
     }
 
-    /** Takes the newer rows, also beyond the limit, because their writer has checked its own. */
-    public synchronized void merge(List<LastingDrain> others, long now) {
-        for (LastingDrain other : others) {
-            LastingDrain stored = rows.get(other.target());
-            if (stored == null || LastingDrain.NEWEST_LAST.compare(other, stored) > 0) {
-                put(other);
+    private long nextStamp(Target target, long now) {
+        return rowsFor(List.of(target)).stream()
+                .mapToLong(row -> row.stamp() + 1)
+                .reduce(now, Math::max);
+    }
+
+    /**
+     * Ends the rows that have been unused for seven days: rules for an id that no instance has, and baselines of hosts
+     * without a rule. The row itself keeps the start of that time, so restarts do not reset it. Call it only while this
+     * node reaches all peers.
+     */
+    public synchronized void endUnused(Predicate<InstanceKey> isRegistered, long now) {
+        for (LastingDrain row : others.stream()
+                .filter(each -> each.isActive(now) && now - each.stamp() > SETTLED.toMillis())
+                .toList()) {
+            Target target = row.target();
+            LastingDrain.Notes notes = Objects.requireNonNull(row.notes());
+            boolean isUsed = target.isWholeHost()
+                    ? active.find(target).isPresent()
+                    : target.instance().map(isRegistered::test).orElse(true);
+            if (isUsed != (notes.unusedSince() == 0)) {
+                others.merge(row.with(row.stamp() + 1, new LastingDrain.Notes(notes.baseline(), isUsed ? 0 : now)));
+            } else if (!isUsed && now - notes.unusedSince() >= UNUSED_KEPT.toMillis()) {
+                others.merge(new LastingDrain(target, now, now, "", "")
+                        .with(now, new LastingDrain.Notes(Baseline.EMPTY, 0)));
             }
         }
         refresh(now);
     }
 
-    private void put(LastingDrain row) {
-        LastingDrain replaced = rows.put(row.target(), row);
-        count(row, 1);
-        if (replaced != null) {
-            count(replaced, -1);
-        }
+    public synchronized void merge(List<LastingDrain> received, long now) {
+        received.forEach(row -> rows(row.table()).merge(row));
+        refresh(now);
     }
 
-    private void count(LastingDrain row, int sign) {
-        long hash = sign * row.hash();
-        bytes.addAndGet(sign * row.bytes());
-        checksum += hash;
-        listDigest += row.until() == 0 ? 0 : hash;
-    }
-
-    /** Ends the drains whose time is over, and updates the lists. Must be called once a second while there are rows. */
+    /** Ends the rules whose time is over, and updates the lists. Must be called once a second while there are rows. */
     public synchronized void refresh(long now) {
-        for (LastingDrain old :
-                rows.values().stream().filter(row -> row.isObsolete(now)).toList()) {
-            rows.remove(old.target());
-            count(old, -1);
+        Map<Target, LastingDrain> next = new LinkedHashMap<>();
+        for (DrainTable table : DrainTable.values()) {
+            rows(table).removeObsolete(now);
+            rows(table).stream()
+                    .filter(row -> row.isActive(now) && DrainTable.of(row.target()) == table)
+                    .forEach(row -> next.put(row.target(), row));
         }
-        List<LastingDrain> next =
-                rows.values().stream().filter(row -> row.isActive(now)).toList();
-        // A drain whose time is over keeps its row, so the number of active drains counts too.
-        long digest = listDigest + next.size();
-        if (digest != publishedDigest) {
-            logMissing("begins", next, active);
-            logMissing("ends", active, next);
-            var byHost = new ActiveDrains(next.stream()
-                    .collect(Collectors.groupingBy(row -> row.target().host())));
-            publishedDigest = digest;
-            active = next;
-            index = byHost;
-            lists.accept(new DrainedHosts(
-                    (key, statement) -> !byHost.covering(key, statement).isEmpty(), digest));
-        }
+        // A rule whose time is over keeps its row, so the number of active rules counts too.
+        active.replace(
+                next,
+                hosts.knownChecksum()
+                        + next.keySet().stream().filter(Target::isWholeHost).count(),
+                now);
+        bytes = hosts.bytes() + others.bytes() + active.bytes();
     }
 
-    private static void logMissing(String verb, List<LastingDrain> some, List<LastingDrain> others) {
-        Set<Target> known = others.stream().map(LastingDrain::target).collect(Collectors.toSet());
-        some.stream()
-                .map(LastingDrain::target)
-                .filter(target -> !known.contains(target))
-                .forEach(target -> log.info(
-                        "the lasting drain of host {} in namespace {} {} at this node",
-                        target.host(),
-                        target.namespace(),
-                        verb));
+    /** Declares that the node has answered no read yet. See {@link ActiveDrains#activation}. */
+    public synchronized void precedeReads() {
+        active.precedeReads();
     }
 
-    public synchronized DrainRows all() {
-        return new DrainRows(checksum, List.copyOf(rows.values()));
+    public synchronized DrainRows all(DrainTable table) {
+        return new DrainRows(checksum(table), rows(table).stream().toList());
     }
 
-    public synchronized long checksum() {
-        return checksum;
+    public synchronized long checksum(DrainTable table) {
+        return rows(table).checksum();
     }
 
     /** The estimated heap; 0 without rows. Takes no lock. */
     public long bytes() {
-        return bytes.get();
+        return bytes;
     }
 }

@@ -1,4 +1,4 @@
-/** The drains that outlast restarts of hosts and nodes. {@link LastingDrains} is the entry. */
+/** Maintenance rules: drains that outlast restarts of instances and nodes. {@link LastingDrains} is the entry. */
 @NullMarked
 package io.rollcall.server.registry.drains;
 

@@ -174,7 +174,7 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         view.locked(() -> {
             drainedHosts = hosts;
             entries.forEach((key, stored) -> {
-                if (stored.instance().isChangedBy(hosts)) {
+                if (stored.isChangedBy(hosts)) {
                     ShownEntry now = ShownEntry.of(stored.entry(), stored.failsCheck(), ActionType.MODIFIED, hosts);
                     entries.put(key, now);
                     view.show(now.forReaders());

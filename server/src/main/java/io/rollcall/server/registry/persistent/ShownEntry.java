@@ -16,7 +16,7 @@ import io.rollcall.replication.replica.status.StatusRules;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A persistent entry, and its instance without the effect of a host's drain. */
+/** A persistent entry, and its instance without the effect of maintenance. */
 record ShownEntry(PersistentEntry entry, boolean failsCheck, LiveInstance instance) {
     static ShownEntry of(PersistentEntry entry, boolean failsCheck, ActionType action, DrainedHosts hosts) {
         EncodedInstance encoded = entry.encoded();
@@ -41,7 +41,22 @@ record ShownEntry(PersistentEntry entry, boolean failsCheck, LiveInstance instan
                         Lease.permanent(entry.key(), entry.registeredAt(), entry.registeredAt()),
                         entry.updatedAt(),
                         action,
-                        hosts.covers().test(entry.key(), encoded)));
+                        isCovered(entry, hosts)));
+    }
+
+    boolean isChangedBy(DrainedHosts hosts) {
+        return hosts.mayDiffer().test(entry.key()) && isCovered(entry, hosts) != instance.isHostDrained();
+    }
+
+    /** Rules match the registered metadata, but the stored statement has the operator's values. */
+    private static boolean isCovered(PersistentEntry entry, DrainedHosts hosts) {
+        return hosts.digest() != 0
+                && hosts.covers()
+                        .test(entry.key(), StoredEntry.hasMarks(entry.encoded()) ? statement(entry) : entry.encoded());
+    }
+
+    private static EncodedInstance statement(PersistentEntry entry) {
+        return EncodedInstance.of(StoredEntry.of(entry).state().registered());
     }
 
     LiveInstance forReaders() {
@@ -50,8 +65,7 @@ record ShownEntry(PersistentEntry entry, boolean failsCheck, LiveInstance instan
 
     /** The instance with the statement that it has registered. */
     LiveInstance registered() {
-        return instance.withEncoded(
-                EncodedInstance.of(StoredEntry.of(entry).state().registered()));
+        return instance.withEncoded(statement(entry));
     }
 
     /** Whether callers get another statement than the stored one. Only such entries are decoded. */

@@ -18,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +74,14 @@ public final class DeliveryTracker {
             Map<String, Integer> confirmed,
             Map<String, Duration> dead,
             Duration assumedPoll) {
+        /** Returns the nodes whose answer fails a test, and those without an answer that may be alive. */
+        public List<String> unfinished(Predicate<Watching> isFinished) {
+            return nodes.entrySet().stream()
+                    .filter(node -> !node.getValue().map(isFinished::test).orElse(dead.containsKey(node.getKey())))
+                    .map(Map.Entry::getKey)
+                    .toList();
+        }
+
         /** Returns the report as if these nodes had not answered. */
         public Report without(List<String> names) {
             SortedMap<String, Optional<Watching>> rest = new TreeMap<>(nodes);
@@ -152,7 +161,7 @@ public final class DeliveryTracker {
         });
     }
 
-    private static boolean isDone(Watching node) {
+    public static boolean isDone(Watching node) {
         return node.state() == Watching.State.TOLD || node.state() == Watching.State.NOT_READY;
     }
 

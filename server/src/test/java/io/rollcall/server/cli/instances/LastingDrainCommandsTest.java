@@ -217,7 +217,7 @@ class LastingDrainCommandsTest {
         Path obstacle = Files.createDirectories(folder.resolve("steered+hosts.part/obstacle"));
         try (LocalNode first = new LocalNode("data-dir=" + folder)) {
             first.post(DRAIN, "").expect(507);
-            assertThat(CommandRun.at(first, "doctor").expect(1).out()).contains("cannot save the lasting drains");
+            assertThat(CommandRun.at(first, "doctor").expect(1).out()).contains("cannot save the maintenance rules");
             Files.delete(obstacle);
             first.pass(Duration.ofSeconds(2));
         }

@@ -106,6 +106,10 @@ class RouteAccessTest {
             operate  DELETE /api/v1/protection
             operate POST /api/v1/applications/{app}/retire
             read     GET /api/v1/host-drains
+            read     GET /api/v1/maintenance
+            read     GET /api/v1/maintenance/on
+            register POST /api/v1/maintenance/on
+            register POST /api/v1/maintenance/off
             operate GET /api/v1/eviction
             operate POST /api/v1/eviction
             operate  PUT /{base}/asg/{name}/status ?value=ENABLED

@@ -141,6 +141,8 @@ class DeployedQueriesTest {
                         "GET /v1/kv/{key}",
                         "POST /api/v1/instances/{app}/{id}/drain",
                         "POST /api/v1/hosts/{host}/drain",
+                        "POST /api/v1/maintenance/on",
+                        "POST /api/v1/maintenance/off",
                         "POST /nacos/v1/cs/configs/listener"))
                 .allMatch(route -> route.matches(omitted));
         assertThat(List.of("PUT /{base}/apps/{app}/{id}", "GET /health/ready", "POST /api/v1/watch/confirm"))

@@ -62,6 +62,7 @@ class OpenApiTest {
     private static final String VALUES = "/api/v1/applications/{app}/values";
     private static final String ONE = "/api/v1/instances/{app}/{id}";
 
+    private static final String RULES = "/api/v1/maintenance";
     private static final String HOST = "/api/v1/hosts/{host}";
     private static final String HELD_HOST =
             "/api/v1/hosts/" + LocalNode.instance("HELD", "held-1").hostName();
@@ -154,6 +155,11 @@ class OpenApiTest {
             new Call("GET", "/api/v1/instances", "/api/v1/instances?after=x", "", 400),
             new Call("GET", "/api/v1/hosts", "/api/v1/hosts", "", 200),
             new Call("POST", HOST + "/drain", "/api/v1/hosts/off/drain?lasting=true&reason=disk&for=1h", "", 200),
+            new Call("GET", RULES + "/on", RULES + "/on?app=held", "", 412),
+            new Call("POST", RULES + "/on", RULES + "/on?app=held&take-last=true&wait=0s", "", 429),
+            new Call("GET", RULES, RULES, "", 200),
+            new Call("GET", "/api/v1/applications/{app}", "/api/v1/applications/HELD", "", 200),
+            new Call("POST", RULES + "/off", RULES + "/off?app=held&force=true", "", 200),
             new Call("GET", "/api/v1/host-drains", "/api/v1/host-drains", "", 200),
             new Call("POST", "/api/v1/applications/{app}/retire", "/api/v1/applications/LEASED/retire", "", 200),
             new Call("POST", "/api/v1/applications/{app}/retire", "/api/v1/applications/NONE/retire", "", 404),

@@ -212,9 +212,13 @@ class RankingTest {
             List<RegistryView> lent = List.of(views.lent(west.name()), views.lent(north.name()));
             Layer offer = new Layer(lent.size(), new HeapBudget(1L << 30));
             Layer.Listener none = key -> {};
-            offer.step(new AllSources(RegistryView.EMPTY, lent, 0, doubts, List.of("DB")), 0, 0, none);
+            offer.step(new AllSources(RegistryView.EMPTY, lent, 0, doubts, List.of("DB"), HostRules.NONE), 0, 0, none);
             Layer fresh = new Layer(offer);
-            fresh.step(new AllSources(publisher.own(Namespace.PUBLIC), lent, 0, doubts, List.of("DB")), 0, 0, none);
+            fresh.step(
+                    new AllSources(publisher.own(Namespace.PUBLIC), lent, 0, doubts, List.of("DB"), HostRules.NONE),
+                    0,
+                    0,
+                    none);
             for (String app : APPS) {
                 assertThat(views.current(Namespace.PUBLIC).instances(app))
                         .as("round %d", round)

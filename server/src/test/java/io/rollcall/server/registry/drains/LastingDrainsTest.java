@@ -1,9 +1,10 @@
 package io.rollcall.server.registry.drains;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.rollcall.client.wire.Sha256;
-import io.rollcall.server.registry.drains.LastingDrain.Target;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -18,14 +19,16 @@ import org.junit.jupiter.api.io.TempDir;
 class LastingDrainsTest {
     private static final long MONTH = Duration.ofDays(30).toMillis();
 
-    private final LastingDrains table = new LastingDrains(200_000, hosts -> {});
+    private static final LastingDrains.Terms TERMS = new LastingDrains.Terms("ä +\n", null);
+
+    private final LastingDrains table = new LastingDrains(400_000, (covered, targets) -> {});
 
     private static List<Target> host(int number) {
         return List.of(new Target("web-" + number, "public"));
     }
 
     private List<LastingDrain> drain(int number, long now) {
-        return table.begin(host(number), null, "", "ä +\n", now);
+        return assertDoesNotThrow(() -> table.begin(host(number), TERMS, "", null, now));
     }
 
     @Test
@@ -33,9 +36,9 @@ class LastingDrainsTest {
         List<LastingDrain> drain = drain(1, 5_000);
         table.end(host(1), 1_000);
         table.merge(drain, MONTH);
-        assertThat(table.active()).isEmpty();
+        assertThat(table.active().all()).isEmpty();
         table.refresh(MONTH + 5_002);
-        assertThat(table.all()).isEqualTo(new DrainRows(0, List.of()));
+        assertThat(table.all(DrainTable.HOSTS)).isEqualTo(new DrainRows(0, List.of()));
         assertThat(table.bytes()).isZero();
     }
 
@@ -43,28 +46,30 @@ class LastingDrainsTest {
     void a_drain_wins_against_an_undrain_of_the_same_moment() {
         List<LastingDrain> drain = drain(1, 5);
         table.merge(List.of(new LastingDrain(host(1).get(0), 5, 5, "", "")), 5);
-        assertThat(table.active()).isEqualTo(drain);
+        assertThat(table.active().all()).isEqualTo(drain);
     }
 
     @Test
     void undrains_leave_room_for_drains_and_a_full_table_refuses_only_drains() {
         IntStream.range(10, 99).forEach(number -> table.end(host(number), 1));
         assertThat(drain(1, 1)).hasSize(1);
-        assertThat(drain(2, 1)).isEmpty();
+        assertThat(drain(2, 1)).hasSize(1);
+        assertThatThrownBy(() -> table.begin(host(3), TERMS, "", null, 1)).hasMessageEndingWith("namespace public");
+        table.end(host(2), 2);
         table.end(host(1), 2);
-        assertThat(table.active()).isEmpty();
+        assertThat(table.active().all()).isEmpty();
     }
 
     @Test
     void a_damaged_file_is_ignored_and_an_old_one_only_with_peers(@TempDir Path folder) throws IOException {
         Path path = folder.resolve("a+hosts");
         List<LastingDrain> drain = drain(1, 1);
-        DrainFile file = new DrainFile(path, true);
-        file.save(table.all(), 1);
-        file.save(table.all(), MONTH);
+        DrainFile file = new DrainFile(DrainTable.HOSTS, path, true);
+        file.save(table.all(DrainTable.HOSTS), 1);
+        file.save(table.all(DrainTable.HOSTS), MONTH);
         assertThat(file.load(2 * MONTH)).isEqualTo(drain);
         assertThat(file.load(2 * MONTH + 1)).isEmpty();
-        assertThat(new DrainFile(path, false).load(9 * MONTH)).isEqualTo(drain);
+        assertThat(new DrainFile(DrainTable.HOSTS, path, false).load(9 * MONTH)).isEqualTo(drain);
         Files.writeString(path, Files.readString(path).replace("web-1", "web-2"));
         assertThat(file.load(MONTH)).isEmpty();
     }
@@ -76,9 +81,9 @@ class LastingDrainsTest {
                 .getLong();
         Path path = Files.writeString(folder.resolve("a+hosts"), "1\n" + checksum + " later\n" + row);
 
-        table.merge(new DrainFile(path, true).load(2), 2);
+        table.merge(new DrainFile(DrainTable.HOSTS, path, true).load(2), 2);
 
-        assertThat(table.active()).extracting(LastingDrain::reason).containsExactly("new disk");
-        assertThat(table.all().text()).isEqualTo(checksum + "\n" + row);
+        assertThat(table.active().all()).extracting(LastingDrain::reason).containsExactly("new disk");
+        assertThat(table.all(DrainTable.HOSTS).text()).isEqualTo(checksum + "\n" + row);
     }
 }

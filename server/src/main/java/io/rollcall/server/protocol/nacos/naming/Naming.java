@@ -64,7 +64,7 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
 
     /**
      * Registers a persistent instance, or one that sends beats. It replaces those at its address in other clusters. A
-     * repetition changes nothing.
+     * repetition changes nothing, except during maintenance, whose end waits for a later version.
      */
     public CompletableFuture<Void> register(Service service, NacosInstance nacos, Caller caller) {
         Instance instance = stored(service, nacos);
@@ -72,6 +72,7 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
         Instance repeated = instance.withLastDirtyTimestamp(version(stored));
         boolean isRepetition = stored != null
                 && version(stored) != 0
+                && !stored.isHostDrained()
                 && stored.encoded().instance().equals(repeated);
         List<InstanceKey> replaced = stored == null ? inOtherClusters(service, nacos, nacos.ephemeral()) : List.of();
         return settle(write(isRepetition ? repeated : newer(instance), mode(nacos), RegistrationKind.FULL, caller))

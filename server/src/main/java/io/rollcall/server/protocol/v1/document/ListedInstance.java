@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param skipped whether it is held, and gets no calls
  * @param remembered whether the instance comes from a last list, and its client has not returned since the restart.
  *     {@code renewedSecondsAgo} then counts from the restart, and the instance goes after {@code leaseSecondsLeft}
- * @param maintenance the rules that cover the instance, including that of {@code hostDrain}
+ * @param maintenance up to ten rules that cover the instance, including that of {@code hostDrain}
  */
 public record ListedInstance(
         String id,

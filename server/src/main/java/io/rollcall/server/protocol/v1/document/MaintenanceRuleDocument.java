@@ -1,6 +1,9 @@
 package io.rollcall.server.protocol.v1.document;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.registry.drains.LastingDrain;
+import io.rollcall.server.registry.drains.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +44,26 @@ public record MaintenanceRuleDocument(
      */
     public record Entry(MaintenanceRuleDocument rule, int matches, Map<String, Integer> expected) {}
 
+    public static MaintenanceRuleDocument of(LastingDrain rule, boolean showsAuthor) {
+        Map<String, String> conditions = rule.target().conditions();
+        LastingDrainDocument terms = LastingDrainDocument.of(rule, showsAuthor);
+        return new MaintenanceRuleDocument(
+                terms.namespace(),
+                conditions.get(Target.APP),
+                conditions.get(Target.ID),
+                conditions.get(Target.HOST),
+                conditions.get(Target.ZONE),
+                conditions.keySet().stream()
+                        .filter(name -> name.startsWith(Target.METADATA))
+                        .sorted()
+                        .map(name -> name.substring(Target.METADATA.length()) + "=" + conditions.get(name))
+                        .toList(),
+                terms.reason(),
+                terms.by(),
+                terms.since(),
+                terms.until());
+    }
+
     /** The arguments that select this rule in a command. */
     public String arguments() {
         List<String> words = new ArrayList<>();
@@ -52,9 +75,9 @@ public record MaintenanceRuleDocument(
             String[] sides = condition.split("=", 2);
             add(words, "--where " + Words.argument(sides[0]) + "=", sides[sides.length - 1]);
         }
-        if (namespace.equals("*")) {
+        if (namespace.equals(Target.ALL)) {
             words.add("--all-namespaces");
-        } else if (!namespace.equals("public")) {
+        } else if (!namespace.equals(Namespace.PUBLIC.name())) {
             add(words, "--namespace ", namespace);
         }
         return String.join(" ", words);

@@ -20,6 +20,8 @@ import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Precondition;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.drains.LastingDrain;
+import io.rollcall.server.registry.drains.LastingDrains;
+import io.rollcall.server.registry.drains.TableFullException;
 import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.holds.Liveness;
 import io.rollcall.server.registry.watch.DeliveryTracker;
@@ -82,15 +84,7 @@ final class HostDrains {
         return node.drains()
                 .catchUp()
                 .thenComposeAsync(
-                        older -> {
-                            if (!older.isEmpty()) {
-                                throw new ProblemException(
-                                        ProblemCode.NO_LASTING_DRAIN,
-                                        "node " + older.get(0)
-                                                + " runs a release without lasting drains; upgrade it, or use a plain drain");
-                            }
-                            return start(request, approval, wait);
-                        },
+                        missing -> start(request, approval, wait),
                         node.http().workers().executor(WorkerPool.RESPONSES));
     }
 
@@ -134,32 +128,26 @@ final class HostDrains {
     }
 
     private List<LastingDrain> writeLasting(HostPlan plan) {
-        HostRequest.Terms terms = plan.request().terms();
+        LastingDrains.Terms terms = plan.request().terms();
         long now = node.environment().wall().millis();
         if (terms == null) {
             return registry.lastingDrains().end(plan.lasting().targets(), now);
         }
-        List<LastingDrain> written = registry.lastingDrains()
-                .begin(
-                        plan.lasting().targets(),
-                        terms.length(),
-                        plan.request().caller().author(),
-                        terms.reason(),
-                        now);
-        if (written.isEmpty()) {
-            throw new ProblemException(
-                    ProblemCode.NO_LASTING_DRAIN,
-                    "the lasting drains of the last 30 days fill their memory; use a plain drain");
+        try {
+            return registry.lastingDrains()
+                    .begin(
+                            plan.lasting().targets(),
+                            terms,
+                            plan.request().caller().author(),
+                            null,
+                            now);
+        } catch (TableFullException full) {
+            throw new ProblemException(ProblemCode.NO_LASTING_DRAIN, full.getMessage() + "; use a plain drain");
         }
-        return written;
     }
 
     private CompletableFuture<HostChangeDocument> report(HostPlan plan, ClusterDrains.Spread spread) {
-        if (spread.isUnsaved()) {
-            throw new ProblemException(
-                    ProblemCode.DISK_FULL,
-                    "the change applies, but this node cannot save it, so a restart may undo it; see the node's log");
-        }
+        RulePolicy.requireSaved(spread);
         List<Result> done = plan.items().stream()
                 .map(item -> new Result(item.after(new Outcome.Done(), registry.own(item.key())), 0))
                 .toList();

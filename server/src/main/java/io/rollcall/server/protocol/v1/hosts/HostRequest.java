@@ -1,17 +1,15 @@
 package io.rollcall.server.protocol.v1.hosts;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.settings.Durations;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.feature.http.Parameters;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.Identity;
-import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.network.Placement;
 import io.rollcall.server.registry.Caller;
-import io.rollcall.server.registry.drains.LastingDrain;
-import java.time.Duration;
+import io.rollcall.server.registry.drains.LastingDrains.Terms;
+import io.rollcall.server.registry.drains.Target;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -30,28 +28,14 @@ record HostRequest(
         Caller caller,
         boolean isOperator,
         @Nullable Terms terms) {
-    private static final Duration LONGEST = Duration.ofDays(365);
-
-    /** The reason and the time limit of a lasting drain. */
-    record Terms(String reason, @Nullable Duration length) {
-        static @Nullable Terms parse(@Nullable String lasting, @Nullable String reason, @Nullable String length) {
-            if (!Parameters.flag("lasting", lasting).orElse(false)) {
-                if (reason != null || length != null) {
-                    throw ProblemException.badRequest("reason and for need lasting=true");
-                }
-                return null;
-            }
-            if (reason != null && reason.length() > LastingDrain.MAX_REASON) {
-                throw ProblemException.badRequest("a reason has at most " + LastingDrain.MAX_REASON + " characters");
-            }
-            try {
-                return new Terms(
-                        reason == null ? "" : reason.strip(),
-                        length == null ? null : Durations.parse(length, Duration.ofSeconds(1), LONGEST));
-            } catch (IllegalArgumentException wrong) {
-                throw ProblemException.badRequest("for is a time such as 2h, from 1s to " + LONGEST.toDays() + "d");
-            }
+    static @Nullable Terms parseTerms(@Nullable String lasting, @Nullable String reason, @Nullable String length) {
+        if (Parameters.flag("lasting", lasting).orElse(false)) {
+            return RulePolicy.terms(reason, length);
         }
+        if (reason != null || length != null) {
+            throw ProblemException.badRequest("reason and for need lasting=true");
+        }
+        return null;
     }
 
     HostRequest {
@@ -80,15 +64,11 @@ record HostRequest(
     }
 
     /** Whether the request extends to a lasting drain, and its sender may begin and end that drain. */
-    boolean controls(LastingDrain.Target target) {
-        if (!isOperator || !target.host().equals(host)) {
-            return false;
-        }
-        if (target.isEverywhere()) {
-            return allNamespaces && allows(Identity::operatesWholeNode);
-        }
-        Namespace other = new Namespace(target.namespace());
-        return covers(other) && allows(identity -> identity.has(Role.OPERATE, other));
+    boolean controls(Target target) {
+        return isOperator
+                && target.host().equals(host)
+                && (allNamespaces || target.namespace().equals(namespace.name()))
+                && RulePolicy.permits(caller, target);
     }
 
     private boolean allows(Predicate<Identity> right) {
@@ -96,9 +76,7 @@ record HostRequest(
         return identity == null || right.test(identity);
     }
 
-    /** Returns an application's name for display, with its namespace if that differs from the request's. */
     String name(StoredName application) {
-        return application.shown()
-                + (application.namespace().equals(namespace) ? "" : " in " + application.namespace());
+        return application.shownIn(namespace);
     }
 }

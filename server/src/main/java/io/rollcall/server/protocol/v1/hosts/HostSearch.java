@@ -5,6 +5,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.config.NearNames;
 import io.rollcall.server.platform.network.Placement;
+import io.rollcall.server.registry.drains.StatementFields;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -20,17 +21,23 @@ import org.jspecify.annotations.Nullable;
  *     has. They may run elsewhere, because containers on different machines can have the same address
  * @param absence says that the host has no instance, and suggests a similar name; null if it has one
  */
-record HostSearch(List<LiveInstance> onHost, List<LiveInstance> neighbours, @Nullable String absence) {
+public record HostSearch(List<LiveInstance> onHost, List<LiveInstance> neighbours, @Nullable String absence) {
 
     static HostSearch of(Inventory inventory, HostRequest request) {
         List<Namespace> namespaces = inventory.reader().own().namespaces().keySet().stream()
                 .filter(request::mayRead)
                 .toList();
-        Supplier<Stream<LiveInstance>> all = () -> namespaces.stream().flatMap(inventory::instances);
-        String host = request.host();
+        return of(
+                () -> namespaces.stream().flatMap(inventory::instances),
+                request.host(),
+                request.mayReadAll() ? "" : " that this login may read");
+    }
+
+    /** Searches some instances. {@code which} describes them after the words "no instance". */
+    public static HostSearch of(Supplier<Stream<LiveInstance>> all, String host, String which) {
         List<LiveInstance> onHost = matching(all.get(), placement -> placement.isOn(host));
         if (onHost.isEmpty()) {
-            return new HostSearch(List.of(), List.of(), unknown(request, identifiers(all.get())));
+            return new HostSearch(List.of(), List.of(), unknown(host, which, identifiers(all.get())));
         }
         Set<String> aliases =
                 identifiers(onHost.stream()).filter(name -> !name.equals(host)).collect(Collectors.toSet());
@@ -41,12 +48,14 @@ record HostSearch(List<LiveInstance> onHost, List<LiveInstance> neighbours, @Nul
     }
 
     private static List<LiveInstance> matching(Stream<LiveInstance> instances, Predicate<Placement> wanted) {
-        return instances.filter(each -> wanted.test(Inventory.placement(each))).toList();
+        return instances
+                .filter(each -> wanted.test(new StatementFields(each.encoded()).hosts()))
+                .toList();
     }
 
     private static Stream<String> identifiers(Stream<LiveInstance> instances) {
         return instances
-                .map(Inventory::placement)
+                .map(each -> new StatementFields(each.encoded()).hosts())
                 .flatMap(Placement::identifiers)
                 .filter(name -> name.length() <= Inventory.MAX_TEXT);
     }
@@ -55,15 +64,14 @@ record HostSearch(List<LiveInstance> onHost, List<LiveInstance> neighbours, @Nul
      * Builds the message for an unknown host. It suggests a similar name only if that name adds a domain or has the same
      * digits, because web-4 is not a misspelling of web-3.
      */
-    private static String unknown(HostRequest request, Stream<String> known) {
-        String host = request.host();
+    private static String unknown(String host, String which, Stream<String> known) {
         String digits = digits(host);
         List<String> candidates = known.filter(
                         name -> name.startsWith(host + ".") || digits(name).equals(digits))
                 .distinct()
                 .limit(Inventory.MAX_LISTED)
                 .toList();
-        return "no instance" + (request.mayReadAll() ? "" : " that this login may read")
+        return "no instance" + which
                 + " has the host name or IP address '" + Excerpt.of(host) + "'"
                 + NearNames.nearest(host, candidates)
                         .map(name -> "; did you mean " + name + "?")

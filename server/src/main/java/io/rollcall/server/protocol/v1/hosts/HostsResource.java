@@ -18,6 +18,7 @@ import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.HostChangeDocument.Step;
 import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.drains.LastingDrains;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -63,7 +64,7 @@ public final class HostsResource {
             @QueryParam("lasting") @Nullable String lasting,
             @QueryParam("reason") @Nullable String reason,
             @QueryParam("for") @Nullable String length) {
-        var terms = HostRequest.Terms.parse(lasting, reason, length);
+        var terms = HostRequest.parseTerms(lasting, reason, length);
         return Documents.response(drains.preview(parse(HostAction.DRAIN, request, host, all, terms)));
     }
 
@@ -88,7 +89,7 @@ public final class HostsResource {
             @QueryParam("lasting") @Nullable String lasting,
             @QueryParam("reason") @Nullable String reason,
             @QueryParam("for") @Nullable String length) {
-        var terms = HostRequest.Terms.parse(lasting, reason, length);
+        var terms = HostRequest.parseTerms(lasting, reason, length);
         boolean takesLast = Parameters.flag("take-last", takeLast).orElse(false);
         return perform(
                 request,
@@ -110,7 +111,11 @@ public final class HostsResource {
     }
 
     private static HostRequest parse(
-            HostAction action, Request request, String host, @Nullable String all, HostRequest.@Nullable Terms terms) {
+            HostAction action,
+            Request request,
+            String host,
+            @Nullable String all,
+            LastingDrains.@Nullable Terms terms) {
         return new HostRequest(
                 action,
                 host,

@@ -7,6 +7,7 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.network.Placement;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /** Parses the parameter {@code where}. */
@@ -23,14 +24,21 @@ public final class InstanceSelector {
         };
     }
 
-    private static Predicate<Instance> condition(String text) {
+    /** Returns the name and the value of a condition. */
+    public static Map.Entry<String, String> split(String text) {
         int equals = text.indexOf('=');
         if (equals < 1) {
             throw ProblemException.badRequest(
                     "where is '" + Excerpt.of(text) + "'; use host=NAME, zone=NAME, or KEY=VALUE for metadata");
         }
-        String name = text.substring(0, equals).strip();
-        String value = text.substring(equals + 1).strip();
+        return Map.entry(
+                text.substring(0, equals).strip(), text.substring(equals + 1).strip());
+    }
+
+    private static Predicate<Instance> condition(String text) {
+        Map.Entry<String, String> condition = split(text);
+        String name = condition.getKey();
+        String value = condition.getValue();
         return switch (name) {
             case "host" -> each -> Placement.of(each).isOn(value);
             case "zone" -> each -> Destination.of(each).isIn(value);

@@ -24,23 +24,23 @@ import java.util.stream.Stream;
  * Searches each namespace's own instances, and skips borrowed ones. A search decodes each instance, because an index by
  * host would slow down all registrations for a rare query. Thread-safe.
  */
-record Inventory(RegistryReader reader) {
+public record Inventory(RegistryReader reader) {
     /** The longest list in an answer. */
-    static final int MAX_LISTED = 1_000;
+    public static final int MAX_LISTED = 1_000;
 
     /**
      * The length to which an answer cuts the texts that clients have registered. The longest DNS name with a port fits.
      */
-    static final int MAX_TEXT = 260;
+    public static final int MAX_TEXT = 260;
 
     /** The estimated heap size of one host's counts, without its texts. */
     private static final int HOST_BYTES = 200;
 
-    Stream<LiveInstance> instances(Namespace namespace) {
+    public Stream<LiveInstance> instances(Namespace namespace) {
         return reader.own().applications(namespace).stream().flatMap(app -> instances(StoredName.of(namespace, app)));
     }
 
-    Stream<LiveInstance> instances(StoredName application) {
+    public Stream<LiveInstance> instances(StoredName application) {
         return reader.own().instances(application).stream();
     }
 
@@ -48,7 +48,7 @@ record Inventory(RegistryReader reader) {
         return Placement.of(instance.encoded().instance());
     }
 
-    SelectionDocument.Located describe(LiveInstance shown) {
+    public SelectionDocument.Located describe(LiveInstance shown) {
         Destination destination = Destination.of(shown.encoded().instance());
         Placement placement = Placement.of(destination);
         int port = destination.port();

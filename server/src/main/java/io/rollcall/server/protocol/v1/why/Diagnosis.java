@@ -7,6 +7,7 @@ import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.LastingDrainDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
+import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
 import io.rollcall.server.registry.health.CheckState.Standing;
 import java.time.Duration;
 import java.time.Instant;
@@ -99,14 +100,23 @@ public record Diagnosis(String cause, String next) {
             return new Diagnosis(seen + ". It comes from " + origin.get(), "");
         }
         String remembered = facts.listed().remembered() ? ". It is only " + facts.whyRemembered() : "";
-        LastingDrainDocument drain = facts.listed().hostDrain();
-        if (drain != null) {
+        List<MaintenanceRuleDocument> rules = facts.listed().maintenance();
+        // A node of release 7 reports only this rule.
+        LastingDrainDocument drain = rules.isEmpty() ? facts.listed().hostDrain() : null;
+        if (drain != null || !rules.isEmpty()) {
+            String cause = drain != null
+                    ? "its host " + drain.describe()
+                    : rules.stream()
+                            .map(MaintenanceRuleDocument::describe)
+                            .collect(Collectors.joining(" and the ", "it is in the ", ""));
             return new Diagnosis(
-                    seen + ": its host " + drain.describe()
+                    seen + ": " + cause
                             + facts.override()
                                     .map(set -> ", it has the override " + Words.words(set))
                                     .orElse("") + ", and the instance says " + own + remembered,
-                    "End the drain: " + drain.undrainCommand());
+                    drain != null
+                            ? "End the drain: " + drain.undrainCommand()
+                            : "End the maintenance: " + rules.get(0).offCommand());
         }
         if (facts.override().isPresent()) {
             Optional<PastEvent> set = last(past, Set.of("STATUS_SET"));

@@ -1,0 +1,159 @@
+package io.rollcall.server.protocol.v1.hosts;
+
+import io.rollcall.client.settings.Durations;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.cluster.ClusterDrains;
+import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.feature.http.HttpCallers;
+import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.http.reply.ProblemCode;
+import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.platform.http.route.ContextPath;
+import io.rollcall.server.platform.network.IpLiteral;
+import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.drains.LastingDrain;
+import io.rollcall.server.registry.drains.LastingDrains;
+import io.rollcall.server.registry.drains.Target;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.jspecify.annotations.Nullable;
+
+/** Decides who may write which maintenance rule, and what speaks against one. Lasting drains follow the same policy. */
+public record RulePolicy(NodeContext node) {
+    private static final Duration LONGEST = Duration.ofDays(365);
+
+    /** Parses the parameters {@code reason} and {@code for}. */
+    public static LastingDrains.Terms terms(@Nullable String reason, @Nullable String length) {
+        if (reason != null && reason.length() > LastingDrain.MAX_REASON) {
+            throw ProblemException.badRequest("a reason has at most " + LastingDrain.MAX_REASON + " characters");
+        }
+        try {
+            return new LastingDrains.Terms(
+                    reason == null ? "" : reason.strip(),
+                    length == null ? null : Durations.parse(length, Duration.ofSeconds(1), LONGEST));
+        } catch (IllegalArgumentException wrong) {
+            throw ProblemException.badRequest("for is a time such as 2h, from 1s to " + LONGEST.toDays() + "d");
+        }
+    }
+
+    /** Whether a caller may begin and end a rule. */
+    public static boolean permits(Caller caller, Target target) {
+        Identity identity = caller.identity();
+        if (identity == null) {
+            return true;
+        }
+        return target.isEverywhere()
+                ? identity.operatesWholeNode()
+                : target.application()
+                        .map(identity::mayChange)
+                        .orElseGet(() -> identity.has(Role.OPERATE, new Namespace(target.namespace())));
+    }
+
+    /**
+     * Returns the rules that a request writes. An operator who is limited to some namespaces gets one for each of them
+     * that exists now.
+     *
+     * @param asked has the namespace of the request
+     * @param isControlled whether the request extends to a rule, and its sender may write that
+     */
+    public List<Target> scope(Target asked, Predicate<Target> isControlled) {
+        if (isControlled.test(asked.in(Target.ALL))) {
+            return List.of(asked.in(Target.ALL));
+        }
+        return Stream.concat(
+                        Stream.of(new Namespace(asked.namespace())), node.reader().own().namespaces().keySet().stream())
+                .distinct()
+                .filter(namespace -> !node.reader().isRemote(namespace))
+                .map(namespace -> asked.in(namespace.name()))
+                .filter(isControlled)
+                .toList();
+    }
+
+    /** Explains why a request cannot get the rules of its {@link #scope}. */
+    public Optional<String> refusal(Namespace asked, List<Target> targets) {
+        if (targets.isEmpty()) {
+            return Optional.of(asked + " is the copy of a remote; send the request to that registry");
+        }
+        if (meetsEurekaPeers(targets)) {
+            return Optional.of(
+                    "the servers of eureka-peers know no maintenance rules, and share the namespace public; use a plain drain");
+        }
+        return olderPeers(targets)
+                .findFirst()
+                .map(
+                        peer -> "node " + peer
+                                + " runs a release that knows only rules for a whole host; upgrade it, name only a host, or use a plain drain");
+    }
+
+    /** A Eureka server that copies the status of a covered instance would send it back as an override. */
+    private boolean meetsEurekaPeers(List<Target> targets) {
+        return !node.config().get(Keys.EUREKA_PEERS).isEmpty()
+                && targets.stream().anyMatch(target -> target.covers(Namespace.PUBLIC));
+    }
+
+    private Stream<String> olderPeers(List<Target> targets) {
+        return targets.stream().allMatch(Target::isWholeHost) ? Stream.empty() : node.drains().olderPeers().stream();
+    }
+
+    public List<String> warnings(String host, LastingDrains.Terms terms) {
+        List<String> warnings = new ArrayList<>();
+        if (terms.length() == null
+                && !host.equals("localhost")
+                && IpLiteral.ofHost(host).isPresent()) {
+            warnings.add("the rule also covers a machine that gets this address later; limit it with --for");
+        }
+        if (!node.config().get(Keys.REMEMBER).orElse(true)) {
+            warnings.add("a restart of all nodes ends the rule, because the setting remember is false");
+        }
+        return warnings;
+    }
+
+    public static void requireSaved(ClusterDrains.Spread spread) {
+        if (spread.isUnsaved()) {
+            throw new ProblemException(
+                    ProblemCode.DISK_FULL,
+                    "the change applies, but this node cannot save it, so a restart may undo it; see the node's log");
+        }
+    }
+
+    /** The rules that a sender may see. */
+    public List<LastingDrain> visibleTo(@Nullable Identity sender) {
+        return node.registry().lastingDrains().active().all().stream()
+                .filter(rule -> sender == null
+                        || rule.target().isEverywhere()
+                        || sender.mayRead(new Namespace(rule.target().namespace())))
+                .toList();
+    }
+
+    public static boolean showsAuthor(HttpRequestPacket request, Target target) {
+        return HttpCallers.operates(
+                request, target.isEverywhere() ? ContextPath.namespace(request) : new Namespace(target.namespace()));
+    }
+
+    /** Says why present rules may not hold. Each text has a cause, a semicolon, and what to do. */
+    public List<String> problems(List<LastingDrain> rules) {
+        List<Target> targets = rules.stream().map(LastingDrain::target).toList();
+        List<String> problems = new ArrayList<>();
+        if (node.drains().isUnsaved()) {
+            problems.add("Node " + node.config().get(Keys.NAME)
+                    + " cannot save the maintenance rules; see its log, and check data-dir");
+        }
+        olderPeers(targets)
+                .forEach(
+                        peer -> problems.add(
+                                "Node " + peer
+                                        + " runs a release that applies only rules for a whole host; upgrade it, or drain the instances of the other rules"));
+        if (meetsEurekaPeers(targets)) {
+            problems.add(
+                    "The servers of eureka-peers know no maintenance rules; drain the instances without --lasting, and then end the rules");
+        }
+        return problems;
+    }
+}

@@ -1,0 +1,287 @@
+package io.rollcall.server.protocol.v1.maintenance;
+
+import io.rollcall.client.wire.Excerpt;
+import io.rollcall.server.cluster.ClusterDrains;
+import io.rollcall.server.cluster.PeerAnswers;
+import io.rollcall.server.platform.http.reply.ProblemCode;
+import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.protocol.v1.document.MaintenanceDocument;
+import io.rollcall.server.protocol.v1.document.MaintenanceDocument.State;
+import io.rollcall.server.protocol.v1.document.MaintenanceDocument.Wait;
+import io.rollcall.server.protocol.v1.maintenance.MaintenanceRequest.Flag;
+import io.rollcall.server.registry.drains.Baseline;
+import io.rollcall.server.registry.drains.LastingDrain;
+import io.rollcall.server.registry.drains.LastingDrains;
+import io.rollcall.server.registry.drains.TableFullException;
+import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.holds.Liveness;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+
+/**
+ * Begins a rule, and waits for the nodes, their watchers and the delay. A request succeeds only in a round in which all
+ * nodes have confirmed the rule again, and each application still has a survivor.
+ */
+final class MaintenanceOn implements Coordinator.Operation {
+    private final Coordinator coordinator;
+    private final MaintenanceRequest request;
+    private final boolean isReadOnly;
+    private final List<Target> targets;
+    private final Duration delay;
+
+    private boolean isFirstRound = true;
+
+    MaintenanceOn(Coordinator coordinator, MaintenanceRequest request, boolean isReadOnly) {
+        this.coordinator = coordinator;
+        this.request = request;
+        this.isReadOnly = isReadOnly;
+        Target everywhere = request.selector().in(Target.ALL);
+        targets = isReadOnly
+                        && request.has(Flag.ALL_NAMESPACES)
+                        && coordinator.rules.active().find(everywhere).isPresent()
+                        && request.unseenNamespaces().isEmpty()
+                ? List.of(everywhere)
+                : coordinator.policy.scope(request.selector(), request::controls);
+        delay = Objects.requireNonNullElseGet(request.delay(), coordinator::delay);
+        Duration length = request.terms().length();
+        MaintenanceRequest.require(
+                length == null || length.compareTo(delay) > 0,
+                "the rule would end within the delay of " + Words.time(delay) + "; give --for a longer time");
+    }
+
+    private Selection select() {
+        return Selection.of(coordinator.node, request, targets);
+    }
+
+    private Baseline recorded() {
+        return coordinator.baseline(coordinator.active(targets)).orElse(Baseline.EMPTY);
+    }
+
+    @Override
+    public CompletionStage<Progress> round() {
+        coordinator.policy.refusal(request.namespace(), targets).ifPresent(why -> {
+            throw new ProblemException(ProblemCode.NO_MAINTENANCE, why);
+        });
+        if (isReadOnly || request.has(Flag.RESUME) || !isFirstRound) {
+            requireRule();
+        }
+        if (!isReadOnly) {
+            Selection selection = select();
+            if (coordinator.active(targets).isEmpty() && selection.matches().isEmpty() && request.expect() == 0) {
+                throw selection.nothingMatches(
+                        request.selector().application().isPresent()
+                                ? "announce later instances with --expect"
+                                : "see rollcall ls");
+            }
+            if (request.has(Flag.DRY_RUN)) {
+                return CompletableFuture.completedFuture(Progress.of(
+                        State.PREVIEW,
+                        "the rule would cover "
+                                + Words.counted(selection.matches().size(), "instance"),
+                        selection.leftOut()));
+            }
+            write(selection);
+        }
+        isFirstRound = false;
+        return confirm();
+    }
+
+    private void requireRule() {
+        if (coordinator.active(targets).isEmpty()) {
+            throw new ProblemException(
+                    ProblemCode.PRECONDITION_FAILED,
+                    "the rule has ended, so its instances may get calls; run rollcall maintenance on again");
+        }
+    }
+
+    private void write(Selection selection) {
+        List<Target> absent = targets.stream()
+                .filter(target -> coordinator.rules.active().find(target).isEmpty())
+                .toList();
+        Baseline recorded = recorded();
+        Baseline baseline = recorded.updatedBy(Match.count(selection.matches().stream()));
+        if (request.expect() > 0) {
+            baseline = baseline.expecting(request.selector().application().orElseThrow(), request.expect());
+        }
+        // A new command always writes, so that its stamp beats an earlier end that only a stopped node has.
+        boolean renews =
+                isFirstRound && (!request.has(Flag.RESUME) || request.terms().length() != null);
+        if (absent.isEmpty() && baseline.equals(recorded) && !renews) {
+            return;
+        }
+        boolean isGuarded = !absent.isEmpty() && !request.has(Flag.TAKE_LAST);
+        List<String> lastOf = isGuarded ? selection.lastOf(baseline, Liveness::isLiving) : List.of();
+        if (!lastOf.isEmpty()) {
+            throw lastInstance(lastOf, "nothing was changed");
+        }
+        begin(baseline);
+        if (isFirstRound || !absent.isEmpty()) {
+            coordinator.audit(
+                    request,
+                    (absent.isEmpty() ? "renewed" : "began") + " the maintenance of "
+                            + Words.counted(selection.matches().size(), "instance"));
+        }
+        if (isGuarded) {
+            absent.forEach(target -> coordinator
+                    .timers(targets)
+                    .created
+                    .put(target, coordinator.rules.active().activation(target)));
+        }
+    }
+
+    private void begin(Baseline baseline) {
+        String reason = request.terms().reason().isEmpty()
+                ? coordinator.active(targets).stream()
+                        .map(LastingDrain::reason)
+                        .findFirst()
+                        .orElse("")
+                : request.terms().reason();
+        try {
+            coordinator.rules.begin(
+                    targets,
+                    new LastingDrains.Terms(reason, request.terms().length()),
+                    request.caller().author(),
+                    baseline,
+                    coordinator.now());
+        } catch (TableFullException full) {
+            throw new ProblemException(
+                    ProblemCode.NO_MAINTENANCE,
+                    full.getMessage()
+                            + "; use a selector that had a rule in that time, a plain drain, or a larger heap");
+        }
+    }
+
+    private CompletionStage<Progress> confirm() {
+        return coordinator.spread(targets).thenCompose(unconfirmed -> coordinator
+                .survey
+                .ask(new NodeSurvey.Asked(targets, List.of(), 0), coordinator)
+                .thenComposeAsync(answers -> judge(unconfirmed, answers), coordinator));
+    }
+
+    private CompletionStage<Progress> judge(List<String> unconfirmed, PeerAnswers<NodeSurvey.Said> answers) {
+        requireRule();
+        RuleTimers timers = coordinator.timers(targets);
+        Selection selection = select();
+        List<String> lastOf = withoutSurvivor(selection, Liveness::isLiving);
+        if (!lastOf.isEmpty()) {
+            return withdraw(timers, lastOf);
+        }
+        List<String> nodes = awaitedNodes(unconfirmed, answers, timers);
+        if (!nodes.isEmpty()) {
+            return CompletableFuture.completedFuture(Progress.waitingForNodes(nodes));
+        }
+        if (timers.delivery == null) {
+            timers.delivery = coordinator.deliver(selection);
+            return CompletableFuture.anyOf(timers.delivery, coordinator.after(Coordinator.ROUND))
+                    .thenComposeAsync(first -> confirm(), coordinator);
+        }
+        if (timers.delayStart == null) {
+            if (!timers.delivery.isDone()) {
+                return CompletableFuture.completedFuture(waitingForWatchers(List.of()));
+            }
+            List<String> behind = timers.delivery.join();
+            if (!request.awaited(behind).isEmpty()) {
+                timers.restart();
+                return CompletableFuture.completedFuture(waitingForWatchers(request.awaited(behind)));
+            }
+            timers.skippedNodes = behind;
+            timers.delayStart = coordinator.loop.nanos();
+        }
+        Duration left = delay.minusNanos(coordinator.loop.nanos() - timers.delayStart);
+        return CompletableFuture.completedFuture(
+                left.toNanos() > 0 ? Progress.waitingForDelay(left) : conclude(selection, timers));
+    }
+
+    private static Progress waitingForWatchers(List<String> nodes) {
+        return Progress.waiting(Wait.WATCHERS, "watchers to confirm; rollcall callers lists them", nodes, List.of());
+    }
+
+    /** Also restarts the delay if it no longer counts for some node. */
+    private List<String> awaitedNodes(
+            List<String> unconfirmed, PeerAnswers<NodeSurvey.Said> answers, RuleTimers timers) {
+        ClusterDrains drains = coordinator.node.drains();
+        Set<String> nodes = new TreeSet<>(drains.withoutDead(answers.missing()));
+        drains.olderPeers().forEach(nodes::remove);
+        nodes.addAll(unconfirmed);
+        answers.byNode().forEach((node, said) -> {
+            timers.note(node, said.activations());
+            if (said.activations().size() < targets.size()) {
+                nodes.add(node);
+            }
+        });
+        List<String> awaited = request.awaited(nodes);
+        if (awaited.isEmpty() && !request.awaited(timers.skippedNodes).isEmpty()) {
+            timers.restart();
+        }
+        return awaited;
+    }
+
+    private Progress conclude(Selection selection, RuleTimers timers) {
+        List<String> unproven = withoutSurvivor(selection, liveness -> liveness == Liveness.CONFIRMED);
+        if (!unproven.isEmpty()) {
+            return Progress.waiting(
+                    Wait.INSTANCES,
+                    "another instance of " + unproven.get(0) + " to renew after the restart of the registry",
+                    List.of(),
+                    List.of());
+        }
+        // From now on, the operator may stop the instances.
+        timers.created.clear();
+        List<Progress.Finding> leftOut = selection.leftOut();
+        return leftOut.stream()
+                .findFirst()
+                .map(first -> "the rule leaves out " + Words.counted(leftOut.size(), "instance") + ": "
+                        + first.describe(request))
+                .or(request::unseenNamespaces)
+                .map(cause -> Progress.of(State.INCOMPLETE, cause, leftOut))
+                .orElseGet(() -> Progress.of(
+                        State.DONE,
+                        "the rule covers " + Words.counted(selection.matches().size(), "instance")
+                                + ", and it is safe to go on",
+                        List.of()));
+    }
+
+    private List<String> withoutSurvivor(Selection selection, Predicate<Liveness> survives) {
+        return request.has(Flag.TAKE_LAST) ? List.of() : selection.lastOf(recorded(), survives);
+    }
+
+    private CompletionStage<Progress> withdraw(RuleTimers timers, List<String> lastOf) {
+        List<Target> created = targets.stream()
+                .filter(target -> coordinator.rules.active().activation(target).equals(timers.created.get(target)))
+                .toList();
+        if (isReadOnly || created.isEmpty()) {
+            throw lastInstance(lastOf, "it stays until rollcall maintenance off --no-restart");
+        }
+        coordinator.rules.end(created, coordinator.now());
+        coordinator.audit(request, "withdrew the maintenance, because no other instance lives");
+        return coordinator.spread(created).thenApply(unconfirmed -> {
+            throw lastInstance(lastOf, "it was withdrawn");
+        });
+    }
+
+    private static ProblemException lastInstance(List<String> lastOf, String outcome) {
+        return new ProblemException(
+                ProblemCode.LAST_INSTANCE,
+                "the rule takes the last living instance of " + Excerpt.of(String.join(", ", lastOf), 120) + "; "
+                        + outcome + "; start another instance, or add --take-last");
+    }
+
+    @Override
+    public MaintenanceDocument document(Progress last) {
+        Selection selection = select();
+        List<String> warnings =
+                new ArrayList<>(coordinator.policy.warnings(request.selector().host(), request.terms()));
+        if (last.state() == State.PREVIEW) {
+            request.unseenNamespaces().ifPresent(warnings::add);
+        }
+        return last.document(selection, delay, selection.lastOf(recorded(), Liveness::isLiving), warnings);
+    }
+}

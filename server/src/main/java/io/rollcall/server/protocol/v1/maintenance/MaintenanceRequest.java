@@ -1,0 +1,209 @@
+package io.rollcall.server.protocol.v1.maintenance;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.settings.Durations;
+import io.rollcall.client.wire.Excerpt;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.values.ValueEdit;
+import io.rollcall.server.feature.http.Parameters;
+import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.platform.network.Placement;
+import io.rollcall.server.protocol.v1.hosts.InstanceSelector;
+import io.rollcall.server.protocol.v1.hosts.Inventory;
+import io.rollcall.server.protocol.v1.hosts.RulePolicy;
+import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.ValueRules;
+import io.rollcall.server.registry.drains.LastingDrains;
+import io.rollcall.server.registry.drains.Target;
+import jakarta.ws.rs.core.MultivaluedMap;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parameters of {@code on} or {@code off}, and their sender.
+ *
+ * @param selector has the namespace of the request
+ * @param timeout how long this request may wait
+ * @param delay null for the node's setting
+ * @param expect 0 if no instances are announced
+ */
+record MaintenanceRequest(
+        Target selector,
+        Caller caller,
+        Set<Flag> flags,
+        List<String> ignoredNodes,
+        Duration timeout,
+        LastingDrains.Terms terms,
+        @Nullable Duration delay,
+        int expect,
+        @Nullable ValueEdit weight) {
+
+    /** Shorter than the usual time-outs of proxies. */
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(20);
+
+    private static final Duration LONGEST_DELAY = Duration.ofHours(1);
+    private static final int MOST_CONDITIONS = 10;
+    private static final List<String> FIELDS = List.of(Target.APP, Target.ID, Target.HOST, Target.ZONE);
+    private static final List<String> REPEATABLE = List.of("where", "ignore-node");
+
+    enum Flag {
+        ALL_NAMESPACES,
+        DRY_RUN,
+        TAKE_LAST,
+        RESUME,
+        NO_RESTART,
+        FORCE;
+
+        String parameter() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /**
+     * Throws a {@link ProblemException} also for an unknown parameter, because a misspelled selector would cover more instances.
+     *
+     * @param options the parameters that only this route takes
+     */
+    static MaintenanceRequest parse(
+            MultivaluedMap<String, String> query, List<String> options, Namespace namespace, Caller caller) {
+        List<String> known = Stream.of(FIELDS, REPEATABLE, List.of("all-namespaces", "wait"), options)
+                .flatMap(List::stream)
+                .toList();
+        query.forEach((name, values) -> {
+            require(
+                    known.contains(name),
+                    "the parameter '" + Excerpt.of(name) + "' is unknown here; use " + String.join(", ", known));
+            require(values.size() == 1 || REPEATABLE.contains(name), name + " is given twice");
+        });
+        Set<Flag> flags = Stream.of(Flag.values())
+                .filter(flag -> Parameters.flag(flag.parameter(), query.getFirst(flag.parameter()))
+                        .orElse(false))
+                .collect(Collectors.toSet());
+        boolean hasApp = query.containsKey(Target.APP);
+        require(hasApp || !query.containsKey(Target.ID), "an id needs an application");
+        require(hasApp || !query.containsKey("expect"), "--expect needs an application");
+        require(
+                !hasApp || !flags.contains(Flag.ALL_NAMESPACES),
+                "an application belongs to one namespace; remove --all-namespaces");
+        String expect = query.getFirst("expect");
+        require(expect == null || expect.matches("0*[1-9][0-9]{0,5}"), "expect is a number from 1 to 999999");
+        return new MaintenanceRequest(
+                new Target(conditions(query), namespace.name()),
+                caller,
+                flags,
+                query.getOrDefault("ignore-node", List.of()),
+                Objects.requireNonNullElse(time("wait", query.getFirst("wait"), LONGEST_WAIT), LONGEST_WAIT),
+                RulePolicy.terms(query.getFirst("reason"), query.getFirst("for")),
+                time("delay", query.getFirst("delay"), LONGEST_DELAY),
+                expect == null ? 0 : Integer.parseInt(expect),
+                weight(query.getFirst("weight")));
+    }
+
+    private static Map<String, String> conditions(MultivaluedMap<String, String> query) {
+        Map<String, String> conditions = new HashMap<>();
+        FIELDS.stream().filter(query::containsKey).forEach(name -> add(conditions, name, query.getFirst(name)));
+        for (String where : query.getOrDefault("where", List.of())) {
+            Map.Entry<String, String> condition = InstanceSelector.split(where);
+            String name = condition.getKey();
+            add(
+                    conditions,
+                    name.equals(Target.HOST) || name.equals(Target.ZONE) ? name : Target.METADATA + name,
+                    condition.getValue());
+        }
+        require(!conditions.isEmpty(), "select instances with app, host, zone or where in the query of the URL");
+        require(conditions.size() <= MOST_CONDITIONS, "a rule has at most " + MOST_CONDITIONS + " conditions");
+        return conditions;
+    }
+
+    private static void add(Map<String, String> conditions, String name, String text) {
+        require(
+                !text.isBlank() && Math.max(name.length(), text.length()) <= Inventory.MAX_TEXT,
+                Excerpt.of(name) + " needs a value of 1 to " + Inventory.MAX_TEXT + " characters");
+        require(
+                !name.equals(Target.APP) || !text.contains("/"),
+                "an application has no slash; name its namespace with --namespace");
+        String value =
+                switch (name) {
+                    case Target.APP -> InstanceKey.appName(text);
+                    case Target.HOST -> Placement.normalize(text);
+                    case Target.ZONE -> text.strip().toLowerCase(Locale.ROOT);
+                    default -> text;
+                };
+        require(
+                conditions.computeIfAbsent(name, first -> value).equals(value),
+                Excerpt.of(name) + " has two values; use one rule for each");
+    }
+
+    private static @Nullable Duration time(String name, @Nullable String text, Duration longest) {
+        try {
+            return text == null ? null : Durations.parse(text, Duration.ZERO, longest);
+        } catch (IllegalArgumentException wrong) {
+            throw ProblemException.badRequest(name + " is a time such as 10s, from 0s to " + longest.toSeconds() + "s");
+        }
+    }
+
+    private static @Nullable ValueEdit weight(@Nullable String text) {
+        if (text == null) {
+            return null;
+        }
+        try {
+            return text.equalsIgnoreCase("none")
+                    ? ValueRules.withoutWeight(ValueEdit.NONE)
+                    : ValueRules.withWeight(ValueEdit.NONE, Double.parseDouble(text));
+        } catch (NumberFormatException noNumber) {
+            throw ProblemException.badRequest("weight is '" + Excerpt.of(text) + "'; use a number or none");
+        }
+    }
+
+    static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw ProblemException.badRequest(problem);
+        }
+    }
+
+    boolean has(Flag flag) {
+        return flags.contains(flag);
+    }
+
+    Namespace namespace() {
+        return new Namespace(selector.namespace());
+    }
+
+    /** Whether the request extends to a rule with its conditions. The route checks the rights for {@link #selector}. */
+    boolean controls(Target target) {
+        return target.equals(selector) || (has(Flag.ALL_NAMESPACES) && RulePolicy.permits(caller, target));
+    }
+
+    List<String> awaited(Collection<String> nodes) {
+        return nodes.stream().filter(node -> !ignoredNodes.contains(node)).toList();
+    }
+
+    boolean mayRead(Namespace other) {
+        Identity identity = caller.identity();
+        return identity == null || identity.mayRead(other);
+    }
+
+    /** Says why a request for all namespaces may have missed instances. */
+    Optional<String> unseenNamespaces() {
+        Identity identity = caller.identity();
+        return has(Flag.ALL_NAMESPACES) && identity != null && !identity.mayReadAll()
+                ? Optional.of("this login may not read all namespaces, so others may have matching instances")
+                : Optional.empty();
+    }
+
+    String name(StoredName application) {
+        return application.shownIn(namespace());
+    }
+}

@@ -1,0 +1,61 @@
+package io.rollcall.server.protocol.v1.maintenance;
+
+import io.rollcall.server.registry.drains.Target;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What this node remembers between the requests for one rule. Losing it only lengthens a wait. Times are nanoseconds of
+ * the loop, to which the object is confined.
+ */
+final class RuleTimers {
+    /** After a longer pause, an {@code off} counts as a new command. */
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
+
+    private final Map<String, List<Long>> activations = new HashMap<>();
+
+    /** The activation of each rule that this node has created, until a request succeeds. */
+    final Map<Target, Optional<Long>> created = new HashMap<>();
+
+    /** Completes with the nodes whose watchers may lack the rule; null before the check. */
+    @Nullable
+    CompletableFuture<List<String>> delivery;
+
+    /** When all nodes and watchers had the rule; null before that. */
+    @Nullable
+    Long delayStart;
+
+    /** The nodes without which the delay began. */
+    List<String> skippedNodes = List.of();
+
+    private long offStart;
+    private @Nullable Long lastOff;
+
+    /** Restarts the waits if a node may have offered the instances since it last answered. */
+    void note(String node, List<Long> present) {
+        List<Long> known = activations.put(node, present);
+        if (!present.equals(known) && present.stream().anyMatch(number -> number != 0)) {
+            restart();
+        }
+    }
+
+    void restart() {
+        delivery = null;
+        delayStart = null;
+        skippedNodes = List.of();
+    }
+
+    /** Returns how long the present {@code off} has been running. The old process had ended before that. */
+    Duration offRunsFor(long now) {
+        if (lastOff == null || now - lastOff > LONGEST_PAUSE.toNanos()) {
+            offStart = now;
+        }
+        lastOff = now;
+        return Duration.ofNanos(now - offStart);
+    }
+}

@@ -1,0 +1,192 @@
+package io.rollcall.server.protocol.v1.maintenance;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Excerpt;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.platform.config.NearNames;
+import io.rollcall.server.platform.http.reply.ProblemCode;
+import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.protocol.v1.hosts.HostSearch;
+import io.rollcall.server.protocol.v1.hosts.Inventory;
+import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.drains.Baseline;
+import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.drains.TargetIndex;
+import io.rollcall.server.registry.holds.Liveness;
+import io.rollcall.server.registry.read.CallerList;
+import io.rollcall.server.registry.read.RegistryReader;
+import io.rollcall.server.registry.view.ProcessAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The instances that the rules of a request cover at one moment, and those around them. */
+record Selection(NodeContext node, MaintenanceRequest request, List<Target> targets, List<Match> matches) {
+
+    static Selection of(NodeContext node, MaintenanceRequest request, List<Target> targets) {
+        TargetIndex index = new TargetIndex(targets);
+        Registry registry = node.registry();
+        boolean readsMetadata = !Set.of(Target.APP, Target.ID, Target.HOST)
+                .containsAll(request.selector().conditions().keySet());
+        List<Match> matches = ownInstances(node, request, covered(targets))
+                .map(shown -> readsMetadata ? registry.registered(shown.key()) : shown)
+                .filter(each -> each != null && index.matches(each.key(), each.encoded()))
+                .flatMap(each -> Match.of(each.key(), targets, node).stream())
+                .toList();
+        return new Selection(node, request, targets, matches);
+    }
+
+    private static Predicate<Namespace> covered(List<Target> targets) {
+        return namespace -> targets.stream().anyMatch(target -> target.covers(namespace));
+    }
+
+    private static Stream<Namespace> namespaces(NodeContext node, MaintenanceRequest request) {
+        return Stream.concat(Stream.of(request.namespace()), node.reader().own().namespaces().keySet().stream())
+                .distinct()
+                .filter(namespace -> !node.reader().isRemote(namespace));
+    }
+
+    /** The instances of the request's application, or else of the wanted namespaces. */
+    private static Stream<LiveInstance> ownInstances(
+            NodeContext node, MaintenanceRequest request, Predicate<Namespace> wanted) {
+        Inventory inventory = new Inventory(node.reader());
+        return request.selector().application().map(inventory::instances).orElseGet(() -> namespaces(node, request)
+                .filter(wanted)
+                .flatMap(inventory::instances));
+    }
+
+    /** The namespaces whose watchers must get the change. */
+    Stream<Namespace> namespaces() {
+        return Stream.concat(Stream.of(request.namespace()), matches.stream().map(match -> Namespace.of(match.key())))
+                .distinct();
+    }
+
+    private Set<InstanceKey> keys() {
+        return matches.stream().map(Match::key).collect(Collectors.toSet());
+    }
+
+    /** Returns the applications from which the rules take a living instance, and that have no survivor. */
+    List<String> lastOf(Baseline baseline, Predicate<Liveness> survives) {
+        RegistryReader reader = node.reader();
+        Set<InstanceKey> taken = keys();
+        return matches.stream()
+                // Two racing rules can cover the same instance, and each is then the obstacle for the other.
+                .filter(match -> match.isFit()
+                        && (match.obstacle() == null
+                                || baseline.of(match.application()).expected() > 0))
+                .map(Match::application)
+                .distinct()
+                .filter(application -> reader.joinedCensus(application).living() == 0
+                        && reader.own().instances(application).stream()
+                                .noneMatch(other -> !taken.contains(other.key())
+                                        && survives.test(reader.holds().liveness(other))))
+                .limit(Inventory.MAX_LISTED)
+                .map(request::name)
+                .toList();
+    }
+
+    /** Returns the instances that the operator probably means too, but that still get calls. */
+    List<Progress.Finding> leftOut() {
+        Target selector = request.selector();
+        TargetIndex anywhere = new TargetIndex(List.of(selector));
+        Predicate<LiveInstance> seemsToMatch =
+                each -> anywhere.matchesIn(selector.namespace(), each.key(), each.encoded());
+        Predicate<Namespace> isCovered = covered(targets);
+        Predicate<Namespace> isMeant = selector.isWholeHost() || request.has(MaintenanceRequest.Flag.ALL_NAMESPACES)
+                ? request::mayRead
+                : isCovered;
+        Supplier<Stream<LiveInstance>> own = () -> ownInstances(node, request, isMeant);
+        Set<InstanceKey> seen = keys();
+        List<Progress.Finding> found = new ArrayList<>();
+        BiConsumer<LiveInstance, String> add = (each, why) -> {
+            if (each.status() == InstanceStatus.UP && seen.add(each.key())) {
+                found.add(new Progress.Finding(each, why));
+            }
+        };
+        own.get()
+                .filter(seemsToMatch)
+                .forEach(each -> add.accept(
+                        each,
+                        isCovered.test(Namespace.of(each.key()))
+                                ? "matches only by metadata that an operator has set; select it by its id"
+                                : "belongs to another namespace; use --all-namespaces with the role operate there"));
+        neighbours(own)
+                .forEach(each ->
+                        add.accept(each, "seems to run on this host under another name; give that name a rule first"));
+        // A rule for a whole application moves its calls to the joined instances.
+        if (!selector.conditions().keySet().equals(Set.of(Target.APP))) {
+            namespaces(node, request)
+                    .filter(isCovered)
+                    .flatMap(this::joined)
+                    .filter(seemsToMatch)
+                    .forEach(each -> add.accept(each, "comes from a joined source; take it out of service there"));
+        }
+        return found;
+    }
+
+    /** Containers on different hosts often share an IP address, so within one application only those without a name count. */
+    private Stream<LiveInstance> neighbours(Supplier<Stream<LiveInstance>> instances) {
+        Target selector = request.selector();
+        Map<String, String> rest = new HashMap<>(selector.conditions());
+        if (rest.remove(Target.HOST) == null) {
+            return Stream.empty();
+        }
+        TargetIndex index = new TargetIndex(List.of(new Target(rest, Target.ALL)));
+        return HostSearch.of(instances, selector.host(), "").neighbours().stream()
+                .filter(each -> index.matches(each.key(), each.encoded()))
+                .filter(each -> selector.application().isEmpty()
+                        || ProcessAddress.of(each).hostName().isEmpty());
+    }
+
+    private Stream<LiveInstance> joined(Namespace namespace) {
+        List<Namespace> sources = node.config().fallbacks().joined(namespace);
+        if (sources.isEmpty()) {
+            return Stream.empty();
+        }
+        CallerList list = node.reader().list(namespace);
+        return list.applications().stream()
+                .flatMap(app -> list.instances(app).stream())
+                .filter(each -> sources.contains(Namespace.of(each.key())));
+    }
+
+    /** Names the part of the selector that fails. {@code advice} follows unless there is a better one. */
+    ProblemException nothingMatches(String advice) {
+        return new ProblemException(
+                ProblemCode.NO_SUCH_INSTANCE,
+                leftOut().stream()
+                        .findFirst()
+                        .map(near -> "the rule would cover no instance: " + near.describe(request))
+                        .orElseGet(() -> {
+                            String cause = absence();
+                            return cause.endsWith("?") ? cause : cause + "; " + advice;
+                        }));
+    }
+
+    private String absence() {
+        Target selector = request.selector();
+        StoredName app = selector.application().orElse(null);
+        if (app != null && node.reader().own().instances(app).isEmpty()) {
+            return "the namespace " + selector.namespace() + " has no instance of " + Excerpt.of(app.shown())
+                    + NearNames.nearest(app.shown(), node.reader().own().applications(app.namespace()))
+                            .map(name -> "; did you mean " + name + "?")
+                            .orElse("");
+        }
+        String which = app == null ? "" : " of " + Excerpt.of(app.shown());
+        String ofHost = selector.host().isEmpty()
+                ? null
+                : HostSearch.of(() -> ownInstances(node, request, covered(targets)), selector.host(), which)
+                        .absence();
+        return ofHost != null ? ofHost : "no instance" + which + " matches the selector";
+    }
+}

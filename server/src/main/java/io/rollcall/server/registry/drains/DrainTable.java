@@ -1,0 +1,23 @@
+package io.rollcall.server.registry.drains;
+
+import java.time.Duration;
+
+/** The two tables of rules. Each has its own file and its own question between peers, because release 7 knows only one. */
+public enum DrainTable {
+    /** The rules that name only a host. */
+    HOSTS(30),
+    /** All other rules, and a second row with the {@link Baseline} of each host rule. That row covers no instance. */
+    MAINTENANCE(7);
+
+    /** How long nodes keep an ended rule, so that a peer that missed the end cannot bring the rule back. */
+    final long endKeptMillis;
+
+    DrainTable(int endKeptDays) {
+        endKeptMillis = Duration.ofDays(endKeptDays).toMillis();
+    }
+
+    /** The table whose row decides whether a rule applies. */
+    static DrainTable of(Target target) {
+        return target.isWholeHost() ? HOSTS : MAINTENANCE;
+    }
+}

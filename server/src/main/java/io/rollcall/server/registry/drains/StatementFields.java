@@ -1,0 +1,95 @@
+package io.rollcall.server.registry.drains;
+
+import io.rollcall.client.model.Destination;
+import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.server.platform.network.Placement;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the fields that rules can name from the JSON of one statement, each at its first use. It decodes only unusual
+ * statements, because each registration passes here under the replica's lock. Not thread-safe.
+ */
+public final class StatementFields {
+    /** The brace tells it from the metadata of an Amazon data centre. A value cannot contain the unescaped quotes. */
+    private static final String METADATA = "},\"metadata\":{";
+
+    private final EncodedInstance statement;
+    private @Nullable String json;
+    private @Nullable Placement hosts;
+    private @Nullable Map<String, String> metadata;
+
+    public StatementFields(EncodedInstance statement) {
+        this.statement = statement;
+    }
+
+    private String json() {
+        if (json == null) {
+            json = new String(statement.members(), StandardCharsets.UTF_8);
+        }
+        return json;
+    }
+
+    /** The host name and the IP address. The result may lack the zone. */
+    public Placement hosts() {
+        if (hosts == null) {
+            String hostName = plainValue("\"hostName\":\"");
+            String ipAddr = plainValue("\"ipAddr\":\"");
+            hosts = hostName == null || ipAddr == null
+                    ? Placement.of(statement.instance())
+                    : new Placement(hostName, ipAddr, "");
+        }
+        return hosts;
+    }
+
+    private @Nullable String plainValue(String prefix) {
+        int start = json().indexOf(prefix);
+        return start < 0 ? null : plainText(start + prefix.length());
+    }
+
+    /** Returns the text up to the next quote; null if it has an escape. */
+    private @Nullable String plainText(int start) {
+        String text = json().substring(start, json().indexOf('"', start));
+        return text.indexOf('\\') < 0 ? text : null;
+    }
+
+    String zone() {
+        String zone = metadata().getOrDefault(Destination.ZONE, "").strip();
+        return zone.isEmpty() && json().contains("availability-zone")
+                ? Placement.of(statement.instance()).zone()
+                : zone.toLowerCase(Locale.ROOT);
+    }
+
+    Map<String, String> metadata() {
+        if (metadata == null) {
+            metadata = Objects.requireNonNullElseGet(
+                    plainMetadata(), () -> statement.instance().metadata());
+        }
+        return metadata;
+    }
+
+    private @Nullable Map<String, String> plainMetadata() {
+        int start = json().indexOf(METADATA);
+        if (start < 0) {
+            return null;
+        }
+        Map<String, String> pairs = new HashMap<>();
+        // Each pair has the form ,"key":"value" with a brace in place of the first comma.
+        for (int at = start + METADATA.length() - 1; json().charAt(at) != '}'; ) {
+            String key = plainText(at + 2);
+            String value = key == null ? null : plainText(at + key.length() + 5);
+            if (key == null || value == null) {
+                return null;
+            }
+            pairs.put(key, value);
+            at += key.length() + value.length() + 6;
+        }
+        // Eureka's format marks empty metadata with this key.
+        pairs.remove("@class");
+        return pairs;
+    }
+}
