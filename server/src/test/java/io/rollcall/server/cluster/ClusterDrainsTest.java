@@ -20,6 +20,7 @@ import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.drains.LastingDrains;
 import io.rollcall.server.registry.drains.Target;
 import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.InstanceBody;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests lasting drains at three nodes. {@code -Dseeds=N} runs more random histories. */
 class ClusterDrainsTest {
@@ -156,13 +158,23 @@ class ClusterDrainsTest {
         }
     }
 
-    @Test
-    void the_readers_of_all_protocols_follow_a_drain_and_its_end() {
+    /** The namespace spare is a fallback, which must not offer the hosts that are drained in public. */
+    @ParameterizedTest
+    @ValueSource(strings = {"public", "spare"})
+    void the_readers_of_all_protocols_follow_a_drain_and_its_end(String namespace) {
+        String app = new Namespace(namespace).stored("ORDERS");
+        if (namespace.equals("spare")) {
+            cluster.set("fallback=public=spare");
+        }
         cluster.members().forEach(VirtualNode::serveAllProtocols);
         LocalNode a = cluster.start().node("a");
-        a.register(on("10.0.0.1", "ORDERS").withVips(new Vips("orders", null)));
-        a.persist(on("10.0.0.2", "ORDERS"));
-        a.persist(on("10.0.0.3", "ORDERS"));
+        a.register(on("10.0.0.1", app).withVips(new Vips("orders", null)));
+        for (String host : HOSTS.subList(1, 3)) {
+            a.putJson(
+                            "/ns/" + namespace + "/api/v1/instances/ORDERS/" + host + ":8080?ephemeral=false",
+                            InstanceBody.of(on(host, "ORDERS")))
+                    .expect(200);
+        }
         List<ListReader> readers = new ArrayList<>(ListReader.ofEachKind(cluster));
         readers.addAll(ListReader.changingNodes(cluster, "public"));
         try {

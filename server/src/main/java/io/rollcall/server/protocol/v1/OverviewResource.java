@@ -15,6 +15,7 @@ import io.rollcall.server.platform.memory.PinnedList;
 import io.rollcall.server.protocol.v1.document.ApplicationDocument;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.read.RegistryReader;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -62,9 +63,16 @@ public record OverviewResource(Registry registry, RegistryReader reader, History
     }
 
     private List<LiveInstance> unlisted(Namespace namespace, String app) {
-        return namespace.equals(reader.list(namespace).origin(app))
-                ? List.of()
-                : reader.own().instances(StoredName.of(namespace, app));
+        if (reader.origins(namespace).size() == 1) {
+            return List.of();
+        }
+        CallerList list = reader.list(namespace);
+        return reader.own().instances(StoredName.of(namespace, app)).stream()
+                .filter(own -> {
+                    LiveInstance listed = list.find(own.key());
+                    return listed == null || !listed.key().equals(own.key());
+                })
+                .toList();
     }
 
     @GET

@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.compose;
 
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.StatusCounts;
 import io.rollcall.client.settings.ApplicationPattern;
 import io.rollcall.replication.replica.state.LiveInstance;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -122,7 +124,11 @@ record AllSources(
      *
      * @param served tests the {@link #servedAliases} of all applications, and the {@link #joinedAliases} of the others
      */
-    Borrowing of(String name, Join.@Nullable Result union, Predicate<String> served) {
+    Borrowing of(
+            String name,
+            Join.@Nullable Result union,
+            Predicate<String> served,
+            Function<List<Source>, Set<InstanceKey>> inMaintenance) {
         List<Source> fallbacks = fallbacks(name);
         return new Borrowing(
                 name,
@@ -132,7 +138,7 @@ record AllSources(
                 Stream.concat(Stream.of(name), fallbacks.stream().flatMap(Source::aliases))
                         .filter(each -> served.test(each) || hasLiving(each))
                         .collect(Collectors.toUnmodifiableSet()),
-                hostRules.matches(hasLiving(name) ? List.of() : fallbacks),
+                fallbacks.isEmpty() || hasLiving(name) ? Set.of() : inMaintenance.apply(fallbacks),
                 isExcepted(name));
     }
 

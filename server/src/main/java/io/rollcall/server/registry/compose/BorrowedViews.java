@@ -36,9 +36,6 @@ final class BorrowedViews {
     private volatile Doubts doubts = Doubts.NONE;
     private volatile Map<String, HostRules> hostRules = Map.of();
 
-    /** The targets of {@link #hostRules}. Guarded by this. */
-    private Set<Target> hostTargets = Set.of();
-
     /** Deltas no longer include earlier switches. Guarded by this. */
     private long oldestNanos;
 
@@ -161,11 +158,11 @@ final class BorrowedViews {
     /** Replaces the {@link HostRules}, and reports the switches that follow. */
     void leaveOut(Set<Target> targets) {
         synchronized (this) {
-            if (targets.equals(hostTargets)) {
+            Map<String, HostRules> next = HostRules.of(targets, hostRules);
+            if (next.equals(hostRules)) {
                 return;
             }
-            hostTargets = targets;
-            hostRules = HostRules.of(targets);
+            hostRules = next;
         }
         updateAll();
     }

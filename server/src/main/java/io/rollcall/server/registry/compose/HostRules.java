@@ -4,6 +4,8 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.drains.Target;
 import io.rollcall.server.registry.drains.TargetIndex;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,16 +17,26 @@ import java.util.stream.Collectors;
  *
  * @param namespace {@link Target#ALL} for the namespaces without such rules of their own
  */
-record HostRules(String namespace, TargetIndex index) {
-    static final HostRules NONE = new HostRules(Target.ALL, TargetIndex.EMPTY);
+record HostRules(String namespace, Set<Target> targets, TargetIndex index) {
+    static final HostRules NONE = new HostRules(Target.ALL, Set.of(), TargetIndex.EMPTY);
 
-    /** Returns the rules by their {@link #namespace}. */
-    static Map<String, HostRules> of(Set<Target> targets) {
-        TargetIndex index = new TargetIndex(targets);
-        return targets.stream()
-                .map(Target::namespace)
-                .distinct()
-                .collect(Collectors.toMap(name -> name, name -> new HostRules(name, index)));
+    /** Returns the rules by their {@link #namespace}. It reuses unchanged ones, so that their layers have nothing to do. */
+    static Map<String, HostRules> of(Set<Target> all, Map<String, HostRules> before) {
+        Map<String, List<Target>> byNamespace = all.stream().collect(Collectors.groupingBy(Target::namespace));
+        Map<String, HostRules> next = new HashMap<>();
+        byNamespace.forEach((name, own) -> {
+            Set<Target> targets = new HashSet<>(own);
+            targets.addAll(byNamespace.getOrDefault(Target.ALL, List.of()));
+            HostRules known = before.getOrDefault(name, NONE);
+            next.put(
+                    name,
+                    known.targets.equals(targets) ? known : new HostRules(name, targets, new TargetIndex(targets)));
+        });
+        return next;
+    }
+
+    boolean areShared() {
+        return namespace.equals(Target.ALL);
     }
 
     Set<InstanceKey> matches(List<Source> fallbacks) {

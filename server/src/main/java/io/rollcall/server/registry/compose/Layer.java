@@ -111,11 +111,15 @@ final class Layer {
 
     /** The joined instances of the application itself serve no name here, because own duplicates may cover them. */
     private Borrowing borrowing(String name, AllSources sources, Join.@Nullable Result union) {
+        // Many namespaces can share an offer, which has already searched the fallbacks for their common rules.
+        Entry shared = offer != null && sources.hostRules().areShared() ? offer.entries.get(name) : null;
         return sources.of(
                 name,
                 union,
                 alias -> served.has(alias)
-                        || (sources.joined() > 0 && joined.applications(alias).anyMatch(other -> !other.equals(name))));
+                        || (sources.joined() > 0 && joined.applications(alias).anyMatch(other -> !other.equals(name))),
+                fallbacks ->
+                        shared == null ? sources.hostRules().matches(fallbacks) : shared.borrowing.inMaintenance());
     }
 
     /**
@@ -185,7 +189,8 @@ final class Layer {
         boolean isConcerned = borrowing.own() != null
                 || sources.own().recent().gone().get(name) != null
                 || (offer == null && sources.joins(name))
-                || !borrowing.inMaintenance().isEmpty()
+                || (!sources.hostRules().areShared()
+                        && !borrowing.inMaintenance().isEmpty())
                 || (!borrowing.fallbacks().isEmpty()
                         && (offer == null || !borrowing.served().isEmpty()));
         Entry known = forget(name);

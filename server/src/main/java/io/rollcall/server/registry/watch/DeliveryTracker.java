@@ -76,10 +76,7 @@ public final class DeliveryTracker {
             Duration assumedPoll) {
         /** Returns the nodes whose answer fails a test, and those without an answer that may be alive. */
         public List<String> unfinished(Predicate<Watching> isFinished) {
-            return nodes.entrySet().stream()
-                    .filter(node -> !node.getValue().map(isFinished::test).orElse(dead.containsKey(node.getKey())))
-                    .map(Map.Entry::getKey)
-                    .toList();
+            return failing(isFinished, nodes, dead);
         }
 
         /** Returns the report as if these nodes had not answered. */
@@ -118,10 +115,15 @@ public final class DeliveryTracker {
      * @param raft log position of the change to a persistent entry that has to be delivered too; 0 if none
      */
     public CompletableFuture<Report> begin(Namespace namespace, long raft, Duration atMost) {
+        return begin(namespace, raft, atMost, List.of());
+    }
+
+    /** The same without waiting for some nodes. */
+    public CompletableFuture<Report> begin(Namespace namespace, long raft, Duration atMost, List<String> ignored) {
         DeliveryQuery query = new DeliveryQuery(numbers.incrementAndGet(), source.ownWrites(), raft, namespace);
         CompletableFuture<Report> report = new CompletableFuture<>();
         long until = loop.nanos() + atMost.toNanos();
-        loop.execute(() -> afterOwnCheck(query, () -> ask(query, until, report)));
+        loop.execute(() -> afterOwnCheck(query, () -> ask(query, until, ignored, report)));
         return report;
     }
 
@@ -140,15 +142,13 @@ public final class DeliveryTracker {
         }
     }
 
-    private void ask(DeliveryQuery query, long until, CompletableFuture<Report> report) {
+    private void ask(DeliveryQuery query, long until, List<String> ignored, CompletableFuture<Report> report) {
         Watching here = watching(query);
         others.ask(query, said -> {
             TreeMap<String, Optional<Watching>> all = new TreeMap<>(said);
             all.put(source.node(), Optional.of(here));
             Map<String, Duration> dead = others.dead();
-            boolean done = all.entrySet().stream()
-                    .allMatch(node ->
-                            node.getValue().map(DeliveryTracker::isDone).orElse(dead.containsKey(node.getKey())));
+            boolean done = ignored.containsAll(failing(DeliveryTracker::isDone, all, dead));
             if (done || loop.nanos() >= until) {
                 countConfirmed(
                         query,
@@ -156,9 +156,17 @@ public final class DeliveryTracker {
                         confirmed -> report.complete(new Report(
                                 done, all, confirmed, dead, hub.pollers().answerLifetime())));
             } else {
-                loop.after(QUERY_INTERVAL, () -> ask(query, until, report));
+                loop.after(QUERY_INTERVAL, () -> ask(query, until, ignored, report));
             }
         });
+    }
+
+    private static List<String> failing(
+            Predicate<Watching> test, Map<String, Optional<Watching>> answers, Map<String, Duration> dead) {
+        return answers.entrySet().stream()
+                .filter(node -> !node.getValue().map(test::test).orElse(dead.containsKey(node.getKey())))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     public static boolean isDone(Watching node) {

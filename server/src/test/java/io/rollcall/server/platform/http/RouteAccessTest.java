@@ -108,8 +108,8 @@ class RouteAccessTest {
             read     GET /api/v1/host-drains
             read     GET /api/v1/maintenance
             read     GET /api/v1/maintenance/on
-            register POST /api/v1/maintenance/on
-            register POST /api/v1/maintenance/off
+            register POST /api/v1/maintenance/on ?app=orders
+            register POST /api/v1/maintenance/off ?app=orders
             operate GET /api/v1/eviction
             operate POST /api/v1/eviction
             operate  PUT /{base}/asg/{name}/status ?value=ENABLED

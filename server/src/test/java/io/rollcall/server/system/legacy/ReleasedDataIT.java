@@ -20,6 +20,7 @@ import io.rollcall.server.process.traffic.LedgerEntry;
 import io.rollcall.server.process.traffic.SecuredNode;
 import io.rollcall.server.registry.restart.SavedLists;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.JsonText;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
@@ -77,7 +78,8 @@ class ReleasedDataIT {
         release.unpackData(folder);
         assertThat(has("data/a+list")).isEqualTo(release.compareTo(RollcallJar.FOURTH) >= 0);
         assertThat(List.of(has("data/a+hosts"), has("data/a+addresses"))).containsOnly(release.number() >= 7);
-        assertThat(List.of(has("data/a+ports"), has("data/a+holds"))).containsOnly(release.number() >= 8);
+        assertThat(List.of(has("data/a+ports"), has("data/a+holds"), has("data/a+maintenance")))
+                .containsOnly(release.number() >= 8);
         try (RollcallProcess node = new RollcallProcess("name=a", "data-dir=data", "health.enabled=false")) {
             useOptionalFiles(node);
             node.in(folder).started();
@@ -88,6 +90,10 @@ class ReleasedDataIT {
             }
             if (release.number() >= 7) {
                 assertHasRecordsDrainsAndAddresses(node);
+            }
+            if (release.number() >= 8) {
+                assertThat(node.json("/api/v1/maintenance"))
+                        .isEqualTo(JsonText.read(Files.readString(folder.resolve("maintenance.json"))));
             }
             assertThat(node.output()).doesNotContain("a+ports");
             JsonNode amazon = node.json("/eureka/apps/GO/amazon").path("instance");

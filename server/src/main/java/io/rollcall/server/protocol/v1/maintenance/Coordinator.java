@@ -125,7 +125,11 @@ final class Coordinator implements Executor {
         return selection
                 .namespaces()
                 .map(namespace -> node.deliveries()
-                        .begin(namespace, 0, LONGEST_DELIVERY)
+                        .begin(
+                                namespace,
+                                0,
+                                LONGEST_DELIVERY,
+                                selection.request().ignoredNodes())
                         .thenApply(report -> report.unfinished(DeliveryTracker::isDone)))
                 .reduce((some, others) ->
                         some.thenCombine(others, (first, second) -> Stream.concat(first.stream(), second.stream())

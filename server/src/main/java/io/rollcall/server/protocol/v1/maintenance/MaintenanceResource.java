@@ -114,7 +114,7 @@ public final class MaintenanceResource {
     public CompletionStage<Response> progress(@Context Request http, @Context UriInfo uri) {
         MaintenanceRequest request = parse(http, uri, "delay", "take-last");
         Duration timeout = uri.getQueryParameters().containsKey("wait") ? request.timeout() : Duration.ZERO;
-        return run(http, () -> new MaintenanceOn(coordinator, request, true), timeout);
+        return run(http, () -> new OnOperation(coordinator, request, true), timeout);
     }
 
     @POST
@@ -124,7 +124,7 @@ public final class MaintenanceResource {
         MaintenanceRequest request =
                 parse(http, uri, "dry-run", "delay", "take-last", "reason", "for", "expect", "resume");
         admit(request, body);
-        return run(http, () -> new MaintenanceOn(coordinator, request, false), request.timeout());
+        return run(http, () -> new OnOperation(coordinator, request, false), request.timeout());
     }
 
     @POST
@@ -133,7 +133,7 @@ public final class MaintenanceResource {
     public CompletionStage<Response> off(@Context Request http, @Context UriInfo uri, byte[] body) {
         MaintenanceRequest request = parse(http, uri, "dry-run", "no-restart", "force", "weight");
         admit(request, body);
-        return run(http, () -> new MaintenanceOff(coordinator, request), request.timeout());
+        return run(http, () -> new OffOperation(coordinator, request), request.timeout());
     }
 
     private MaintenanceRequest parse(Request http, UriInfo uri, String... options) {

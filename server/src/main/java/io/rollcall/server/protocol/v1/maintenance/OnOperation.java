@@ -30,7 +30,7 @@ import java.util.function.Predicate;
  * Begins a rule, and waits for the nodes, their watchers and the delay. A request succeeds only in a round in which all
  * nodes have confirmed the rule again, and each application still has a survivor.
  */
-final class MaintenanceOn implements Coordinator.Operation {
+final class OnOperation implements Coordinator.Operation {
     private final Coordinator coordinator;
     private final MaintenanceRequest request;
     private final boolean isReadOnly;
@@ -39,10 +39,11 @@ final class MaintenanceOn implements Coordinator.Operation {
 
     private boolean isFirstRound = true;
 
-    MaintenanceOn(Coordinator coordinator, MaintenanceRequest request, boolean isReadOnly) {
+    OnOperation(Coordinator coordinator, MaintenanceRequest request, boolean isReadOnly) {
         this.coordinator = coordinator;
         this.request = request;
         this.isReadOnly = isReadOnly;
+        // A reader of all namespaces may look at a rule that it could not write.
         Target everywhere = request.selector().in(Target.ALL);
         targets = isReadOnly
                         && request.has(Flag.ALL_NAMESPACES)

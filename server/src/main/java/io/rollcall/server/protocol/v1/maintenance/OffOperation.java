@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Waits for the new instances of a rule, sets their weight, ends the rule, and waits for the nodes. */
-final class MaintenanceOff implements Coordinator.Operation {
+final class OffOperation implements Coordinator.Operation {
     /** For this time after the end of a rule, a request counts as a repetition of the one that ended it. */
     private static final Duration REPETITION = Duration.ofMinutes(10);
 
@@ -42,7 +42,7 @@ final class MaintenanceOff implements Coordinator.Operation {
 
     private boolean hasEndedRule;
 
-    MaintenanceOff(Coordinator coordinator, MaintenanceRequest request) {
+    OffOperation(Coordinator coordinator, MaintenanceRequest request) {
         this.coordinator = coordinator;
         this.request = request;
         registry = coordinator.node.registry();

@@ -1,0 +1,196 @@
+package io.rollcall.server.protocol.v1.maintenance;
+
+import static io.rollcall.server.protocol.v1.maintenance.Deployments.up;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.server.node.VirtualCluster;
+import io.rollcall.server.node.VirtualNode;
+import io.rollcall.server.registry.drains.LastingDrains;
+import io.rollcall.server.registry.drains.TableFullException;
+import io.rollcall.server.registry.drains.Target;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MaintenanceInClusterTest {
+    private static final String ON = "on app=orders host=web-1";
+    private static final String OFF = "off app=orders host=web-1";
+
+    @AutoClose
+    private final VirtualCluster cluster;
+
+    private final Deployments deployments;
+
+    MaintenanceInClusterTest(@TempDir Path folder) {
+        cluster = new VirtualCluster(folder, 3).set("maintenance.delay=30s").start();
+        deployments = new Deployments(cluster.time);
+        start(1);
+        start(2);
+    }
+
+    private void start(int host) {
+        cluster.node("b").register(deployments.process("ORDERS", Integer.toString(host), host));
+        cluster.passSecond();
+    }
+
+    private String at(String node, String line) {
+        return deployments.run(cluster.node(node), line);
+    }
+
+    private void assertAllOffer(String... ids) {
+        cluster.nodes().forEach(node -> assertThat(up(node)).containsExactly(ids));
+    }
+
+    /** One request waits for 20 s, so a whole delay takes two. */
+    private void assertWholeDelay(String node, String line) {
+        assertThat(at(node, line)).startsWith("DELAY");
+        assertThat(at(node, line)).startsWith("DONE");
+    }
+
+    @Test
+    void a_repetition_resumes_the_delay_only_at_the_same_node() {
+        assertThat(at("a", ON)).startsWith("DELAY");
+        cluster.member("a").kill();
+        assertAllOffer("2");
+        cluster.time.pass(Duration.ofSeconds(10));
+
+        assertWholeDelay("c", ON + " resume");
+        assertThat(at("b", OFF)).startsWith("INSTANCES");
+        start(1);
+        assertThat(at("b", OFF)).startsWith("DONE");
+        assertThat(at("c", OFF)).startsWith("DONE");
+        cluster.start();
+        assertAllOffer("1", "2");
+    }
+
+    @Test
+    void a_peer_that_restarts_has_the_rule_before_its_first_read_and_costs_no_time() {
+        assertThat(at("a", ON)).startsWith("DELAY");
+        cluster.member("c").kill();
+        cluster.member("c").replaceDisk();
+        cluster.time.passUntil(cluster.member("c").start().node::mayBeRead);
+
+        assertAllOffer("2");
+        assertThat(at("a", ON)).startsWith("DONE");
+    }
+
+    @Test
+    void the_delay_restarts_if_a_peer_has_served_without_the_rule() {
+        assertThat(at("a", ON)).startsWith("DELAY");
+        VirtualNode c = cluster.member("c");
+        c.kill();
+        c.replaceDisk();
+        cluster.isolate(c);
+        cluster.time.passUntil(c.start().node::mayBeRead);
+        cluster.heal();
+        cluster.start();
+
+        assertWholeDelay("a", ON);
+    }
+
+    @Test
+    void the_delay_restarts_if_the_rule_was_ended_meanwhile() {
+        assertThat(at("a", ON)).startsWith("DELAY");
+        assertThat(at("b", OFF + " force")).startsWith("DONE");
+        assertThat(at("b", ON + " wait=0s")).startsWith("DELAY");
+
+        assertWholeDelay("a", ON);
+    }
+
+    @Test
+    void a_node_that_falls_silent_blocks_both_sides_until_it_is_ignored() {
+        assertThat(at("a", ON)).startsWith("DELAY");
+        cluster.isolate(cluster.member("c"));
+
+        assertThat(at("a", ON)).startsWith("NODES").endsWith("--ignore-node c");
+        assertThat(at("c", ON + " delay=0s")).startsWith("NODES");
+        assertThat(at("a", ON + " ignore-node=c")).startsWith("DONE");
+        start(1);
+        assertThat(at("a", OFF + " weight=2")).startsWith("NODES");
+        assertAllOffer("2");
+        assertThat(at("a", OFF)).startsWith("NODES");
+        assertThat(at("b", OFF + " ignore-node=c")).startsWith("DONE");
+    }
+
+    @Test
+    void a_delay_without_a_node_does_not_count_once_that_node_is_back() {
+        cluster.isolate(cluster.member("c"));
+        cluster.time.pass(Duration.ofSeconds(10));
+        assertWholeDelay("a", ON + " ignore-node=c");
+        cluster.heal();
+        cluster.start();
+
+        assertWholeDelay("a", ON);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"on app=orders host=web-2", "on host=web-2"})
+    void racing_pipelines_cannot_both_proceed(String rival) {
+        cluster.isolate(cluster.member("c"));
+        assertThat(List.of(at("a", ON + " wait=0s"), at("c", rival + " wait=0s")))
+                .allMatch(answer -> answer.startsWith("NODES"));
+        var one = deployments.start(cluster.node("a"), ON + " delay=0s", () -> false);
+        var other = deployments.start(cluster.node("c"), rival + " delay=0s", () -> false);
+        cluster.heal();
+        cluster.time.passUntil(() -> one.isDone() && other.isDone());
+        cluster.time.pass(Duration.ofSeconds(6));
+
+        assertThat(List.of(one.join(), other.join())).anyMatch(answer -> answer.contains("withdrawn"));
+        cluster.nodes().forEach(node -> assertThat(up(node)).isNotEmpty());
+    }
+
+    @Test
+    void after_a_crash_of_all_nodes_only_instances_that_have_returned_count() {
+        assertThat(at("a", ON)).startsWith("DELAY");
+        cluster.members().forEach(VirtualNode::kill);
+        cluster.start();
+
+        assertAllOffer("2");
+        assertThat(at("c", ON + " resume delay=0s wait=1s")).startsWith("INSTANCES");
+        start(2);
+        assertThat(at("c", ON + " resume delay=0s")).startsWith("DONE");
+        assertThat(at("a", OFF + " no-restart wait=0s")).contains("0 of 1", "has not renewed");
+    }
+
+    @Test
+    void beside_an_older_peer_only_host_rules_begin_but_all_rules_end() {
+        assertThat(at("a", ON + " delay=0s")).startsWith("DONE");
+        cluster.member("c").ignoreQuestions("maintenance");
+
+        assertThat(at("a", ON)).startsWith("NO_MAINTENANCE: node c");
+        assertThat(cluster.node("a").node.drains().olderPeers()).containsExactly("c");
+        assertThat(cluster.node("a")
+                        .json("/api/v1/maintenance")
+                        .path("problems")
+                        .toString())
+                .contains("Node c");
+        assertThat(at("a", OFF + " no-restart")).startsWith("DONE");
+        assertWholeDelay("a", "on host=web-1");
+        assertAllOffer("2");
+    }
+
+    @Test
+    void only_a_node_that_reaches_all_peers_ends_the_rule_of_a_missing_id() throws TableFullException {
+        LastingDrains rules = cluster.node("a").registry.lastingDrains();
+        long weekAgo = cluster.time.millis() - Duration.ofDays(7).toMillis();
+        cluster.isolate(cluster.member("c"));
+        rules.begin(
+                List.of(new Target(Map.of(Target.APP, "ORDERS", Target.ID, "gone"), "public")),
+                new LastingDrains.Terms("", null),
+                "",
+                null,
+                1);
+        rules.endUnused(key -> false, weekAgo);
+
+        cluster.time.pass(Duration.ofSeconds(20));
+        assertThat(rules.active().all()).hasSize(1);
+        cluster.heal();
+        cluster.time.passUntil(() -> rules.active().all().isEmpty());
+    }
+}

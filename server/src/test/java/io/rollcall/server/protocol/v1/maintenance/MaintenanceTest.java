@@ -1,0 +1,278 @@
+package io.rollcall.server.protocol.v1.maintenance;
+
+import static io.rollcall.server.protocol.v1.maintenance.Deployments.up;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.client.model.Port;
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.protocol.nacos.NacosPart;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.HttpTarget;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the decisions of one node. The namespace pods stands for a joined remote. */
+class MaintenanceTest {
+    private static final String FIRST = " app=orders host=web-1";
+
+    @AutoClose
+    private final LocalNode node = new LocalNode(
+            "maintenance.delay=3s",
+            "fallback=public=+pods",
+            "nacos.port=0",
+            "health.enabled=true",
+            "health.ephemeral=false");
+
+    private final Deployments deployments = new Deployments(node.time);
+    private final InstanceKey first = start("ORDERS", "1", 1);
+    private final InstanceKey second = start("ORDERS", "2", 2);
+
+    private InstanceKey start(String app, String id, int host) {
+        return node.register(deployments.process(app, id, host));
+    }
+
+    private void startGreen(String app, String id, int host) {
+        node.register(deployments.process(app, id, host).withMetadata(Map.of("color", "green")));
+    }
+
+    private void expect(String line, String outcome, String... words) {
+        String answer = deployments.run(node, line);
+        assertThat(answer).startsWith(outcome + ":");
+        Stream.of(words).forEach(each -> assertThat(answer).contains(each));
+    }
+
+    private void set(String app, String id, String json) {
+        node.send("PATCH", "/api/v1/applications/" + app + "/values?id=" + id, json, "Content-Type", "application/json")
+                .expect(200);
+    }
+
+    @Test
+    void a_broken_release_stops_the_rollout_with_one_instance_out() {
+        expect("on" + FIRST, "DONE");
+        node.register(deployments.process("ORDERS", "1", 1).withStatus(InstanceStatus.DOWN));
+
+        expect("off" + FIRST, "INSTANCES", "0 of 1", "reports DOWN");
+        expect("on app=orders host=web-2", "LAST_INSTANCE", "nothing was changed");
+        start("ORDERS", "1", 1);
+        assertThat(up(node)).containsExactly("2");
+        expect("off where=host=WEB-1. app=Orders", "DONE");
+        assertThat(up(node)).containsExactly("1", "2");
+    }
+
+    @Test
+    void the_registration_of_a_killed_process_counts_neither_alone_nor_beside_a_new_id() {
+        node.register(deployments.process("ORDERS", "1", 1).withLease(new LeaseTerms(30, 90)));
+        expect("on" + FIRST, "DONE");
+        node.put("/eureka/apps/ORDERS/1/metadata?note=x").expect(200);
+        expect("off" + FIRST, "INSTANCES", "1 has not restarted");
+
+        start("ORDERS", "random", 1);
+        expect("off" + FIRST, "INSTANCES", "must not get calls");
+        node.pass(Duration.ofSeconds(50));
+        expect("off" + FIRST, "DONE");
+    }
+
+    @Test
+    void a_clock_that_was_far_ahead_hides_no_restart() {
+        node.register(deployments.process("ORDERS", "1", 1).withLastDirtyTimestamp(2 * node.time.millis()));
+        expect("on" + FIRST, "DONE");
+        expect("off" + FIRST, "INSTANCES");
+        node.cancel(first);
+        start("ORDERS", "1", 1);
+
+        expect("off" + FIRST, "DONE");
+    }
+
+    @Test
+    void a_repetition_keeps_the_number_and_makes_running_processes_old() {
+        InstanceKey third = start("ORDERS", "3", 1);
+        expect("on" + FIRST, "DONE");
+        node.cancel(third);
+        start("ORDERS", "1", 1);
+
+        expect("on wait=0s" + FIRST, "DONE");
+        expect("off" + FIRST, "INSTANCES", "0 of 2");
+        expect("on expect=1" + FIRST, "DONE");
+        expect("off no-restart" + FIRST, "DONE");
+    }
+
+    @Test
+    void a_host_waits_for_its_slow_application_and_no_standby_stands_in() {
+        InstanceKey stock = start("STOCK", "1", 1);
+        start("STOCK", "2", 2);
+        startGreen("STOCK", "standby", 1);
+        expect("on app=stock where=color=green", "DONE");
+        expect("on host=web-1", "DONE");
+        node.post("/api/v1/hosts/web-1/drain?lasting=true&reason=again", "").expect(200);
+        node.cancel(stock);
+        start("ORDERS", "1", 1);
+        startGreen("STOCK", "standby", 1);
+
+        expect("off host=web-1", "INSTANCES", "STOCK (0 of 1");
+        start("STOCK", "new", 1);
+        expect("off host=web-1", "DONE");
+        expect("off host=web-1", "DONE");
+        node.pass(Duration.ofMinutes(10));
+        expect("off host=web-1", "INCOMPLETE", "no rule", "maintenance off STOCK --where color=green");
+    }
+
+    @Test
+    void a_lasting_drain_is_the_same_rule() {
+        expect("on host=web-1", "DONE");
+        node.post("/api/v1/hosts/web-1/undrain", "").expect(200);
+        expect("on host=web-1 resume", "PRECONDITION_FAILED");
+        start("ORDERS", "1", 1);
+
+        node.post("/api/v1/hosts/web-1/drain?lasting=true", "").expect(200);
+        expect("off host=web-1", "INSTANCES", "has not restarted");
+        start("ORDERS", "1", 1);
+        expect("off host=web-1", "DONE");
+    }
+
+    @Test
+    void announced_instances_stay_out_until_all_are_ready_and_have_their_weight() {
+        expect("on app=orders where=color=green", "NO_SUCH_INSTANCE", "--expect");
+        expect("on app=orders where=color=green expect=2", "DONE");
+        startGreen("ORDERS", "g1", 3);
+        expect("off app=orders where=color=green weight=0.1", "INSTANCES", "1 of 2");
+        startGreen("ORDERS", "g2", 4);
+        expect("off app=orders where=color=green dry-run", "PREVIEW");
+        assertThat(up(node)).containsExactly("1", "2");
+
+        expect("off app=orders where=color=green weight=0.1", "DONE");
+        assertThat(node.json("/eureka/apps/ORDERS").findValuesAsText("rollcall.weight"))
+                .containsExactly("0.1", "0.1");
+    }
+
+    @Test
+    void an_override_or_a_weight_makes_the_end_incomplete() {
+        expect("on" + FIRST, "DONE");
+        node.override(first, InstanceStatus.OUT_OF_SERVICE);
+        expect("off no-restart" + FIRST, "INCOMPLETE", "the rule has ended", "override OUT_OF_SERVICE");
+
+        node.clearOverride(first, InstanceStatus.UP);
+        set("orders", "1", "{\"weight\":0}");
+        expect("on" + FIRST, "DONE");
+        expect("off no-restart" + FIRST, "INCOMPLETE", "weight 0");
+        expect("off weight=none" + FIRST, "DONE");
+    }
+
+    @Test
+    void a_selector_without_a_match_is_refused_with_a_suggestion() {
+        expect("on host=wep-1", "NO_SUCH_INSTANCE", "did you mean web-1?");
+        expect("on app=order", "NO_SUCH_INSTANCE", "did you mean ORDERS?");
+        expect("off zone=east force", "NO_SUCH_INSTANCE", "maintenance ls");
+        expect("on app=orders dry-run", "PREVIEW", "2 instances");
+
+        assertThat(node.registry.lastingDrains().bytes()).isZero();
+    }
+
+    @Test
+    void a_rule_is_withdrawn_without_a_survivor_unless_it_has_succeeded() {
+        expect("on wait=1s" + FIRST, "DELAY");
+        node.cancel(second);
+        expect("on resume" + FIRST, "LAST_INSTANCE", "withdrawn");
+        assertThat(up(node)).containsExactly("1");
+
+        start("ORDERS", "2", 2);
+        expect("on" + FIRST, "DONE");
+        node.cancel(second);
+        expect("on" + FIRST, "LAST_INSTANCE", "stays");
+        assertThat(up(node)).isEmpty();
+    }
+
+    @Test
+    void held_instances_neither_survive_nor_return() {
+        node.holdTen();
+        start("HELD", "living", 1);
+
+        expect("on app=held id=living", "LAST_INSTANCE");
+        expect("on app=held take-last delay=0s", "DONE");
+        expect("off app=held no-restart wait=0s", "INSTANCES", "seems dead");
+    }
+
+    @Test
+    void an_interrupted_request_leaves_the_rule() {
+        expect("on" + FIRST, "DONE");
+        var interrupted = deployments.start(node, "off" + FIRST, () -> true);
+        start("ORDERS", "1", 1);
+        node.time.passUntil(interrupted::isDone);
+
+        assertThat(up(node)).containsExactly("2");
+    }
+
+    @Test
+    void joined_instances_survive_but_no_rule_covers_them() {
+        startGreen("PODS/ORDERS", "pod", 9);
+        startGreen("ORDERS", "1", 1);
+
+        expect("on app=orders where=color=green", "INCOMPLETE", "joined source");
+        assertThat(node.json("/api/v1/applications/orders").has("unlisted")).isFalse();
+        expect("on app=orders", "DONE");
+        assertThat(up(node)).containsExactly("pod");
+        assertThat(node.json("/api/v1/applications/orders").path("unlisted"))
+                .extracting(each -> each.path("maintenance").size())
+                .containsExactly(2, 1);
+    }
+
+    @Test
+    void a_rule_matches_registered_metadata_and_reports_the_difference() {
+        node.persist(deployments.process("ORDERS", "entry", 3).withMetadata(Map.of("color", "green")));
+        startGreen("ORDERS", "1", 1);
+        set("orders", "entry", "{\"metadata\":{\"color\":\"red\"}}");
+        set("orders", "1", "{\"metadata\":{\"color\":\"red\"}}");
+        set("orders", "2", "{\"metadata\":{\"color\":\"green\"}}");
+
+        expect("on where=color=green", "INCOMPLETE", "2 of ORDERS matches only by metadata that an operator has set");
+        assertThat(up(node)).containsExactly("2");
+    }
+
+    @Test
+    void a_host_rule_reports_other_namespaces_and_other_names() {
+        start("DEV/CART", "dev", 1);
+        node.register(Instance.of("PAY", "nameless", "10.0.0.1", "10.0.0.1", new Port(81, true)));
+
+        expect("on" + FIRST, "DONE");
+        expect("on host=web-1", "INCOMPLETE", "dev belongs to another namespace", "nameless seems to run on this host");
+        expect("on host=10.0.0.1 all-namespaces take-last", "DONE");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void an_equal_nacos_registration_counts_as_a_restart(boolean isEphemeral) {
+        HttpTarget nacos = HttpTarget.at(node.node.part(NacosPart.class).port());
+        String registration =
+                "/nacos/v1/ns/instance?serviceName=orders&ip=10.0.0.7&port=80&metadata=rollcall.check%3Dnone&ephemeral="
+                        + isEphemeral;
+        nacos.send("POST", registration, "").expect(200);
+        expect("on host=10.0.0.7", "DONE");
+        expect("off host=10.0.0.7 wait=0s", "INSTANCES", "has not restarted");
+
+        nacos.send("POST", registration, "").expect(200);
+        expect("off host=10.0.0.7", "DONE");
+    }
+
+    @Test
+    void an_entry_needs_a_health_check_that_is_newer_than_the_command() {
+        InstanceKey entry =
+                node.persist(Instance.of("ORDERS", "entry", "127.0.0.1", "127.0.0.1", new Port(node.port(), true))
+                        .withMetadata(Map.of("rollcall.check", "tcp")));
+        Eventually.until(() -> {
+            node.pass(Duration.ofMillis(100));
+            return node.registry.health(entry) == InstanceStatus.UP;
+        });
+        expect("on app=orders id=entry delay=0s", "DONE");
+
+        expect("off app=orders id=entry wait=0s", "INSTANCES", "health check");
+        Eventually.asserted(() -> expect("off app=orders id=entry wait=1s", "DONE"));
+    }
+}

@@ -1,0 +1,107 @@
+package io.rollcall.server.registry.drains;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.replica.status.DrainedHosts;
+import io.rollcall.server.platform.StoredName;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MaintenanceTableTest {
+    private static final long DAY = Duration.ofDays(1).toMillis();
+    private static final Baseline TWO = Baseline.EMPTY.expecting(new StoredName("A"), 2);
+    private static final Target HOST = new Target("web-1", "public");
+
+    private DrainedHosts published = DrainedHosts.NONE;
+    private final LastingDrains rules = new LastingDrains(2_000_000, (covered, targets) -> published = covered);
+
+    private static Target instance(String app, int id) {
+        return new Target(Map.of(Target.APP, app, Target.ID, "ä +" + id), "public");
+    }
+
+    private List<LastingDrain> begin(Target target, String reason, long now) throws TableFullException {
+        return rules.begin(List.of(target), new LastingDrains.Terms(reason, null), "", TWO, now);
+    }
+
+    private void fill(IntFunction<Target> targets, String owner) {
+        assertThatThrownBy(() -> {
+                    for (int number = 0; number < 100; number++) {
+                        begin(targets.apply(number), "", 1);
+                        rules.end(List.of(targets.apply(number)), 1);
+                    }
+                })
+                .hasMessageEndingWith(owner);
+    }
+
+    @Test
+    void an_application_or_a_namespace_fills_only_its_own_part() throws TableFullException {
+        fill(number -> instance("A", number), "application A");
+        fill(number -> new Target("web-" + number, "dev"), "namespace dev");
+
+        begin(instance("A", 0), "x".repeat(LastingDrain.MAX_REASON), 2);
+        begin(instance("B", 0), "", 2);
+        begin(HOST, "", 2);
+        rules.refresh(8 * DAY);
+        begin(instance("A", 99), "", 8 * DAY);
+        assertThat(rules.active().all()).hasSize(4);
+    }
+
+    @Test
+    void only_a_rule_for_an_id_ends_after_seven_days_without_its_instance() throws TableFullException {
+        begin(instance("A", 1), "", 1);
+        begin(new Target(Map.of(Target.APP, "A"), "public"), "", 1);
+        begin(HOST, "", 1);
+        rules.endUnused(key -> false, DAY);
+        rules.endUnused(key -> true, 2 * DAY);
+        rules.endUnused(key -> false, 3 * DAY);
+        rules.endUnused(key -> false, 10 * DAY - 1);
+        assertThat(rules.active().all()).hasSize(3);
+
+        rules.endUnused(key -> false, 10 * DAY);
+        assertThat(rules.active().all())
+                .hasSize(2)
+                .allMatch(rule -> rule.target().instance().isEmpty()
+                        && rules.baseline(rule).isPresent());
+    }
+
+    @Test
+    void a_host_rule_has_the_row_and_the_digest_of_release_7_which_may_replace_it() throws TableFullException {
+        begin(HOST, "", 1);
+        DrainRows hosts = rules.all(DrainTable.HOSTS);
+        assertThat(hosts.text()).endsWith("\nweb-1 public 1 9223372036854775807  ");
+        assertThat(published.digest()).isEqualTo(hosts.checksum() + 1);
+
+        LastingDrain later = new LastingDrain(HOST, 5, 9, "", "");
+        rules.merge(List.of(later), 5);
+        assertThat(rules.baseline(later)).isEmpty();
+        LongStream.of(1, 2, 9, 17).forEach(day -> rules.endUnused(key -> true, day * DAY));
+        assertThat(rules.all(DrainTable.MAINTENANCE).rows()).isEmpty();
+    }
+
+    @Test
+    void the_rule_of_one_application_changes_the_digest_and_tests_no_other_application() throws TableFullException {
+        begin(instance("A", 1), "", 1);
+
+        assertThat(published.digest()).isNotZero();
+        assertThat(published.mayDiffer()).accepts(new InstanceKey("A", "2")).rejects(new InstanceKey("B", "2"));
+    }
+
+    @Test
+    void a_node_with_peers_trusts_its_file_for_seven_days(@TempDir Path folder) throws IOException, TableFullException {
+        List<LastingDrain> written = begin(instance("A", 1), "", 1);
+        DrainFile file = new DrainFile(DrainTable.MAINTENANCE, folder.resolve("a+maintenance"), true);
+        file.save(rules.all(DrainTable.MAINTENANCE), DAY);
+
+        assertThat(file.load(8 * DAY)).isEqualTo(written);
+        assertThat(file.load(8 * DAY + 1)).isEmpty();
+    }
+}
