@@ -10,6 +10,7 @@ import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.registry.holds.HoldReason;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -101,23 +102,22 @@ public final class DrainCommand extends InstanceOrHostCommand {
             console.printJson(answer);
             return 0;
         }
+        Optional<HoldReason> hold = instance.node()
+                .findDetail(instance.path(), InstanceDocument.class)
+                .map(InstanceDocument::holdReason)
+                .map(HoldReason::named);
+        boolean hasCrashed = hold.filter(HoldReason::isConclusive).isPresent();
         console.out()
                 .println(instance.name() + " is out of service. "
-                        + String.join(System.lineSeparator(), report.lines(hasCrashed(instance))));
+                        + String.join(System.lineSeparator(), report.lines(hasCrashed)));
+        if (hold.isPresent() && !hasCrashed) {
+            console.out().println("It is held, and seems dead. You need to wait only if it still runs.");
+        }
         console.out().println("To put it back: " + at.suggest("undrain", instance));
         return 0;
     }
 
     private static DrainReport report(InstanceClient instance, JsonNode answer) {
         return new DrainReport(List.of(instance.node().as(DrainDocument.class, answer)));
-    }
-
-    private static boolean hasCrashed(InstanceClient instance) {
-        return instance.node()
-                .findDetail(instance.path(), InstanceDocument.class)
-                .map(InstanceDocument::holdReason)
-                .map(HoldReason::named)
-                .filter(HoldReason::isConclusive)
-                .isPresent();
     }
 }

@@ -9,6 +9,7 @@ import io.rollcall.server.cli.remote.MaintenanceNotes;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.why.InstanceFacts;
+import io.rollcall.server.registry.holds.HoldReason;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -78,6 +79,10 @@ public final class GetCommand extends InstanceCommand {
         }
         if (facts.listed().remembered()) {
             return "none: " + facts.whyRemembered();
+        }
+        String hold = facts.listed().holdReason();
+        if (hold != null && HoldReason.named(hold) != HoldReason.EXPIRED) {
+            return "held, because the instance seems dead; rollcall why gives the evidence";
         }
         if (facts.vouchedBy().isPresent()) {
             return facts.listed().held()

@@ -6,6 +6,7 @@ import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeCommand;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.MaintenanceDocument;
 import io.rollcall.server.protocol.v1.document.MaintenanceDocument.State;
 import java.time.Duration;
@@ -97,7 +98,7 @@ abstract class MaintenanceChange extends NodeCommand {
             return 0;
         }
         if (result.has(State.INCOMPLETE)) {
-            console.err().println("rollcall: " + MaintenanceReport.summary(result));
+            console.err().println("rollcall: " + Words.printable(result.message()));
             return INCOMPLETE;
         }
         throw CommandFailedException.refused("--wait has passed, and it is not safe to go on: "

@@ -25,7 +25,8 @@ record Query(String text) {
         return isSet ? with(name, "true") : this;
     }
 
+    /** Rounds up to seconds. */
     Query withTime(String name, @Nullable Duration time) {
-        return time == null ? this : with(name, time.toMillis() + "ms");
+        return time == null ? this : with(name, time.plusMillis(999).toSeconds() + "s");
     }
 }

@@ -35,7 +35,8 @@ record RepeatedRequest(NodeClient node, Console console, MaintenanceReport repor
         long start = console.nanos().getAsLong();
         Duration limit = Objects.requireNonNullElse(wait, FIRST_ANSWER_LIMIT);
         // The first short requests show progress early. A slow link needs the longer ones.
-        for (long seconds = 1; ; seconds = Math.min(2 * seconds, MaintenanceReport.INTERVAL.toSeconds())) {
+        long seconds = 1;
+        while (true) {
             long sentAt = console.nanos().getAsLong();
             long left = Math.max(1, limit.minus(console.since(start)).toSeconds());
             try {
@@ -48,6 +49,7 @@ record RepeatedRequest(NodeClient node, Console console, MaintenanceReport repor
                     return answer;
                 }
                 query = repetition;
+                seconds = Math.min(2 * seconds, MaintenanceReport.INTERVAL.toSeconds());
                 report.printProgress(state, console.since(start), limit);
             } catch (CommandFailedException failed) {
                 if (failed.exitCode() == CommandFailedException.REFUSED || failed.problem() != ProblemCode.OTHER) {
@@ -57,6 +59,7 @@ record RepeatedRequest(NodeClient node, Console console, MaintenanceReport repor
                     throw failed.withMessage(
                             "no node has answered in time, so it is not safe to go on: " + failed.getMessage());
                 }
+                seconds = 1;
                 report.printNoAnswer(failed.getMessage(), console.since(start), limit);
             }
             if (console.since(sentAt).compareTo(PAUSE) < 0) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
+import io.rollcall.server.platform.network.PortConnector;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -62,5 +63,15 @@ class CrashMessagesTest {
         assertThat(out("a", "doctor"))
                 .contains("See whether the instances still run")
                 .doesNotContain("whether node a runs", "firewall");
+    }
+
+    @Test
+    void a_dead_host_within_its_lease_is_neither_expired_nor_worth_a_wait() {
+        fleet.startWitness(cluster.node("a"));
+        shop.fallSilent(PortConnector.Result.UNANSWERED);
+        fleet.pass(60);
+
+        assertThat(out("a", "get shop 10.0.0.9")).contains("seems dead").doesNotContain("expired");
+        assertThat(out("a", "drain shop 10.0.0.9")).contains("wait only if it still runs");
     }
 }
