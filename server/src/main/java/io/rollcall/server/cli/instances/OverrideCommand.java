@@ -25,14 +25,18 @@ public final class OverrideCommand extends InstanceCommand {
     public int run(Console console) {
         String status = status(typedStatus);
         InstanceClient instance = connect(console);
-        instance.maintenance().warn(console);
+
         StatusChange change = new StatusChange(at, json);
+        int exitCode;
         if (status.equals(NONE)) {
-            return change.removeOverride(instance, instance.document(), console);
+            exitCode = change.removeOverride(instance, instance.document(), console);
+        } else {
+            instance.ask("PUT", "/override?status=" + status);
+            exitCode = change.report(
+                    instance, now -> " now. To undo this: " + at.suggest("override", instance, "none"), console);
         }
-        instance.ask("PUT", "/override?status=" + status);
-        return change.report(
-                instance, now -> " now. To undo this: " + at.suggest("override", instance, "none"), console);
+        instance.maintenance().warn(console);
+        return exitCode;
     }
 
     private static String status(String typed) {
