@@ -68,6 +68,9 @@ public final class Lease {
     /** Null unless a renewal has made this node the home. Accessed only by the owner of the book. */
     private @Nullable Takeover takeover;
 
+    /** When an earlier home last vouched for the instance; 0 if none has. Written only by the owner of the book. */
+    private volatile long formerVouchAt;
+
     /** The former home of an instance, and the time of the renewal by which this node replaced it. */
     public record Takeover(NodeId from, long at) {}
 
@@ -257,6 +260,15 @@ public final class Lease {
 
     public void takenOver(NodeId from, long renewedAt) {
         takeover = new Takeover(from, renewedAt);
+    }
+
+    /** Keeps the last vouch of the former home, because the new home may be unable to call this node. */
+    public void keepVouch(long vouchedAt) {
+        formerVouchAt = vouchedAt;
+    }
+
+    long formerVouchAt() {
+        return formerVouchAt;
     }
 
     void copySendersFrom(Lease before) {

@@ -143,7 +143,8 @@ public final class Vouches {
 
     /** Returns until when an instance counts as alive, by the vouches of its home or by its own renewals here. */
     public long aliveUntil(NodeId home, Lease lease) {
-        return Math.max(Math.max(vouchedAt(home) + lease.duration().toNanos(), aliveUntil(home)), lease.dueAt());
+        long vouchedAt = Math.max(vouchedAt(home), lease.formerVouchAt());
+        return Math.max(Math.max(vouchedAt + lease.duration().toNanos(), aliveUntil(home)), lease.dueAt());
     }
 
     /**

@@ -89,6 +89,10 @@ public record RecordMerger(
             Lease lease = publisher.continueLease(instance, instance.requireEncoded(), before);
             if (first) {
                 lease.setArrival(new Arrival(state.now()));
+            } else if (before != null
+                    && former != null
+                    && !former.version().home().equals(instance.version().home())) {
+                lease.keepVouch(state.vouches().vouchedAt(former.version().home()));
             }
             publisher.publish(key, lease, state.live().nextAction(key));
             if (!values.equals(state.values().inForce(key))) {
@@ -96,9 +100,8 @@ public record RecordMerger(
             }
             if (lease.isHeard(state.now())
                     && hasOutlived(lease, instance.version().home())) {
-                // A record from a last list or from beyond a partition has replaced this node's takeover. Other nodes
-                // must
-                // learn again that the client runs.
+                // A record from a last list or from beyond a partition has replaced this node's takeover.
+                // Other nodes must learn again that the client runs.
                 writer.takeOver(instance, lease, ReplicationCounter.TAKEOVER_DEAD);
             }
         }
