@@ -190,6 +190,7 @@ public final class Node implements NodeContext, AutoCloseable {
                 core.replica(),
                 core.registry().requests(),
                 core.registry().history(),
+                core.reader()::holds,
                 pauses);
         drains = new ClusterDrains(core.registry(), config, environment, this::peers, unsaved);
         parts = this.features.stream().map(feature -> feature.open(this)).toList();

@@ -19,6 +19,7 @@ import io.rollcall.server.platform.network.PortConnector;
 import io.rollcall.server.registry.history.EventType;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.holds.HoldReason;
+import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.holds.PortFindings;
 import java.time.Duration;
 import java.util.Collections;
@@ -30,6 +31,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +51,7 @@ public final class CrashDetector implements AutoCloseable {
     private final Replica replica;
     private final ClientRequests requests;
     private final InstanceHistory history;
+    private final Supplier<Holds> holds;
     private final Pauses pauses;
     private final ConnectQueue connects;
     private final RememberedPorts remembered;
@@ -71,6 +74,7 @@ public final class CrashDetector implements AutoCloseable {
             Replica replica,
             ClientRequests requests,
             InstanceHistory history,
+            Supplier<Holds> holds,
             Pauses pauses) {
         this.config = config;
         this.settings = config.get(ReplicaSettings.class);
@@ -78,6 +82,7 @@ public final class CrashDetector implements AutoCloseable {
         this.replica = replica;
         this.requests = requests;
         this.history = history;
+        this.holds = holds;
         this.pauses = pauses;
         this.connects = new ConnectQueue(loop, environment.connector(loop), config.get(Keys.HEALTH_ALLOW));
         this.remembered = new RememberedPorts(replica, requests.claims, connects, this::addEvent);
@@ -113,7 +118,7 @@ public final class CrashDetector implements AutoCloseable {
         }
         loop.after(Duration.ofSeconds(1), () -> {
             if (isSynchronized.getAsBoolean()) {
-                hasNewFindings |= remembered.review(this::saveSoon);
+                hasNewFindings |= remembered.review(holds.get(), this::saveSoon);
                 scheduleRound(0);
             }
             reviewRememberedSoon(isSynchronized);

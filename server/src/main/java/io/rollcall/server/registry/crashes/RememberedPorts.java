@@ -8,6 +8,7 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.config.checks.CheckMetadata;
 import io.rollcall.server.platform.network.PortConnector;
 import io.rollcall.server.registry.holds.HoldReason;
+import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.holds.PortFindings;
 import java.time.Duration;
 import java.util.Collections;
@@ -51,8 +52,7 @@ final class RememberedPorts {
         boolean isConnecting;
         int triesLeft = TRIES;
 
-        /** The port has accepted before the restart. That stands until a connect fails, which may take long on a busy node. */
-        boolean accepts = true;
+        boolean accepts;
 
         volatile boolean hasRival;
 
@@ -75,7 +75,7 @@ final class RememberedPorts {
     }
 
     /** Queues the connects that are due, and returns whether the findings have changed. Call it once a second. */
-    boolean review(Runnable onRemoval) {
+    boolean review(Holds holds, Runnable onRemoval) {
         Duration lead = LEAD.plusMillis(awaited.size());
         reviews++;
         PortFindings before = findings;
@@ -98,7 +98,13 @@ final class RememberedPorts {
                     held.put(each.row.key(), HoldReason.ADDRESS_REUSED);
                 }
             } else if (each.triesLeft < TRIES || endsWithin(each.row.key(), lead)) {
-                if (each.accepts) {
+                // The port has accepted before the restart. That stands until a connect has ended, which is slow under
+                // load.
+                boolean isPresumed = each.triesLeft == TRIES
+                        && holds.reason(each.row.key())
+                                .filter(HoldReason::isConclusive)
+                                .isEmpty();
+                if (isPresumed || each.accepts) {
                     now.add(each.row.key());
                 }
                 if (each.triesLeft > 0 && !each.isConnecting) {
@@ -158,7 +164,7 @@ final class RememberedPorts {
         each.isConnecting = listedAt(row) != null
                 && connects.connect(row.target(), row.registrar(), result -> connected(each, result));
         if (!each.isConnecting) {
-            each.accepts = false;
+
             each.triesLeft = 0;
         }
     }
