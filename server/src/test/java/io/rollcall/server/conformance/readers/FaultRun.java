@@ -19,9 +19,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
@@ -65,6 +67,13 @@ final class FaultRun implements AutoCloseable {
     private final Map<ListReader, ListReader.Listing> lastLists = new HashMap<>();
     private final Map<InstanceWriter, VirtualNode> lastNodes = new HashMap<>();
     private final List<InstanceWriter> otherApplications = new ArrayList<>();
+
+    /** The nodes that have been on the larger side of a split in this fault. */
+    private final Set<VirtualNode> largerSide = new HashSet<>();
+
+    /** The last second in which the first node could not call the second one. */
+    private final Map<List<VirtualNode>, Long> blockedAt = new HashMap<>();
+
     private boolean readersAreOffline;
     private long calmSince;
     private long nextCrashAt;
@@ -122,6 +131,7 @@ final class FaultRun implements AutoCloseable {
         note("the fault has ended");
         passQuietly(SOON);
         truth.faultIsOver(cluster.members().stream().filter(VirtualNode::isDown).toList());
+        largerSide.clear();
         calmSince = cluster.second();
         note("all lists must be true again");
     }
@@ -154,10 +164,28 @@ final class FaultRun implements AutoCloseable {
     private void passSecond() {
         ports.attachTo(cluster);
         cluster.passSecond();
-        cluster.members().stream().filter(node -> sideOf(node).size() == 2).forEach(truth::missesRenewals);
+        noteLinks();
+        largerSide.forEach(truth::missesRenewals);
         truth.tick();
         ports.takeConnects().forEach(truth::checkConnect);
         readers.forEach(this::check);
+    }
+
+    private void noteLinks() {
+        for (VirtualNode node : cluster.members()) {
+            if (sideOf(node).size() == 2) {
+                largerSide.add(node);
+            }
+            cluster.members().stream()
+                    .filter(other -> !cluster.canCall(node, other))
+                    .forEach(other -> blockedAt.put(List.of(node, other), cluster.second()));
+        }
+    }
+
+    /** Just after a split, a node may still take itself for the home, and then keeps a renewal to itself. */
+    private boolean passesRenewals(VirtualNode from, VirtualNode to) {
+        Long blocked = blockedAt.get(List.of(from, to));
+        return cluster.canCall(from, to) && (blocked == null || cluster.second() - blocked > Truth.LAG);
     }
 
     private List<VirtualNode> sideOf(VirtualNode node) {
@@ -307,7 +335,7 @@ final class FaultRun implements AutoCloseable {
 
             private void reachSide() {
                 cluster.members().stream()
-                        .filter(other -> cluster.canCall(writer.lastNode(), other))
+                        .filter(other -> passesRenewals(writer.lastNode(), other))
                         .forEach(node -> truth.reached(writer, node));
             }
         });
