@@ -87,6 +87,7 @@ class AllReadersTest {
                 "312 ROLLING_RESTART,KILL,PAUSE,LOST_CONNECTION,RESTART_WITHOUT_DNS",
                 "325 SPLIT,PAUSE,LOST_HOST,RESTART_IN_SPLIT",
                 "333 LOST_HOST,LOST_CONNECTION,SPLIT",
+                "7020 STOP_OF_ALL,BACK_OFF,ONE_WAY",
                 "31941 RESTART_WITHOUT_DNS,ONE_WAY"
             })
     void each_reader_gets_a_true_list_in_a_run_that_once_failed(long seed, String faults, @TempDir Path folder) {

@@ -200,6 +200,10 @@ class CrashesInClusterTest {
         shop.setPort(Result.REFUSED);
         fleet.pass(5);
         assertListedAs("UNKNOWN");
+
+        restartAllWithoutRenewals(Result.LOCAL_FAILURE);
+        fleet.pass(100);
+        assertListedAs("UNKNOWN");
     }
 
     @Test

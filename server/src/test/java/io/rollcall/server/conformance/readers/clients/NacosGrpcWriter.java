@@ -81,7 +81,7 @@ final class NacosGrpcWriter extends InstanceWriter {
 
     @Override
     public int crash() {
-        connection.close();
+        connection.crash();
         // A node that has sent the client away refutes the removal until its own lease of the instance ends.
         long refuted = leaseSeconds - connection.secondsSinceSentAway();
         return connection.isMoving() ? leaseSeconds : (int) Math.max(CLOSED_SECONDS, refuted);

@@ -25,6 +25,7 @@ final class NacosRpcClient {
     private static final int PATIENCE_SECONDS = 17;
 
     private static final int NO_SETUP = 301;
+    private static final String MOVE_REQUEST = "ConnectResetRequest";
 
     private final NodeChoice nodes;
     private final BooleanSupplier redo;
@@ -118,7 +119,7 @@ final class NacosRpcClient {
                 JsonNode request = JsonText.read(payload.body());
                 switch (payload.type()) {
                     case "NotifySubscriberRequest" -> pushes.accept(request.path("serviceInfo"));
-                    case "ConnectResetRequest" -> {
+                    case MOVE_REQUEST -> {
                         nodes.cluster.note(open.node + " asks a Nacos client to move");
                         sentAwayAt = seconds;
                         return false;
@@ -200,6 +201,18 @@ final class NacosRpcClient {
 
     private static boolean succeeds(JsonNode answer) {
         return answer.path("resultCode").asInt() == 200;
+    }
+
+    /** Closes the connection, and notes a request to move that the client has not read. The node has acted on it anyway. */
+    void crash() {
+        if (link != null
+                && !link.hasOutlivedNode()
+                && link.node.isRunning()
+                && takeRequests(link).stream()
+                        .anyMatch(request -> request.type().equals(MOVE_REQUEST))) {
+            sentAwayAt = seconds;
+        }
+        close();
     }
 
     /** Closes the connection. The next tick opens one to the next node. */
