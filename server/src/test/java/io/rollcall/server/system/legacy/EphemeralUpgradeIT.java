@@ -2,6 +2,9 @@ package io.rollcall.server.system.legacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.client.model.Port;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.process.ProcessCluster;
 import io.rollcall.server.process.RollcallJar;
@@ -9,11 +12,13 @@ import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.traffic.ExpectedFleet;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.TestProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,35 +52,86 @@ class EphemeralUpgradeIT {
     }
 
     @Test
-    void both_releases_share_lasting_drains_and_a_node_shows_the_release_of_each_peer() {
-        try (ProcessCluster cluster = new ProcessCluster(folder).start()) {
-            List<String> drain = List.of("drain", "--host", "web-1", "--lasting", "--at");
-            cluster.a
+    void maintenance_works_through_an_upgrade_and_a_rollback_keeps_the_rules_of_hosts() {
+        try (ProcessCluster cluster =
+                new ProcessCluster(folder).of(RollcallJar.LAST).start()) {
+            Stream.of("web-1", "web-2", "web-3", "web-4").forEach(host -> cluster.a
                     .post(
                             "/eureka/apps/SHOP",
-                            InstanceBody.up("SHOP", "1")
-                                    .with("hostName", "web-1")
-                                    .with("leaseInfo", Map.of("durationInSecs", 600)))
-                    .expect(204);
-            CommandRun.of(drain, cluster.a.url(), "--take-last").expect(0);
-            cluster.c.of(RollcallJar.LAST).restart();
-            cluster.awaitWhole();
+                            InstanceBody.of(Instance.of("SHOP", host, host, "127.0.0.1", new Port(0, false))
+                                    .withLease(new LeaseTerms(300, 600))))
+                    .expect(204));
+            runOldCommand(cluster.a, "drain --host web-1 --lasting");
 
+            cluster.a.of(RollcallJar.CURRENT).restart();
+            cluster.awaitWhole();
             awaitReleases(
                     cluster.a,
-                    "Release " + RollcallJar.LAST.number() + ": c",
-                    "Release " + RollcallJar.CURRENT.number() + ": a, b");
-            awaitStatus(cluster, "OUT_OF_SERVICE");
-            CommandRun.of("undrain", "--host", "web-1", "--at", cluster.a.url()).expect(0);
-            awaitStatus(cluster, "UP");
-            CommandRun.of(drain, cluster.c.url(), "--take-last").expect(0);
-            awaitStatus(cluster, "OUT_OF_SERVICE");
+                    "Release " + RollcallJar.LAST.number() + ": b, c",
+                    "Release " + RollcallJar.CURRENT.number() + ": a");
+            runOldCommand(cluster.c, "drain --host web-4 --lasting");
+            awaitUp(cluster, "web-2", "web-3");
+            CommandRun.of("undrain", "--host", "web-4", "--at", cluster.a.url()).expect(0);
+            assertThat(maintenance(cluster.a, "on shop web-3 --delay 0s")
+                            .expect(1)
+                            .err())
+                    .containsIgnoringCase("upgrade");
+            maintenance(cluster.a, "on --host web-2 --delay 0s").expect(0);
+            awaitUp(cluster, "web-3", "web-4");
             assertThat(cluster.output()).doesNotContain("that cannot be read", "is no message");
 
-            cluster.c.of(RollcallJar.CURRENT).restart();
+            cluster.without(cluster.a)
+                    .forEach(node -> node.of(RollcallJar.CURRENT).restart());
             awaitReleases(cluster.a, "Release " + RollcallJar.CURRENT.number() + ": a, b, c");
-            awaitStatus(cluster, "OUT_OF_SERVICE");
+            maintenance(cluster.a, "on shop web-3 --delay 0s").expect(0);
+            maintenance(cluster.b, "off --host web-1 --no-restart").expect(0);
+            awaitUp(cluster, "web-1", "web-4");
+
+            // All nodes stop, so that only the files have the rules.
+            replaceAtOnce(cluster, RollcallJar.LAST);
+            awaitUp(cluster, "web-1", "web-3", "web-4");
+            replaceAtOnce(cluster, RollcallJar.CURRENT);
+            awaitUp(cluster, "web-1", "web-4");
+
+            assertThat(runOldCommand(cluster.b, "ls shop")).containsPattern("web-3 +out of service");
+            runOldCommand(cluster.b, "undrain --host web-2");
+            // No instance has renewed since the restart, so none counts as living.
+            runOldCommand(cluster.b, "drain --host web-1 --lasting --take-last");
+            runOldCommand(cluster.b, "drain shop web-4");
+            awaitUp(cluster, "web-2");
+
+            // The manual's rollback: a drain replaces the rule that the last release does not know.
+            runOldCommand(cluster.b, "drain shop web-3");
+            maintenance(cluster.b, "off shop web-3 --force").expect(0);
+            cluster.of(RollcallJar.LAST).roll();
+            awaitUp(cluster, "web-2");
+            assertThat(cluster.output()).doesNotContain("that cannot be read", "is no message");
         }
+    }
+
+    private static CommandRun maintenance(RollcallProcess node, String words) {
+        return CommandRun.of(("maintenance " + words + " --at " + node.url()).split(" ", -1));
+    }
+
+    private String runOldCommand(RollcallProcess node, String words) {
+        TestProcess command = RollcallJar.LAST.start(folder, (words + " --at " + node.url()).split(" ", -1));
+        assertThat(command.awaitEnd(Eventually.PATIENCE)).as(command::output).isZero();
+        return command.output();
+    }
+
+    private static void awaitUp(ProcessCluster cluster, String... ids) {
+        Eventually.asserted(() -> cluster.nodes.forEach(
+                node -> assertThat(node.json("/eureka/apps/SHOP").findParents("instanceId"))
+                        .as("at %s", node)
+                        .hasSize(4)
+                        .filteredOn(instance -> instance.path("status").asText().equals("UP"))
+                        .extracting(instance -> instance.path("instanceId").asText())
+                        .containsExactlyInAnyOrder(ids)));
+    }
+
+    private static void replaceAtOnce(ProcessCluster cluster, RollcallJar release) {
+        cluster.nodes.forEach(RollcallProcess::stop);
+        cluster.of(release).start();
     }
 
     private static void awaitReleases(RollcallProcess node, String... lines) {
@@ -84,20 +140,11 @@ class EphemeralUpgradeIT {
                 .contains(lines));
     }
 
-    private static void awaitStatus(ProcessCluster cluster, String status) {
-        Eventually.asserted(() -> cluster.nodes.forEach(
-                node -> assertThat(node.json("/eureka/apps/SHOP").findValuesAsText("status"))
-                        .containsExactly(status)));
-    }
-
     @Test
     void all_nodes_at_once() {
         try (ProcessCluster cluster =
                 new ProcessCluster(folder).of(RollcallJar.LAST).start()) {
-            upgradeAndRollBack(cluster.nodes, release -> {
-                cluster.nodes.forEach(RollcallProcess::stop);
-                cluster.of(release).start();
-            });
+            upgradeAndRollBack(cluster.nodes, release -> replaceAtOnce(cluster, release));
         }
     }
 
