@@ -55,7 +55,6 @@ class FirstExamplesIT {
             entry("security.md", "SecurityGuideIT"),
             entry("spring-boot.md", "SpringBootPageTest and TutorialIT"),
             entry("testing.md", "it runs the tests"),
-            entry("traffic.md", "CanaryGuideIT"),
             entry("tutorial.md", "TutorialIT"),
             entry("upgrade.md", "a second release"));
 

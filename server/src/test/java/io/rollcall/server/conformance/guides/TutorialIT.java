@@ -39,7 +39,7 @@ class TutorialIT {
     /** On a busy machine, the build and the start of three Spring applications each take minutes. */
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
-    private static final Pattern PORT = Pattern.compile("\\b(876[1-3]|808[0-3])\\b");
+    private static final Pattern PORT = Pattern.compile("\\b(876[1-3]|808[0-2])\\b");
     private static final Pattern COUNTED_ANSWER = Pattern.compile("(?m)^ *(\\d+) (.*)$");
 
     /** Six standard deviations of the canary's share of 200 calls. Without its weight, it would be off by 82. */

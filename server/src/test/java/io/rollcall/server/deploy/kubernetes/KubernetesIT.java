@@ -11,7 +11,6 @@ import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -87,9 +86,6 @@ class KubernetesIT {
             resources: {requests: {cpu: 100m}}
             volumeMounts: [{name: classes, mountPath: /classes}]
             """;
-
-    /** Spring's default caches last 65 s together. */
-    private static final Duration SPRING_CACHES = Duration.ofSeconds(75);
 
     @AutoClose
     private KubernetesCluster cluster;
@@ -193,8 +189,7 @@ class KubernetesIT {
                 .contains("orders-1")
                 .contains(ordersPods());
 
-        cluster.run(atTrial + move.text("drain"));
-        Eventually.pass(SPRING_CACHES);
+        cluster.run(atTrial + move.text("maintenance"));
         cluster.run("kill $(cat orders.pid)");
         cluster.await("! curl -s localhost:8080");
 
