@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
 /** Runs scripts with bash in a folder, with the program {@code rollcall} on the PATH. */
@@ -20,7 +21,7 @@ public final class Shell implements AutoCloseable {
     public final Map<String, String> environment = new HashMap<>();
 
     private final Path folder;
-    private final List<TestProcess> started = new ArrayList<>();
+    private final List<TestProcess> started = new CopyOnWriteArrayList<>();
 
     /** Writes the program {@code rollcall} to the folder, with more options of its JVM. */
     public Shell(Path folder, String... javaOptions) {

@@ -139,23 +139,9 @@ class AlibabaAndNetflixIT {
 
     private void startAlibaba(String classes, SecuredSetup setup, List<String> addresses, String credentials)
             throws Exception {
-        String[] login = credentials.split(":", 2);
-        start(
-                classes,
-                "orders",
-                alibabaPort,
-                List.of(
-                        "javax.net.ssl.trustStore=" + setup.folder().resolve("clients/trusted.p12"),
-                        "javax.net.ssl.trustStorePassword=rollcall",
-                        "nacos.remote.client.rpc.tls.enable=true",
-                        "nacos.remote.client.rpc.tls.trustCollectionChainPath=file:" + setup.trusted(),
-                        // On a busy machine, the first TLS handshake can outlast the client's time-out.
-                        "spring.cloud.nacos.discovery.fail-fast=false",
-                        "spring.cloud.nacos.discovery.server-addr=" + String.join(",", addresses),
-                        "spring.cloud.nacos.discovery.namespace=" + NAMESPACE,
-                        "spring.cloud.nacos.discovery.username=" + login[0],
-                        "spring.cloud.nacos.discovery.password=" + login[1],
-                        "spring.cloud.nacos.discovery.ip=127.0.0.1"));
+        List<String> properties = new ArrayList<>(NacosPrograms.securedAlibaba(setup, addresses, credentials));
+        properties.add("spring.cloud.nacos.discovery.namespace=" + NAMESPACE);
+        start(classes, "orders", alibabaPort, properties);
     }
 
     private void startNetflix(String classes, ProcessCluster cluster, SecuredSetup setup, String credentials)

@@ -1,5 +1,6 @@
 package io.rollcall.server.system.nacos;
 
+import io.rollcall.server.process.SecuredSetup;
 import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
 import java.io.File;
@@ -56,7 +57,7 @@ public final class NacosPrograms {
         return classPath(NEWEST) + File.pathSeparator + jars + File.separator + "*";
     }
 
-    /** Starts a {@link CallingApplication}. */
+    /** Starts a {@link CallingApplication}. Its load balancer has no cache, unless a property enables it. */
     public static TestProcess startSpring(Path folder, String classes, String name, int port, List<String> properties)
             throws URISyntaxException {
         Path own = Path.of(CallingApplication.class
@@ -66,16 +67,32 @@ public final class NacosPrograms {
                 .toURI());
         List<String> arguments = new ArrayList<>(javaOptions(folder.resolve(name)));
         Stream.concat(
-                        properties.stream(),
                         Stream.of(
                                 "spring.application.name=" + name,
                                 "server.address=127.0.0.1",
                                 "server.port=" + port,
                                 "spring.main.banner-mode=off",
-                                "spring.cloud.loadbalancer.cache.enabled=false"))
+                                "spring.cloud.loadbalancer.cache.enabled=false"),
+                        properties.stream())
                 .forEach(property -> arguments.add("-D" + property));
         arguments.addAll(List.of("-cp", own + File.pathSeparator + classes, CallingApplication.class.getName()));
         return TestProcess.java(arguments);
+    }
+
+    /** The properties with which Spring Cloud Alibaba logs in at secured nodes. */
+    public static List<String> securedAlibaba(SecuredSetup setup, List<String> addresses, String credentials) {
+        String[] login = credentials.split(":", 2);
+        return List.of(
+                "javax.net.ssl.trustStore=" + setup.folder().resolve("clients/trusted.p12"),
+                "javax.net.ssl.trustStorePassword=rollcall",
+                "nacos.remote.client.rpc.tls.enable=true",
+                "nacos.remote.client.rpc.tls.trustCollectionChainPath=file:" + setup.trusted(),
+                // On a busy machine, the first TLS handshake can outlast the client's time-out.
+                "spring.cloud.nacos.discovery.fail-fast=false",
+                "spring.cloud.nacos.discovery.server-addr=" + String.join(",", addresses),
+                "spring.cloud.nacos.discovery.username=" + login[0],
+                "spring.cloud.nacos.discovery.password=" + login[1],
+                "spring.cloud.nacos.discovery.ip=127.0.0.1");
     }
 
     /** Older clients need a Logback of their own time, and run without any. */

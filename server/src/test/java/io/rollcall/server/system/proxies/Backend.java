@@ -10,12 +10,17 @@ import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 
 /** An instance of the application ORDERS, which answers each call with its id. */
 final class Backend implements AutoCloseable {
 
     final String id;
+
+    /** While this is false, each call gets 500. */
+    volatile boolean isReady = true;
+
     private final HttpServer server;
 
     Backend(String id) throws IOException {
@@ -23,13 +28,17 @@ final class Backend implements AutoCloseable {
     }
 
     Backend(String id, int port) throws IOException {
+        this(id, Ports.loopback(port));
+    }
+
+    Backend(String id, InetSocketAddress address) throws IOException {
         this.id = id;
-        server = HttpServer.create(Ports.loopback(port), 128);
+        server = HttpServer.create(address, 128);
         server.createContext("/", exchange -> {
             byte[] body = id.getBytes(StandardCharsets.UTF_8);
             // The JDK's server closes idle connections, which would race with a proxy that reuses them.
             exchange.getResponseHeaders().set("Connection", "close");
-            exchange.sendResponseHeaders(200, body.length);
+            exchange.sendResponseHeaders(isReady ? 200 : 500, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });

@@ -67,7 +67,7 @@ class CrashFailoverIT {
                         NacosPrograms.NEWEST, "DEFAULT_GROUP", folder, List.of("127.0.0.1:" + nacosPort, "", "", ""))) {
             start(west, inWest);
             List<TestProcess> service = start(east, inEast);
-            follow(programs.haproxy(List.of(dns), "hold obsolete 3s"), nacos, spring);
+            follow(programs.haproxy("orders", List.of(dns), "hold obsolete 3s"), nacos, spring);
             await("in the east", inEast, Eventually.PATIENCE);
 
             service.forEach(TestProcess::kill);

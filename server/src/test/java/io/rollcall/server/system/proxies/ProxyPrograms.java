@@ -51,7 +51,7 @@ final class ProxyPrograms implements AutoCloseable {
         traefikProgram();
     }
 
-    private static Path haproxyProgram() {
+    static Path haproxyProgram() {
         return Needs.program("haproxy", "apt-get install haproxy");
     }
 
@@ -60,17 +60,18 @@ final class ProxyPrograms implements AutoCloseable {
     }
 
     RunningProxy haproxy(List<Integer> dnsPorts) throws IOException {
-        return haproxy(dnsPorts, "");
+        return haproxy("orders", dnsPorts, "");
     }
 
     /** @param resolverLine is added to the section {@code resolvers} */
-    RunningProxy haproxy(List<Integer> dnsPorts, String resolverLine) throws IOException {
+    RunningProxy haproxy(String app, List<Integer> dnsPorts, String resolverLine) throws IOException {
         int port = Ports.free();
         String servers = dnsPorts.stream()
                 .map(dns -> "nameserver n" + dns + " tcp@127.0.0.1:" + dns)
                 .collect(Collectors.joining("\n"));
-        String backend =
-                documented("server-template").replace("nameserver a tcp@" + DNS, servers + "\n" + resolverLine);
+        String backend = documented("server-template")
+                .replace("_orders.", "_" + app + ".")
+                .replace("nameserver a tcp@" + DNS, servers + "\n" + resolverLine);
         return haproxy(
                 port, backend + "frontend front\nmode http\nbind 127.0.0.1:" + port + "\ndefault_backend orders\n");
     }

@@ -2,6 +2,8 @@ package io.rollcall.server.system.proxies;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.server.process.RollcallProcess;
+import io.rollcall.server.process.SecuredSetup;
+import io.rollcall.server.process.SpringEurekaServer;
 import io.rollcall.server.system.nacos.NacosPrograms;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
@@ -14,12 +16,16 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Spring applications in processes of their own. Each call through one goes to ORDERS, and gives the id of the backend. */
+/** Spring applications in processes of their own. A call through one gives the id of the backend, by default of ORDERS. */
 public final class SpringCallers implements AutoCloseable {
+
+    private static final String CACHE = "spring.cloud.loadbalancer.cache.enabled=true";
 
     private final Path folder;
     private final String alibabaClasses;
@@ -50,6 +56,34 @@ public final class SpringCallers implements AutoCloseable {
                 "spring.cloud.nacos.discovery.server-addr=" + String.join(",", nacosAddresses));
     }
 
+    /** Starts one application for each client, with its default polls and caches. A call takes the name to call. */
+    Map<String, UnaryOperator<String>> securedWithCaches(SecuredSetup setup, String urls, List<Integer> nacosPorts)
+            throws IOException, URISyntaxException {
+        List<String> properties = new ArrayList<>(setup.springTrust());
+        properties.addAll(NacosPrograms.securedAlibaba(
+                setup,
+                nacosPorts.stream().map(port -> "https://127.0.0.1:" + port).toList(),
+                setup.clients()));
+        properties.addAll(List.of(
+                CACHE,
+                "spring.cloud.nacos.discovery.register-enabled=false",
+                "eureka.client.service-url.defaultZone=" + urls,
+                "eureka.client.register-with-eureka=false",
+                "eureka.client.jersey.enabled=false"));
+        List<String> starter = List.of(
+                CACHE,
+                "spring.cloud.rollcall.instance.register=false",
+                "spring.cloud.rollcall.servers=" + urls,
+                "spring.cloud.rollcall.trusted-file=" + setup.trusted());
+        return Map.of(
+                "Eureka client",
+                startCaller(SpringEurekaServer.classPath(), "eureka", properties),
+                "Alibaba",
+                startCaller(alibabaClasses, "alibaba", properties),
+                "starter",
+                startCaller(starterInPlaceOfAlibaba(alibabaClasses), "starter", starter));
+    }
+
     public static String starterInPlaceOfAlibaba(String alibabaClasses) throws URISyntaxException {
         Path starter = Needs.file(Path.of("..", "client", "spring", "target", "classes"), "mvn package -DskipTests");
         Path client = Path.of(Instance.class
@@ -65,11 +99,17 @@ public final class SpringCallers implements AutoCloseable {
     }
 
     private Supplier<String> start(String classes, String name, String... properties) throws URISyntaxException {
+        UnaryOperator<String> caller = startCaller(classes, name, List.of(properties));
+        return () -> caller.apply("orders");
+    }
+
+    private UnaryOperator<String> startCaller(String classes, String name, List<String> properties)
+            throws URISyntaxException {
         int port = Ports.free();
-        applications.add(NacosPrograms.startSpring(folder, classes, name, port, List.of(properties)));
+        applications.add(NacosPrograms.startSpring(folder, classes, name, port, properties));
         HttpTarget application = HttpTarget.at(port);
-        return () -> application
-                .trySend("GET", "/call/orders", "", Eventually.PATIENCE)
+        return app -> application
+                .trySend("GET", "/call/" + app, "", Eventually.PATIENCE)
                 .text()
                 .replace(name + " called ", "");
     }

@@ -50,7 +50,7 @@ class TwoRegionsIT {
             west.with("remotes=east=" + east.url(), FALLBACK + "east").started();
             inEast.registerAt(east);
             inWest.registerAt(west);
-            RunningProxy haproxy = programs.haproxy(List.of(dns), "hold obsolete 3s");
+            RunningProxy haproxy = programs.haproxy("orders", List.of(dns), "hold obsolete 3s");
             List<String> calls = new CopyOnWriteArrayList<>();
             try (Wiretap tap = new Wiretap(east);
                     SpringClient spring =
