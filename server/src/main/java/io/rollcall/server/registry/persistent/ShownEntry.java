@@ -48,7 +48,7 @@ record ShownEntry(PersistentEntry entry, boolean failsCheck, LiveInstance instan
         return hosts.mayDiffer().test(entry.key()) && isCovered(entry, hosts) != instance.isHostDrained();
     }
 
-    /** Rules match the registered metadata, but the stored statement has the operator's values. */
+    /** Rules match the registered metadata, but the stored statement has the operator's values. The digest is 0 without rules. */
     private static boolean isCovered(PersistentEntry entry, DrainedHosts hosts) {
         return hosts.digest() != 0
                 && hosts.covers()

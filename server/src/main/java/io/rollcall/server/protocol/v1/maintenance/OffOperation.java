@@ -189,8 +189,10 @@ final class OffOperation implements Coordinator.Operation {
                             }),
                     coordinator);
         }
-        return lastSeq.thenCompose(
-                        seq -> coordinator.node.deliveries().begin(request.namespace(), seq, Coordinator.ROUND))
+        return lastSeq.thenCompose(seq -> coordinator
+                        .node
+                        .deliveries()
+                        .begin(request.namespace(), seq, Coordinator.ROUND, request.ignoredNodes()))
                 .thenComposeAsync(
                         report -> {
                             List<String> behind = request.awaited(

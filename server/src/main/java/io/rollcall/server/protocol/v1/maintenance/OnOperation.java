@@ -1,6 +1,8 @@
 package io.rollcall.server.protocol.v1.maintenance;
 
 import io.rollcall.client.wire.Excerpt;
+import io.rollcall.replication.replica.LeaseReport;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.cluster.ClusterDrains;
 import io.rollcall.server.cluster.PeerAnswers;
 import io.rollcall.server.platform.http.reply.ProblemCode;
@@ -15,7 +17,6 @@ import io.rollcall.server.registry.drains.LastingDrain;
 import io.rollcall.server.registry.drains.LastingDrains;
 import io.rollcall.server.registry.drains.TableFullException;
 import io.rollcall.server.registry.drains.Target;
-import io.rollcall.server.registry.holds.Liveness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,19 +44,26 @@ final class OnOperation implements Coordinator.Operation {
         this.coordinator = coordinator;
         this.request = request;
         this.isReadOnly = isReadOnly;
-        // A reader of all namespaces may look at a rule that it could not write.
-        Target everywhere = request.selector().in(Target.ALL);
         targets = isReadOnly
-                        && request.has(Flag.ALL_NAMESPACES)
-                        && coordinator.rules.active().find(everywhere).isPresent()
-                        && request.unseenNamespaces().isEmpty()
-                ? List.of(everywhere)
+                ? watched(coordinator, request)
                 : coordinator.policy.scope(request.selector(), request::controls);
         delay = Objects.requireNonNullElseGet(request.delay(), coordinator::delay);
         Duration length = request.terms().length();
         MaintenanceRequest.require(
                 length == null || length.compareTo(delay) > 0,
                 "the rule would end within the delay of " + Words.time(delay) + "; give --for a longer time");
+    }
+
+    /** A reader of all namespaces may look at a rule that it could not write. */
+    private static List<Target> watched(Coordinator coordinator, MaintenanceRequest request) {
+        List<Target> everywhere = List.of(request.selector().in(Target.ALL));
+        if (!request.has(Flag.ALL_NAMESPACES) || coordinator.active(everywhere).isEmpty()) {
+            return coordinator.policy.scope(request.selector(), request::controls);
+        }
+        request.unseenNamespaces().ifPresent(why -> {
+            throw new ProblemException(ProblemCode.NOT_ALLOWED, why);
+        });
+        return everywhere;
     }
 
     private Selection select() {
@@ -119,7 +127,7 @@ final class OnOperation implements Coordinator.Operation {
             return;
         }
         boolean isGuarded = !absent.isEmpty() && !request.has(Flag.TAKE_LAST);
-        List<String> lastOf = isGuarded ? selection.lastOf(baseline, Liveness::isLiving) : List.of();
+        List<String> lastOf = isGuarded ? selection.lastOf(baseline) : List.of();
         if (!lastOf.isEmpty()) {
             throw lastInstance(lastOf, "nothing was changed");
         }
@@ -171,7 +179,7 @@ final class OnOperation implements Coordinator.Operation {
         requireRule();
         RuleTimers timers = coordinator.timers(targets);
         Selection selection = select();
-        List<String> lastOf = withoutSurvivor(selection, Liveness::isLiving);
+        List<String> lastOf = withoutSurvivor(selection, any -> false);
         if (!lastOf.isEmpty()) {
             return withdraw(timers, lastOf);
         }
@@ -198,7 +206,7 @@ final class OnOperation implements Coordinator.Operation {
         }
         Duration left = delay.minusNanos(coordinator.loop.nanos() - timers.delayStart);
         return CompletableFuture.completedFuture(
-                left.toNanos() > 0 ? Progress.waitingForDelay(left) : conclude(selection, timers));
+                left.toNanos() > 0 ? Progress.waitingForDelay(left) : conclude(selection, timers, unconfirmed));
     }
 
     private static Progress waitingForWatchers(List<String> nodes) {
@@ -225,12 +233,19 @@ final class OnOperation implements Coordinator.Operation {
         return awaited;
     }
 
-    private Progress conclude(Selection selection, RuleTimers timers) {
-        List<String> unproven = withoutSurvivor(selection, liveness -> liveness == Liveness.CONFIRMED);
+    /** An instance whose home is silent stays listed, but may have gone down together with that node. */
+    private Progress conclude(Selection selection, RuleTimers timers, List<String> silent) {
+        LeaseReport leases = coordinator.node.registry().leases();
+        List<String> unproven = withoutSurvivor(
+                selection,
+                each -> each.isRemembered()
+                        || leases.otherHome(each.lease())
+                                .filter(home -> silent.contains(home.name()))
+                                .isPresent());
         if (!unproven.isEmpty()) {
             return Progress.waiting(
                     Wait.INSTANCES,
-                    "another instance of " + unproven.get(0) + " to renew after the restart of the registry",
+                    "another instance of " + unproven.get(0) + " to renew, because its node has restarted or is silent",
                     List.of(),
                     List.of());
         }
@@ -250,8 +265,8 @@ final class OnOperation implements Coordinator.Operation {
                         List.of()));
     }
 
-    private List<String> withoutSurvivor(Selection selection, Predicate<Liveness> survives) {
-        return request.has(Flag.TAKE_LAST) ? List.of() : selection.lastOf(recorded(), survives);
+    private List<String> withoutSurvivor(Selection selection, Predicate<LiveInstance> isDoubtful) {
+        return request.has(Flag.TAKE_LAST) ? List.of() : selection.lastOf(recorded(), isDoubtful);
     }
 
     private CompletionStage<Progress> withdraw(RuleTimers timers, List<String> lastOf) {
@@ -283,6 +298,6 @@ final class OnOperation implements Coordinator.Operation {
         if (last.state() == State.PREVIEW) {
             request.unseenNamespaces().ifPresent(warnings::add);
         }
-        return last.document(selection, delay, selection.lastOf(recorded(), Liveness::isLiving), warnings);
+        return last.document(selection, delay, selection.lastOf(recorded()), warnings);
     }
 }

@@ -13,10 +13,10 @@ import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.protocol.v1.hosts.HostSearch;
 import io.rollcall.server.protocol.v1.hosts.Inventory;
 import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.drains.ActiveDrains;
 import io.rollcall.server.registry.drains.Baseline;
 import io.rollcall.server.registry.drains.Target;
 import io.rollcall.server.registry.drains.TargetIndex;
-import io.rollcall.server.registry.holds.Liveness;
 import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.view.ProcessAddress;
@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -39,7 +40,11 @@ record Selection(NodeContext node, MaintenanceRequest request, List<Target> targ
         Registry registry = node.registry();
         boolean readsMetadata = !Set.of(Target.APP, Target.ID, Target.HOST)
                 .containsAll(request.selector().conditions().keySet());
+        // Rules that apply have flagged their instances, which saves reading all other statements in each round.
+        ActiveDrains active = registry.lastingDrains().active();
+        boolean areFlagged = targets.stream().map(active::activation).allMatch(Optional::isPresent);
         List<Match> matches = ownInstances(node, request, covered(targets))
+                .filter(shown -> !areFlagged || shown.isHostDrained())
                 .map(shown -> readsMetadata ? registry.registered(shown.key()) : shown)
                 .filter(each -> each != null && index.matches(each.key(), each.encoded()))
                 .flatMap(each -> Match.of(each.key(), targets, node).stream())
@@ -77,7 +82,12 @@ record Selection(NodeContext node, MaintenanceRequest request, List<Target> targ
     }
 
     /** Returns the applications from which the rules take a living instance, and that have no survivor. */
-    List<String> lastOf(Baseline baseline, Predicate<Liveness> survives) {
+    List<String> lastOf(Baseline baseline) {
+        return lastOf(baseline, any -> false);
+    }
+
+    /** The same if some living instances do not count as survivors. */
+    List<String> lastOf(Baseline baseline, Predicate<LiveInstance> isDoubtful) {
         RegistryReader reader = node.reader();
         Set<InstanceKey> taken = keys();
         return matches.stream()
@@ -90,7 +100,8 @@ record Selection(NodeContext node, MaintenanceRequest request, List<Target> targ
                 .filter(application -> reader.joinedCensus(application).living() == 0
                         && reader.own().instances(application).stream()
                                 .noneMatch(other -> !taken.contains(other.key())
-                                        && survives.test(reader.holds().liveness(other))))
+                                        && reader.holds().liveness(other).isLiving()
+                                        && !isDoubtful.test(other)))
                 .limit(Inventory.MAX_LISTED)
                 .map(request::name)
                 .toList();

@@ -3,11 +3,16 @@ package io.rollcall.server.protocol.v1.maintenance;
 import static io.rollcall.server.protocol.v1.maintenance.Deployments.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.Port;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.registry.drains.LastingDrains;
 import io.rollcall.server.registry.drains.TableFullException;
 import io.rollcall.server.registry.drains.Target;
+import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -116,6 +121,32 @@ class MaintenanceInClusterTest {
         assertAllOffer("2");
         assertThat(at("a", OFF)).startsWith("NODES");
         assertThat(at("b", OFF + " ignore-node=c")).startsWith("DONE");
+    }
+
+    @Test
+    void a_survivor_whose_node_is_ignored_must_show_that_it_lives() {
+        cluster.isolate(cluster.member("b"));
+        assertThat(at("a", ON + " ignore-node=b delay=0s")).startsWith("INSTANCES");
+
+        cluster.node("c").renew(new InstanceKey("ORDERS", "2"));
+        assertThat(at("a", ON + " ignore-node=b delay=0s")).startsWith("DONE");
+    }
+
+    @Test
+    void an_entry_must_pass_its_health_check_after_the_command_began_at_any_node() {
+        cluster.members().forEach(VirtualNode::stop);
+        LocalNode a = cluster.set("health.enabled=true", "health.ephemeral=false")
+                .start()
+                .node("a");
+        a.persist(Instance.of("DB", "1", "127.0.0.1", "127.0.0.1", new Port(a.port(), true))
+                .withMetadata(Map.of("rollcall.check", "tcp")));
+        cluster.time.pass(Duration.ofSeconds(5));
+
+        for (String node : List.of("a", "b")) {
+            assertThat(at(node, "on app=db take-last delay=0s")).startsWith("DONE");
+            assertThat(at(node, "off app=db wait=0s")).startsWith("INSTANCES").contains("health check");
+            Eventually.asserted(() -> assertThat(at(node, "off app=db wait=1s")).startsWith("DONE"));
+        }
     }
 
     @Test

@@ -10,7 +10,6 @@ import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.protocol.nacos.NacosPart;
-import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import java.time.Duration;
 import java.util.Map;
@@ -25,12 +24,7 @@ class MaintenanceTest {
     private static final String FIRST = " app=orders host=web-1";
 
     @AutoClose
-    private final LocalNode node = new LocalNode(
-            "maintenance.delay=3s",
-            "fallback=public=+pods",
-            "nacos.port=0",
-            "health.enabled=true",
-            "health.ephemeral=false");
+    private final LocalNode node = new LocalNode("maintenance.delay=3s", "fallback=public=+pods", "nacos.port=0");
 
     private final Deployments deployments = new Deployments(node.time);
     private final InstanceKey first = start("ORDERS", "1", 1);
@@ -250,29 +244,12 @@ class MaintenanceTest {
     @ValueSource(booleans = {true, false})
     void an_equal_nacos_registration_counts_as_a_restart(boolean isEphemeral) {
         HttpTarget nacos = HttpTarget.at(node.node.part(NacosPart.class).port());
-        String registration =
-                "/nacos/v1/ns/instance?serviceName=orders&ip=10.0.0.7&port=80&metadata=rollcall.check%3Dnone&ephemeral="
-                        + isEphemeral;
+        String registration = "/nacos/v1/ns/instance?serviceName=orders&ip=10.0.0.7&port=80&ephemeral=" + isEphemeral;
         nacos.send("POST", registration, "").expect(200);
         expect("on host=10.0.0.7", "DONE");
         expect("off host=10.0.0.7 wait=0s", "INSTANCES", "has not restarted");
 
         nacos.send("POST", registration, "").expect(200);
         expect("off host=10.0.0.7", "DONE");
-    }
-
-    @Test
-    void an_entry_needs_a_health_check_that_is_newer_than_the_command() {
-        InstanceKey entry =
-                node.persist(Instance.of("ORDERS", "entry", "127.0.0.1", "127.0.0.1", new Port(node.port(), true))
-                        .withMetadata(Map.of("rollcall.check", "tcp")));
-        Eventually.until(() -> {
-            node.pass(Duration.ofMillis(100));
-            return node.registry.health(entry) == InstanceStatus.UP;
-        });
-        expect("on app=orders id=entry delay=0s", "DONE");
-
-        expect("off app=orders id=entry wait=0s", "INSTANCES", "health check");
-        Eventually.asserted(() -> expect("off app=orders id=entry wait=1s", "DONE"));
     }
 }
