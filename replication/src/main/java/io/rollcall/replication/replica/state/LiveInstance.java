@@ -73,7 +73,7 @@ public record LiveInstance(
 
     /** Whether the instance must be published again, because its maintenance has begun or ended. */
     public boolean isChangedBy(DrainedHosts hosts) {
-        return hosts.mayDiffer().test(key) && hosts.covers().test(key, encoded) != isHostDrained;
+        return hosts.changes(key, encoded, isHostDrained);
     }
 
     public LiveInstance modified() {

@@ -1,6 +1,5 @@
 package io.rollcall.server.registry.drains;
 
-import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.status.DrainedHosts;
 import java.util.Comparator;
@@ -9,8 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -93,7 +90,9 @@ public final class ActiveDrains {
         }
         if (!changed.isEmpty() || hostDigest + targetDigest != publishedDigest) {
             publishedDigest = hostDigest + targetDigest;
-            lists.apply(new DrainedHosts(index::matches, concerning(changed), publishedDigest), next.keySet());
+            lists.apply(
+                    new DrainedHosts(index::matches, new TargetIndex(changed)::matches, publishedDigest),
+                    next.keySet());
         }
         if (!begun.isEmpty()) {
             lastActivation = Math.max(now, lastActivation + 1);
@@ -105,16 +104,6 @@ public final class ActiveDrains {
         return some.keySet().stream()
                 .filter(target -> !others.containsKey(target))
                 .toList();
-    }
-
-    private static Predicate<InstanceKey> concerning(List<Target> changed) {
-        if (changed.stream().anyMatch(target -> target.application().isEmpty())) {
-            return any -> true;
-        }
-        Set<String> applications = changed.stream()
-                .map(target -> target.application().orElseThrow().text())
-                .collect(Collectors.toSet());
-        return key -> applications.contains(key.app());
     }
 
     long bytes() {

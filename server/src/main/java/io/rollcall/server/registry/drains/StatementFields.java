@@ -4,7 +4,9 @@ import io.rollcall.client.model.Destination;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.server.platform.network.Placement;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -15,13 +17,14 @@ import org.jspecify.annotations.Nullable;
  * statements, because each registration passes here under the replica's lock. Not thread-safe.
  */
 public final class StatementFields {
-    /** The brace tells it from the metadata of an Amazon data centre. A value cannot contain the unescaped quotes. */
+    /** The brace excludes the metadata of an Amazon data centre. A value cannot contain the unescaped quotes. */
     private static final String METADATA = "},\"metadata\":{";
 
     private final EncodedInstance statement;
     private @Nullable String json;
+    private boolean hasEscapes;
     private @Nullable Placement hosts;
-    private @Nullable Map<String, String> metadata;
+    private @Nullable Collection<Map.Entry<String, String>> metadata;
 
     public StatementFields(EncodedInstance statement) {
         this.statement = statement;
@@ -30,6 +33,7 @@ public final class StatementFields {
     private String json() {
         if (json == null) {
             json = new String(statement.members(), StandardCharsets.UTF_8);
+            hasEscapes = json.indexOf('\\') >= 0;
         }
         return json;
     }
@@ -54,30 +58,33 @@ public final class StatementFields {
     /** Returns the text up to the next quote; null if it has an escape. */
     private @Nullable String plainText(int start) {
         String text = json().substring(start, json().indexOf('"', start));
-        return text.indexOf('\\') < 0 ? text : null;
+        return hasEscapes && text.indexOf('\\') >= 0 ? null : text;
     }
 
     String zone() {
-        String zone = metadata().getOrDefault(Destination.ZONE, "").strip();
+        String zone = "";
+        for (var pair : metadata()) {
+            zone = pair.getKey().equals(Destination.ZONE) ? pair.getValue().strip() : zone;
+        }
         return zone.isEmpty() && json().contains("availability-zone")
                 ? Placement.of(statement.instance()).zone()
                 : zone.toLowerCase(Locale.ROOT);
     }
 
-    Map<String, String> metadata() {
+    Collection<Map.Entry<String, String>> metadata() {
         if (metadata == null) {
             metadata = Objects.requireNonNullElseGet(
-                    plainMetadata(), () -> statement.instance().metadata());
+                    plainMetadata(), () -> statement.instance().metadata().entrySet());
         }
         return metadata;
     }
 
-    private @Nullable Map<String, String> plainMetadata() {
+    private @Nullable List<Map.Entry<String, String>> plainMetadata() {
         int start = json().indexOf(METADATA);
-        if (start < 0) {
+        if (start < 0 || !json().startsWith("\"", start + METADATA.length())) {
             return null;
         }
-        Map<String, String> pairs = new HashMap<>();
+        List<Map.Entry<String, String>> pairs = new ArrayList<>();
         // Each pair has the form ,"key":"value" with a brace in place of the first comma.
         for (int at = start + METADATA.length() - 1; json().charAt(at) != '}'; ) {
             String key = plainText(at + 2);
@@ -85,11 +92,10 @@ public final class StatementFields {
             if (key == null || value == null) {
                 return null;
             }
-            pairs.put(key, value);
+            pairs.add(Map.entry(key, value));
             at += key.length() + value.length() + 6;
         }
         // Eureka's format marks empty metadata with this key.
-        pairs.remove("@class");
-        return pairs;
+        return pairs.get(0).getKey().equals("@class") ? pairs.subList(1, pairs.size()) : pairs;
     }
 }

@@ -110,7 +110,7 @@ public final class TargetIndex {
         }
 
         private boolean visitMetadata(Map<String, Map<String, Branch>> byKey) {
-            for (var pair : fields.metadata().entrySet()) {
+            for (var pair : fields.metadata()) {
                 Map<String, Branch> byValue = byKey.get(pair.getKey());
                 if (byValue != null && visit(byValue.get(pair.getValue()))) {
                     return true;

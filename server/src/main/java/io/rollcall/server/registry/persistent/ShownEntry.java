@@ -13,6 +13,7 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.status.DrainedHosts;
 import io.rollcall.replication.replica.status.InstanceState;
 import io.rollcall.replication.replica.status.StatusRules;
+import io.rollcall.replication.replica.values.Marks;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -41,18 +42,16 @@ record ShownEntry(PersistentEntry entry, boolean failsCheck, LiveInstance instan
                         Lease.permanent(entry.key(), entry.registeredAt(), entry.registeredAt()),
                         entry.updatedAt(),
                         action,
-                        isCovered(entry, hosts)));
+                        hosts.covers().test(entry.key(), withoutValues(entry))));
     }
 
     boolean isChangedBy(DrainedHosts hosts) {
-        return hosts.mayDiffer().test(entry.key()) && isCovered(entry, hosts) != instance.isHostDrained();
+        return hosts.changes(entry.key(), withoutValues(entry), instance.isHostDrained());
     }
 
-    /** Rules match the registered metadata, but the stored statement has the operator's values. The digest is 0 without rules. */
-    private static boolean isCovered(PersistentEntry entry, DrainedHosts hosts) {
-        return hosts.digest() != 0
-                && hosts.covers()
-                        .test(entry.key(), StoredEntry.hasMarks(entry.encoded()) ? statement(entry) : entry.encoded());
+    /** Rules match the registered metadata, but the stored statement has the operator's values. */
+    private static EncodedInstance withoutValues(PersistentEntry entry) {
+        return Marks.find(entry.encoded(), EntryValues.MARK).isPresent() ? statement(entry) : entry.encoded();
     }
 
     private static EncodedInstance statement(PersistentEntry entry) {

@@ -3,7 +3,6 @@ package io.rollcall.server.registry.drains;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.replica.status.DrainedHosts;
 import io.rollcall.server.platform.StoredName;
 import java.io.IOException;
@@ -88,11 +87,13 @@ class MaintenanceTableTest {
     }
 
     @Test
-    void the_rule_of_one_application_changes_the_digest_and_tests_no_other_application() throws TableFullException {
+    void each_further_rule_changes_the_digest_of_the_watchers() throws TableFullException {
         begin(instance("A", 1), "", 1);
 
-        assertThat(published.digest()).isNotZero();
-        assertThat(published.mayDiffer()).accepts(new InstanceKey("A", "2")).rejects(new InstanceKey("B", "2"));
+        long first = published.digest();
+        begin(instance("A", 2), "", 1);
+
+        assertThat(List.of(0L, first, published.digest())).doesNotHaveDuplicates();
     }
 
     @Test

@@ -187,24 +187,25 @@ final class OnOperation implements Coordinator.Operation {
         if (!nodes.isEmpty()) {
             return CompletableFuture.completedFuture(Progress.waitingForNodes(nodes));
         }
-        if (timers.delivery == null) {
-            timers.delivery = coordinator.deliver(selection);
-            return CompletableFuture.anyOf(timers.delivery, coordinator.after(Coordinator.ROUND))
+        RuleTimers.Countdown countdown = timers.countdown(request.ignoredNodes());
+        if (countdown.delivery == null) {
+            countdown.delivery = coordinator.deliver(selection);
+            return CompletableFuture.anyOf(countdown.delivery, coordinator.after(Coordinator.ROUND))
                     .thenComposeAsync(first -> confirm(), coordinator);
         }
-        if (timers.delayStart == null) {
-            if (!timers.delivery.isDone()) {
+        if (countdown.delayStart == null) {
+            if (!countdown.delivery.isDone()) {
                 return CompletableFuture.completedFuture(waitingForWatchers(List.of()));
             }
-            List<String> behind = timers.delivery.join();
-            if (!request.awaited(behind).isEmpty()) {
-                timers.restart();
-                return CompletableFuture.completedFuture(waitingForWatchers(request.awaited(behind)));
+            List<String> behind = request.awaited(countdown.delivery.join());
+            if (!behind.isEmpty()) {
+                countdown.delivery = null;
+                return CompletableFuture.completedFuture(waitingForWatchers(behind));
             }
-            timers.skippedNodes = behind;
-            timers.delayStart = coordinator.loop.nanos();
+
+            countdown.delayStart = coordinator.loop.nanos();
         }
-        Duration left = delay.minusNanos(coordinator.loop.nanos() - timers.delayStart);
+        Duration left = delay.minusNanos(coordinator.loop.nanos() - countdown.delayStart);
         return CompletableFuture.completedFuture(
                 left.toNanos() > 0 ? Progress.waitingForDelay(left) : conclude(selection, timers, unconfirmed));
     }
@@ -226,11 +227,7 @@ final class OnOperation implements Coordinator.Operation {
                 nodes.add(node);
             }
         });
-        List<String> awaited = request.awaited(nodes);
-        if (awaited.isEmpty() && !request.awaited(timers.skippedNodes).isEmpty()) {
-            timers.restart();
-        }
-        return awaited;
+        return request.awaited(nodes);
     }
 
     /** An instance whose home is silent stays listed, but may have gone down together with that node. */

@@ -30,7 +30,7 @@ record Progress(
         List<Finding> findings) {
 
     /**
-     * What is wrong with one instance.
+     * An instance with a problem.
      *
      * @param problem continues a sentence that begins with the instance
      */

@@ -6,11 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node remembers between the requests for one rule. Losing it only lengthens a wait. Times are nanoseconds of
+ * The state that this node keeps between the requests for one rule. Losing it only lengthens a wait. Times are nanoseconds of
  * the loop, to which the object is confined.
  */
 final class RuleTimers {
@@ -22,32 +23,33 @@ final class RuleTimers {
     /** The activation of each rule that this node has created, until a request succeeds. */
     final Map<Target, Optional<Long>> created = new HashMap<>();
 
-    /** Completes with the nodes whose watchers may lack the rule; null before the check. */
-    @Nullable
-    CompletableFuture<List<String>> delivery;
-
-    /** When all nodes and watchers had the rule; null before that. */
-    @Nullable
-    Long delayStart;
-
-    /** The nodes without which the delay began. */
-    List<String> skippedNodes = List.of();
+    private final Map<Set<String>, Countdown> countdowns = new HashMap<>();
 
     private long offStart;
     private @Nullable Long lastOff;
+
+    /** The waits of {@code on} after the nodes have confirmed the rule. */
+    static final class Countdown {
+        /** Completes with the nodes whose watchers may lack the rule; null before the check. */
+        @Nullable
+        CompletableFuture<List<String>> delivery;
+
+        /** When all watchers had the rule; null before that. */
+        @Nullable
+        Long delayStart;
+    }
+
+    /** A wait that ignored a node must not count for a request that does not. */
+    Countdown countdown(List<String> ignoredNodes) {
+        return countdowns.computeIfAbsent(Set.copyOf(ignoredNodes), first -> new Countdown());
+    }
 
     /** Restarts the waits if a node may have offered the instances since it last answered. */
     void note(String node, List<Long> present) {
         List<Long> known = activations.put(node, present);
         if (!present.equals(known) && present.stream().anyMatch(number -> number != 0)) {
-            restart();
+            countdowns.clear();
         }
-    }
-
-    void restart() {
-        delivery = null;
-        delayStart = null;
-        skippedNodes = List.of();
     }
 
     /** Returns how long the present {@code off} has been running. The old process had ended before that. */

@@ -115,7 +115,7 @@ class MaintenanceInClusterTest {
 
         assertThat(at("a", ON)).startsWith("NODES").endsWith("--ignore-node c");
         assertThat(at("c", ON + " delay=0s")).startsWith("NODES");
-        assertThat(at("a", ON + " ignore-node=c")).startsWith("DONE");
+        assertWholeDelay("a", ON + " ignore-node=c");
         start(1);
         assertThat(at("a", OFF + " weight=2")).startsWith("NODES");
         assertAllOffer("2");
@@ -134,7 +134,7 @@ class MaintenanceInClusterTest {
 
     @Test
     void an_entry_must_pass_its_health_check_after_the_command_began_at_any_node() {
-        cluster.members().forEach(VirtualNode::stop);
+        cluster.members().forEach(member -> member.serveAllProtocols().stop());
         LocalNode a = cluster.set("health.enabled=true", "health.ephemeral=false")
                 .start()
                 .node("a");
