@@ -34,6 +34,7 @@ public final class ClusterDrains {
     private final Loop disk;
     private final DrainExchange hosts;
     private final DrainExchange others;
+    private final Stalls stalls;
 
     private volatile List<String> olderPeers = List.of();
     private volatile BooleanSupplier hasStarted = () -> false;
@@ -57,6 +58,7 @@ public final class ClusterDrains {
         wall = environment.wall();
         loop = environment.loop("host-drains");
         disk = environment.loop("host-drains-file");
+        stalls = new Stalls(loop::nanos);
         var shared = new DrainExchange.Shared(rules, peers, wall, loop, disk);
         hosts = new DrainExchange(DrainTable.HOSTS, "host-drains", shared, config, unsaved);
         others = new DrainExchange(DrainTable.MAINTENANCE, "maintenance", shared, config, unsaved);
@@ -78,6 +80,7 @@ public final class ClusterDrains {
 
     /** One thread must call this once a second. */
     public void check(ClusterView view) {
+        stalls.check(view);
         boolean hasRows = rules.bytes() > 0;
         if (hasRows) {
             loop.execute(() -> rules.refresh(wall.millis()));
@@ -141,6 +144,10 @@ public final class ClusterDrains {
     public List<String> withoutDead(List<String> nodes) {
         List<String> dead = PeerCensus.of(peers.get().view()).with(PeerCensus.Contact.DEAD);
         return nodes.stream().filter(node -> !dead.contains(node)).toList();
+    }
+
+    public Stalls stalls() {
+        return stalls;
     }
 
     /** Whether the last write of a file has failed. */

@@ -28,6 +28,9 @@ public record Target(Map<String, String> conditions, String namespace) {
 
     public Target {
         conditions = Map.copyOf(conditions);
+        if (conditions.values().stream().anyMatch(String::isBlank)) {
+            throw new IllegalArgumentException("a condition has no value");
+        }
     }
 
     public Target(String host, String namespace) {
@@ -75,9 +78,8 @@ public record Target(Map<String, String> conditions, String namespace) {
     static Target parse(String conditionsText, String namespace) {
         Map<String, String> conditions = new HashMap<>();
         EncodedWords.groups(conditionsText, 2).forEach(pair -> conditions.put(pair.get(0), pair.get(1)));
-        if (conditions.isEmpty()
-                || conditions.values().stream().anyMatch(String::isBlank)
-                || (conditions.containsKey(APP) && namespace.equals(ALL))) {
+        if (conditions.isEmpty() || (conditions.containsKey(APP) && namespace.equals(ALL))) {
+
             throw new IllegalArgumentException("a rule has no valid selector");
         }
         return new Target(conditions, namespace);

@@ -78,7 +78,7 @@ public final class MaintenanceResource {
                         matches.getOrDefault(rule.target(), 0),
                         expected(rule, mayRead)))
                 .toList();
-        Target anyHost = new Target("", namespace.name());
+        Target anyHost = new Target("any", namespace.name());
         return Documents.response(new MaintenanceRuleDocument.Listing(
                 entries,
                 policy.problems(rules),

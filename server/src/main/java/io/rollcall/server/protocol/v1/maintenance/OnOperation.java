@@ -205,7 +205,8 @@ final class OnOperation implements Coordinator.Operation {
 
             countdown.delayStart = coordinator.loop.nanos();
         }
-        Duration left = delay.minusNanos(coordinator.loop.nanos() - countdown.delayStart);
+        long sinceStall = coordinator.node.drains().stalls().nanosSinceLast(request.ignoredNodes());
+        Duration left = countdown.left(delay, Math.min(coordinator.loop.nanos() - countdown.delayStart, sinceStall));
         return CompletableFuture.completedFuture(
                 left.toNanos() > 0 ? Progress.waitingForDelay(left) : conclude(selection, timers, unconfirmed));
     }

@@ -37,6 +37,14 @@ final class RuleTimers {
         /** When all watchers had the rule; null before that. */
         @Nullable
         Long delayStart;
+
+        private long longestWait;
+
+        /** Returns the rest of a delay that has run for some time without a stall. A later stall cannot undo a finished delay. */
+        Duration left(Duration delay, long waited) {
+            longestWait = Math.max(longestWait, waited);
+            return longestWait >= delay.toNanos() ? Duration.ZERO : delay.minusNanos(waited);
+        }
     }
 
     /** A wait that ignored a node must not count for a request that does not. */

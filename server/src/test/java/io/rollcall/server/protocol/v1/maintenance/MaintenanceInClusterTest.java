@@ -99,6 +99,23 @@ class MaintenanceInClusterTest {
         assertWholeDelay("a", ON);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "c"})
+    void a_paused_node_restarts_only_an_unfinished_delay(String paused) {
+        assertThat(at("a", ON + " wait=0s")).startsWith("DELAY");
+        pause(paused);
+        assertWholeDelay("a", ON);
+
+        pause(paused);
+        assertThat(at("a", ON)).startsWith("DONE");
+    }
+
+    private void pause(String node) {
+        cluster.member(node).pause();
+        cluster.time.pass(Duration.ofSeconds(30));
+        cluster.member(node).wake();
+    }
+
     @Test
     void the_delay_restarts_if_the_rule_was_ended_meanwhile() {
         assertThat(at("a", ON)).startsWith("DELAY");
@@ -134,13 +151,14 @@ class MaintenanceInClusterTest {
 
     @Test
     void an_entry_must_pass_its_health_check_after_the_command_began_at_any_node() {
-        cluster.members().forEach(member -> member.serveAllProtocols().stop());
+        cluster.members().forEach(VirtualNode::stop);
         LocalNode a = cluster.set("health.enabled=true", "health.ephemeral=false")
                 .start()
                 .node("a");
         a.persist(Instance.of("DB", "1", "127.0.0.1", "127.0.0.1", new Port(a.port(), true))
                 .withMetadata(Map.of("rollcall.check", "tcp")));
-        cluster.time.pass(Duration.ofSeconds(5));
+        cluster.passSecond();
+        cluster.passSecond();
 
         for (String node : List.of("a", "b")) {
             assertThat(at(node, "on app=db take-last delay=0s")).startsWith("DONE");
