@@ -17,7 +17,7 @@ type WatchChange = { action: "DELETED"; app: string; id: string }
   | { action: "ADDED" | "MODIFIED"; instance: EurekaInstance };
 
 type Identity = { name: string | null; role: string; patterns: string[]; namespaces: string[] };
-type DrainReport = { complete: boolean; slowestPollMillis: number; nodes: { name: string; state: string; dead?: boolean }[] };
+type DrainReport = { nodes: { name: string; state: string; dead?: boolean }[] };
 
 type Change = InstanceName & {
   at: string; event: string; says: string; by: string | null; node: string; times: number; address: string | null;
@@ -46,15 +46,24 @@ type Unlisted = InstanceName & {
   says: string;
 };
 type UnlistedInstances = { instances: Unlisted[]; isCut: boolean };
-type LastingDrain = { host: string; namespace: string; reason: string; by: string; since: string; until: string | null };
+type Located = InstanceName & { namespace: string; host: string };
+
+type Selector = {
+  namespace: string; app: string | null; id: string | null; host: string | null; zone: string | null; where: string[];
+};
+type Rule = Selector & { reason: string; by: string; since: string; until: string | null };
+type RuleList = { rules: { rule: Rule }[]; refusal: string | null };
+type Maintenance = {
+  state: "PREVIEW" | "WAITING" | "INCOMPLETE" | "DONE"; message: string;
+  waitsFor: "NODES" | "WATCHERS" | "DELAY" | "INSTANCES" | null; secondsLeft: number | null; delaySeconds: number;
+  lastOf: string[]; matches: number; instances: { instance: Located; problem: string | null }[]; warnings: string[];
+};
 
 type HostChange = {
-  lasting?: { namespaces: string[]; staying: LastingDrain[]; warnings: string[] };
+  lasting?: { namespaces: string[] };
   host: string; plan: string; lastOf: string[]; steps: Record<string, number>; remaining: number;
   seesAllNamespaces: boolean; deliveries: Record<string, DrainReport>;
-  instances: {
-    instance: InstanceName & { namespace: string; host: string }; step: string; remains: boolean; problem: string | null;
-  }[];
+  instances: { instance: Located; step: string; remains: boolean; problem: string | null }[];
 };
 
 type Hold = { held: InstanceName[] };
@@ -102,7 +111,9 @@ type EurekaPeer = {
 };
 type Remote = { name: string; urls: string[]; state: string; instances: number; readMillisAgo: number | null };
 type FailedOver = { namespace: string; app: string; origin: string; sinceMillisAgo: number };
-type OwnInstance = { id: string; status: string; overriddenStatus: string | null; hostName: string; mode: string };
+type OwnInstance = {
+  id: string; status: string; overriddenStatus: string | null; hostName: string; mode: string; maintenance?: Rule[];
+};
 type Cluster = {
   node: string; ready: boolean; alone: boolean; mesh: { summary: string }; remotes: Remote[]; failovers: FailedOver[];
   nodes: ClusterNode[]; peers: ClusterPeer[]; eureka: { peers: EurekaPeer[]; onlyThroughEureka: number };

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
 import org.glassfish.grizzly.http.server.Request;
@@ -41,8 +42,8 @@ public final class PageFiles {
             "js", "text/javascript; charset=utf-8",
             "svg", "image/svg+xml");
 
-    /** A line that only the type checker reads. It is served empty, so that the line numbers stay. */
-    private static final String TYPE_LINE = "(?m)^ */\\*\\* @(type|param)[^*\\n]*\\*/$";
+    /** A comment that begins its line. Only its line breaks are served, so that the line numbers stay. */
+    private static final Pattern COMMENT = Pattern.compile("(?m)^ *(//.*|/\\*\\*(?s:.*?)\\*/)");
 
     private static final Properties LIBRARIES = libraries();
 
@@ -120,9 +121,10 @@ public final class PageFiles {
                 return null;
             }
             // A browser resolves the name of a package only with an inline import map, which the policy forbids.
-            byte[] plain = new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .replace("from\"preact\"", "from\"./preact.js\"")
-                    .replaceAll(TYPE_LINE, "")
+            String text = new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .replace("from\"preact\"", "from\"./preact.js\"");
+            byte[] plain = COMMENT.matcher(text)
+                    .replaceAll(comment -> comment.group().replaceAll(".+", ""))
                     .getBytes(StandardCharsets.UTF_8);
             ByteArrayOutputStream gzip = new ByteArrayOutputStream();
             try (OutputStream out = new GZIPOutputStream(gzip)) {

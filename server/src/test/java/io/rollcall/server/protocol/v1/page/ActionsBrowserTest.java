@@ -11,7 +11,6 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,7 +34,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
     }
 
     private InstanceStatus status() {
-        return node.stored(ORDER).status();
+        return Objects.requireNonNull(node.registry.own(ORDER)).status();
     }
 
     private void seeCommand(String command) {
@@ -43,53 +42,68 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
     }
 
     @Test
-    void a_drain_asks_first_and_keeps_its_instance_while_the_rows_move() {
+    void maintenance_asks_first_and_keeps_its_instance_while_the_rows_move() {
         visit("#app=ORDERS");
         // The columns move when the lease arrives.
         see("#instances td.home", "steered");
-        new Actions(browser).doubleClick(element("[aria-label='Drain o-1']")).perform();
-        seeCommand("drain ORDERS o-1");
+        new Actions(browser)
+                .doubleClick(element("[aria-label='Start maintenance: o-1']"))
+                .perform();
+        seeCommand("maintenance on ORDERS o-1");
         read("dialog", "This leaves no instance up in ORDERS.");
         browser.switchTo().activeElement().sendKeys(Keys.ESCAPE);
         see("dialog");
         assertThat(status()).isEqualTo(InstanceStatus.UP);
 
-        press("Drain");
+        press("Start maintenance");
         InstanceKey above = node.register("ORDERS", "a-1");
         see("#instances tbody th", "a-1", "o-1");
+        clickInDialog("[name=wider]");
+        seeCommand("maintenance on ORDERS --host host-1");
         confirm();
 
-        see("#outcome", "o-1: All clients were sent the change. You can stop it.");
-        see("#instances .mark", "drained");
+        see("#instances .mark", "maintenance");
         assertThat(status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         assertThat(node.stored(above).status()).isEqualTo(InstanceStatus.UP);
-
-        press("Undrain");
-        seeCommand("undrain ORDERS o-1");
-        confirm();
-        see("#instances td.action", "Drain", "Drain");
-        assertThat(status()).isEqualTo(InstanceStatus.UP);
     }
 
     @Test
-    void a_drain_waits_for_clients_that_poll_and_works_with_any_name() {
+    void maintenance_and_overrides_work_with_any_name() {
         InstanceKey odd = node.register("BACK\\SLASH %41?", "a:b#1 <b>&amp;+ü");
-        node.get("/eureka/apps", "User-Agent", "Java-EurekaClient").expect(200);
         visit("#filter=slash");
         press(odd.app());
         see("h1", odd.app());
 
-        press("Drain");
-        confirm();
-
-        read("#outcome", "Do not stop it yet.");
-        read("#instances .mark", "wait ");
-        assertThat(node.stored(odd).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        takeLastInstance();
+        see("#instances .mark", "maintenance");
+        node.override(odd, InstanceStatus.OUT_OF_SERVICE);
+        endMaintenance("no-restart");
+        read("dialog .failure", "override");
+        press("Cancel");
 
         press("Undrain");
         confirm();
-        see("#instances td.action", "Drain");
-        assertThat(node.stored(odd).status()).isEqualTo(InstanceStatus.UP);
+        see("#instances td.status", "Up");
+    }
+
+    @Test
+    void a_standby_is_put_into_service_unless_its_weight_keeps_it_out() {
+        node.register(onHost("ORDERS", "o-2", "host-2").withStatus(InstanceStatus.OUT_OF_SERVICE));
+        CommandRun.at(node, "set", "ORDERS", "o-1", "--weight", "0").expect(0);
+        visit("#app=ORDERS&sort=name");
+        see("#instances td.action", "Start maintenance", "Put into service");
+
+        press("Put into service");
+        seeCommand("override ORDERS o-2 UP");
+        confirm();
+        see("#instances td.status .state", "Out of service", "Up");
+        see("#instances td.action", "Start maintenance", "Start maintenance");
+
+        CommandRun.at(node, "drain", "ORDERS", "o-2").expect(0);
+        press("Undrain");
+        seeCommand("undrain ORDERS o-2");
+        confirm();
+        see("#instances td.status .state", "Out of service", "Up");
     }
 
     @Test
@@ -126,24 +140,6 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         see("#instances td.status", "Down", "Up");
         node.register("ORDERS", "o-2");
         see("#instances td.status", "Up", "Up");
-    }
-
-    @Test
-    void all_instances_of_a_host_are_drained() {
-        InstanceKey neighbour = node.register(onHost("STOCK", "s-1", "host-1"));
-        InstanceKey elsewhere = node.register(onHost("STOCK", "s-2", "host-10"));
-        visit("#app=ORDERS&id=o-1");
-
-        press("Drain host");
-        read("dialog", "Drain 2 instances on host-1?", "ORDERS o-1", "STOCK s-1");
-        click("#last input");
-        confirm();
-
-        read("#outcome", "host-1: drained 2 instances.");
-        assertThat(List.of(ORDER, neighbour, elsewhere))
-                .extracting(
-                        key -> Objects.requireNonNull(node.registry.own(key)).status())
-                .containsExactly(InstanceStatus.OUT_OF_SERVICE, InstanceStatus.OUT_OF_SERVICE, InstanceStatus.UP);
     }
 
     @Test
@@ -236,6 +232,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
 
         see("#outcome", "ORDERS: removed 1 instance.");
         node.pass(Duration.ofSeconds(1));
+        pollNow();
         see("#held tbody th", "HELD");
         assertThat(node.registry.registered(ORDER)).isNull();
         assertThat(node.registry.size()).isEqualTo(11);
@@ -246,10 +243,9 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
     void a_refusal_is_explained_in_the_question_and_changes_nothing() {
         open(node.url().replace("127.0.0.1", "registry.localhost") + "/#app=ORDERS");
 
-        press("Drain");
-        confirm();
+        press("Start maintenance");
 
-        read("dialog .failure", "Pages from http://registry.localhost:", "browser.origins");
+        read("dialog", "Pages from http://registry.localhost:", "browser.origins");
         assertThat(status()).isEqualTo(InstanceStatus.UP);
     }
 
@@ -279,6 +275,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
             });
 
             secured.holdTen();
+            pollNow();
             browser.get(secured.url() + "/#view=cluster");
             see("#held tbody th", "HELD", "ORDERS", "STOCK");
             eventually(() -> assertThat(String.join(" ", texts("#held tbody tr:has(button) th")))

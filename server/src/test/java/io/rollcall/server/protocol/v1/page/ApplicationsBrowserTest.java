@@ -163,10 +163,11 @@ class ApplicationsBrowserTest extends HeadlessBrowserTest {
 
         open(node.url() + "/ns/dev/#app=TRIAL&id=t-1");
         read("#verdict", "callers see it as up");
-        press("Drain");
-        read("dialog pre", "rollcall drain TRIAL t-1 --namespace dev --at " + node.url());
+        press("Start maintenance");
+        read("dialog pre", "rollcall maintenance on TRIAL t-1 --namespace dev --at " + node.url());
+        clickInDialog("#last input");
         confirm();
-        read("#verdict", "rollcall undrain --namespace dev TRIAL t-1");
+        read("#verdict", "rollcall maintenance off TRIAL t-1 --namespace dev");
     }
 
     @Test
@@ -215,13 +216,13 @@ class ApplicationsBrowserTest extends HeadlessBrowserTest {
         read("#metadata", markup + markup, "a\uFFFDb");
         read("#details", "javascript:alert(1)");
         see("#details a[rel='noopener noreferrer']", "https://s.example/" + markup);
-        press("Drain host");
+        press("Start host maintenance");
         read("dialog pre", "'<img src=x onerror=\"alert('\\''run'\\'')\">'");
         read("#preview", markup);
         assertOnlyText();
-        click("#last input");
+        clickInDialog("#last input");
         confirm();
-        read("#verdict", "has a lasting drain");
+        read("#maintenance", markup);
         assertOnlyText();
         press("Hosts");
         read("#hosts", markup);
@@ -266,12 +267,14 @@ class ApplicationsBrowserTest extends HeadlessBrowserTest {
         assertThat(focused().getCssValue("outline-style")).isEqualTo("solid");
         key(Keys.ENTER);
         see("h1:focus", "s-1");
-        tabTo("[aria-label='Drain s-1']");
+        tabTo("[aria-label='Start maintenance: s-1']");
         key(Keys.ENTER);
         see("dialog :focus", "Cancel");
+        tabTo("#last input");
+        key(Keys.SPACE);
         tabTo("dialog [type=submit]");
         key(Keys.ENTER);
-        see(".buttons :focus", "Undrain");
+        see(".buttons :focus", "End maintenance");
     }
 
     private static WebElement focused() {

@@ -65,7 +65,7 @@ class CausesBrowserTest extends HeadlessBrowserTest {
         node.put("/api/v1/instances/ORDERS/o-1/override?status=OUT_OF_SERVICE").expect(204);
         node.pass(Duration.ofSeconds(40));
         visit("");
-        see("#applications td.notes", "1 out of service (override)");
+        see("#applications td.notes", "1 out of service · including 1 with an override");
 
         press("ORDERS");
         press("o-1");
@@ -113,7 +113,7 @@ class CausesBrowserTest extends HeadlessBrowserTest {
         node.override(node.register("STOCK", "s-2"), InstanceStatus.OUT_OF_SERVICE);
         visit("");
 
-        see("#applications td.notes", "1 expired", "1 out of service (override)", "");
+        see("#applications td.notes", "lately 1 expired", "1 out of service · including 1 with an override", "");
         see("#applications .health .state", "Degraded", "Healthy", "Healthy");
     }
 
@@ -140,7 +140,7 @@ class CausesBrowserTest extends HeadlessBrowserTest {
         try (LocalNode restarted = RestartedNodes.remembering(order, folder)) {
             open(restarted.url());
 
-            read("#applications", "1 of 1", "1 remembered");
+            read("#applications", "0 of 1", "1 remembered");
             press("ORDERS");
             see("#instances .mark", "remembered");
             see("#instances td.renewed", "not since the restart");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.CommandRun;
@@ -65,9 +66,11 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
         see("#demo");
 
         node.node.part(PagePart.class).markAsDemo(Optional::empty);
+        pollNow();
         see("#demo", "This is a demo. Its services are samples. Their failures are staged.");
 
         node.node.part(PagePart.class).markAsDemo(() -> Optional.of("Staged outage: zone-a is cut off."));
+        pollNow();
         see("#demo", "This is a demo. Staged outage: zone-a is cut off.");
     }
 
@@ -97,10 +100,11 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
             fleet.pass(40);
 
             open(other.url() + "/#view=hosts");
-            read("main", "Lost", "7 held, get no calls");
+            read("main", "Lost", "7 held without calls");
             press("Applications");
-            see("#applications td.notes", "7 held, get no calls");
-            see(".chip", "7 up", "7 held, get no calls");
+            see("#applications td.notes", "7 held without calls");
+            see(".chip", "7 up", "7 held without calls");
+            assertThat(CommandRun.at(other, "ls").out()).contains(String.join(", ", texts(".chip")));
             click(".chip[data-status=SKIPPED]");
             press("SHOP");
             eventually(
@@ -111,6 +115,27 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
             fleet.cluster.node("a").renew(first);
             fleet.pass(4);
             see(".title .marks", "Up");
+        }
+    }
+
+    @Test
+    void the_counts_add_up_and_agree_with_ls(@TempDir Path folder) {
+        try (HeldFleet fleet = new HeldFleet(folder)) {
+            LocalNode first = fleet.cluster.start().node("a");
+            fleet.addDead("a", "SHOP", 9);
+            fleet.addLiving("b", "SHOP", 2);
+            first.override(first.register("SHOP", "promoted"), InstanceStatus.UP);
+            first.override(first.register("SHOP", "drained"), InstanceStatus.OUT_OF_SERVICE);
+            first.register(LocalNode.instance("SHOP", "down").withStatus(InstanceStatus.DOWN));
+            fleet.pass(40);
+
+            open(first.url());
+
+            String[] counts = {"3 up", "1 down", "1 out of service", "9 held with calls"};
+            assertThat(CommandRun.at(first, "ls").out()).containsPattern("SHOP +14 +" + String.join(", ", counts));
+            see(".chip", counts);
+            see("#applications td.up", "3 of 14");
+            read("#applications td.notes", String.join(" · ", List.of(counts).subList(1, counts.length)));
         }
     }
 

@@ -2,8 +2,6 @@ package io.rollcall.server.protocol.v1.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.config.Commit;
 import io.rollcall.server.platform.config.Release;
@@ -28,7 +26,7 @@ class ContextPathBrowserTest extends HeadlessBrowserTest {
     }
 
     private static void assertPageWorks(LocalNode secured, String origin) {
-        InstanceKey order = secured.register("ORDERS", "o-1");
+        secured.register("ORDERS", "o-1");
         load(origin + "/registry#filter=o-1");
         logIn("ops", AccessList.secret("ops"));
 
@@ -41,11 +39,12 @@ class ContextPathBrowserTest extends HeadlessBrowserTest {
                 .map(commit -> ", commit " + commit.id() + " of " + commit.date())
                 .orElse("");
         see("footer span:first-child", "Rollcall " + Release.VERSION + build);
-        press("Drain");
-        see("dialog pre", "rollcall drain ORDERS o-1 --at " + origin + "/registry");
+        press("Start maintenance");
+        see("dialog pre", "rollcall maintenance on ORDERS o-1 --at " + origin + "/registry");
+        clickInDialog("#last input");
         confirm();
-        see("#instances td.action", "Undrain");
-        assertThat(secured.stored(order).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        see("#instances td.action", "End maintenance");
+        see("#instances td.status .state", "Out of service");
 
         press("Log out");
         browser.navigate().refresh();

@@ -162,10 +162,18 @@ abstract class HeadlessBrowserTest {
 
     /** Clicks the first link or button with a text. */
     static void press(String text) {
-        By control = By.xpath("(//a|//button)[normalize-space()='" + text + "']");
+        press(By.xpath("(//a|//button)[normalize-space()='" + text + "']"));
+    }
+
+    private static void press(By control) {
         eventually(() -> assertThat(browser.executeScript(CLICK, browser.findElement(control)))
-                .as(text)
+                .as("%s", control)
                 .isEqualTo(true));
+    }
+
+    /** Clicks a control of the dialog, which moves whenever a preview arrives. */
+    static void clickInDialog(String css) {
+        press(By.cssSelector("dialog " + css));
     }
 
     /** Replaces the content of a field. */
@@ -181,7 +189,26 @@ abstract class HeadlessBrowserTest {
     }
 
     static void confirm() {
-        click("dialog [type=submit]:not([aria-disabled=true])");
+        clickInDialog("[type=submit]:not([aria-disabled=true])");
+    }
+
+    /** Starts maintenance of an application's only instance. */
+    static void takeLastInstance() {
+        press("Start maintenance");
+        clickInDialog("#last input");
+        confirm();
+    }
+
+    /** Ends the first rule, with the option {@code no-restart} or {@code force}. */
+    static void endMaintenance(String option) {
+        press("End maintenance");
+        clickInDialog("[value=" + option + "]");
+        confirm();
+    }
+
+    /** Saves the pause between two polls. */
+    static void pollNow() {
+        browser.executeScript("document.dispatchEvent(new Event('visibilitychange'))");
     }
 
     static void key(CharSequence keys) {

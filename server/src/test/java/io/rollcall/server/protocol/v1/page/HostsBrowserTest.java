@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1.page;
 
+import static io.rollcall.server.protocol.v1.page.MaintenanceBrowserTest.STATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.Instance;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 
-/** Tests the view by host, and the drain and undrain of a host. */
+/** Tests the view by host, and the maintenance of a host. */
 class HostsBrowserTest extends HeadlessBrowserTest {
     private static final String HOSTS = "#hosts tbody th";
     private static final String STATES = "#hosts .health .state";
@@ -57,9 +58,9 @@ class HostsBrowserTest extends HeadlessBrowserTest {
 
         press("Hosts");
         see(HOSTS, "vm-4", "vm-3", "vm-2", "vm-1");
-        see(STATES, "Lost", "Degraded", "Drained", "Up");
-        see("#hosts td.notes", "2 lost", "1 down", "1 out of service (override)", "");
-        see("#hosts td.action", "", "Drain", "Undrain", "Drain");
+        see(STATES, "Lost", "Degraded", "Out of service", "Up");
+        see("#hosts td.notes", "2 lost", "1 down", "1 out of service · including 1 with an override", "");
+        see("#hosts td.action", "", "Start maintenance", "Undrain", "Start maintenance");
         see("nav .badge", "2");
         see("#summary", "4 hosts · 2 in trouble");
         ScreenshotsBrowserTest.take("host-states");
@@ -72,6 +73,7 @@ class HostsBrowserTest extends HeadlessBrowserTest {
         read("#unlisted", "o-4", "m-4", "10.0.0.4:80", "Unavailable", "had not renewed");
         ScreenshotsBrowserTest.take("host");
         node.register(on(4, "ORDERS", "o-4"));
+        pollNow();
         see(".title .state", "Degraded");
         node.register(on(4, "MAIL", "new-id"));
         see(".title .state", "Up");
@@ -115,34 +117,33 @@ class HostsBrowserTest extends HeadlessBrowserTest {
     }
 
     @Test
-    void a_host_is_drained_and_undrained_with_the_keyboard_after_a_preview() {
+    void a_host_enters_maintenance_by_keyboard_and_is_shown_without_instances() {
         InstanceKey order = node.register(on(1, "ORDERS", "o-1"));
-        node.override(node.register(on(1, "STOCK", "s-1")), InstanceStatus.DOWN);
         InstanceKey other = node.register(on(10, "ORDERS", "o-10"));
         visit("#view=hosts&host=VM-1");
 
-        tabTo("[aria-label='Drain host vm-1']");
+        tabTo("[aria-label='Start host maintenance: vm-1']");
         key(Keys.ENTER);
         see("dialog :focus", "Cancel");
-        tabTo("[name=lasting]");
-        key(Keys.SPACE);
-        see("#preview .state", "will be drained", "keeps its override");
-        see("dialog pre", "rollcall drain --host vm-1 --at " + node.url());
-        see("#last");
+        see("#preview .state", "will get no calls");
+        type("[name=reason]", "<b>disk</b>");
+        type("[name=for]", "2h");
+        see("dialog pre", "rollcall maintenance on --host vm-1 --reason '<b>disk</b>' --for 2h --at " + node.url());
         assertThat(status(order)).isEqualTo(InstanceStatus.UP);
-        tabTo("dialog [type=submit]");
         key(Keys.ENTER);
 
-        see("#outcome", "vm-1: drained 1 instance. All clients were sent the change. You can stop it.");
+        read("#maintenance", "Host vm-1", "<b>disk</b>", " by 127.0.0.1, until ");
         assertThat(status(order)).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         assertThat(status(other)).isEqualTo(InstanceStatus.UP);
+        press("ORDERS");
+        see("h1", "ORDERS");
+        read("#maintenance", "Host vm-1");
 
-        see(".buttons :focus", "Drain host");
-        key(Keys.TAB);
-        key(Keys.ENTER);
-        confirm();
-        see("#outcome", "vm-1: undrained 1 instance.");
-        assertThat(status(order)).isEqualTo(InstanceStatus.UP);
+        node.cancel(order);
+        press("Hosts");
+        see(STATES, "In maintenance", "Up");
+        endMaintenance("force");
+        see(HOSTS, "vm-10");
     }
 
     @Test
@@ -152,33 +153,32 @@ class HostsBrowserTest extends HeadlessBrowserTest {
         InstanceKey spare = node.register(on(2, "STOCK", "s-2"));
         visit("#view=hosts");
 
-        press("Drain");
+        press("Start maintenance");
         see("#last b", "This leaves no instance up in ORDERS.");
-        see("dialog [aria-disabled=true]", "Drain host");
-        ScreenshotsBrowserTest.take("drain-host");
-        click("#last input");
+        see("dialog [aria-disabled=true]", "Start maintenance");
+        ScreenshotsBrowserTest.take("host-maintenance");
+        clickInDialog("#last input");
         node.cancel(spare);
-        confirm();
+        clickInDialog("[type=submit]");
 
-        read("dialog .failure", "nothing was done");
         see("#last b", "This leaves no instance up in ORDERS, STOCK.");
-        see("dialog [aria-disabled=true]", "Drain host");
+        see("dialog [aria-disabled=true]", "Start maintenance");
         assertThat(status(order)).isEqualTo(InstanceStatus.UP);
 
-        click("#last input");
-        String[] command = texts("dialog pre").get(0).replace("rollcall ", "").split(" ");
+        clickInDialog("#last input");
+        String command = texts("dialog pre").get(0).replace("rollcall ", "") + " --delay 0s";
         confirm();
-        see(STATES, "Drained");
+        see(STATES, "In maintenance");
 
-        press("Undrain");
-        confirm();
+        endMaintenance("no-restart");
         see(STATES, "Up");
-        CommandRun.of(command).expect(0);
-        see(STATES, "Drained");
+        CommandRun.of(command.split(" ", -1)).expect(0);
+        pollNow();
+        see(STATES, "In maintenance");
     }
 
     @Test
-    void other_namespaces_are_drained_only_on_request() {
+    void a_host_can_be_stopped_only_if_its_rule_includes_the_other_namespaces() {
         Namespace dev = new Namespace("dev");
         node.register(on(1, "ORDERS", "o-1"));
         node.register(on(2, "ORDERS", "o-2"));
@@ -186,16 +186,23 @@ class HostsBrowserTest extends HeadlessBrowserTest {
         node.register(dev.stored(on(2, "TRIAL", "t-2")));
         visit("#view=hosts&host=vm-1");
 
-        press("Drain host");
-        see("#preview .state", "will be drained", "stays: other namespace");
+        press("Start host maintenance");
+        read("#preview", "t-1 in dev");
         confirm();
-        see("#outcome", "vm-1: drained 1 instance. 1 other stays in service.");
+        read(STATE, "70 s left");
+        node.pass(Duration.ofSeconds(70));
+        assertThat(status(trial)).isEqualTo(InstanceStatus.UP);
 
-        press("Drain host");
-        click("[name=everywhere]");
-        see("#preview .state", "will be drained", "already drained");
+        press("Start host maintenance");
+        clickInDialog("[name=wider]");
+        see("#preview .state", "will get no calls", "will get no calls");
+        pollNow();
+        read(STATE + " .warn", "Do not stop it yet");
         confirm();
-        read("#outcome", "drained 1 instance.", "You can stop it.");
+        read(STATE, "70 s left");
+        node.pass(Duration.ofSeconds(70));
+        pollNow();
+        read(STATE, "You can stop it.");
         assertThat(status(trial)).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
     }
 
@@ -209,7 +216,7 @@ class HostsBrowserTest extends HeadlessBrowserTest {
 
             press("Hosts");
             see(HOSTS, "vm-1");
-            see(STATES, "Drained");
+            see(STATES, "Out of service");
             press("Undrain");
             confirm();
 
@@ -219,8 +226,8 @@ class HostsBrowserTest extends HeadlessBrowserTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"read, ''", "register=ORDERS, vm-1", "operate, vm-1 vm-2"})
-    void a_drain_is_offered_only_where_the_role_permits_a_change(String role, String hosts, @TempDir Path folder) {
+    @CsvSource({"read, ''", "register=ORDERS, vm-1 Drain", "operate, vm-1 Start maintenance vm-2 Start maintenance"})
+    void a_host_has_only_the_action_that_the_role_permits(String role, String hosts, @TempDir Path folder) {
         try (LocalNode secured =
                 LocalNode.of(new AccessList(folder).add("user", role).settings(), true)) {
             secured.register(on(1, "ORDERS", "o-1"));
@@ -230,7 +237,7 @@ class HostsBrowserTest extends HeadlessBrowserTest {
             see("#connection", "Live");
             see(HOSTS, "vm-1", "vm-2");
 
-            assertThat(String.join(" ", texts("#hosts tbody tr:has(button) th")))
+            assertThat(String.join(" ", texts("#hosts tbody tr:has(button) :is(th, button)")))
                     .isEqualTo(hosts);
         }
     }
@@ -249,28 +256,5 @@ class HostsBrowserTest extends HeadlessBrowserTest {
         assertThat(number("document.querySelectorAll('*').length")).isLessThan(2_000);
         type("#search", "vm-19999");
         see(HOSTS, "vm-19999");
-    }
-
-    @Test
-    void a_lasting_drain_is_preselected_and_is_shown_without_instances() {
-        InstanceKey order = node.register(on(1, "ORDERS", "o-1"));
-        node.register(on(2, "ORDERS", "o-2"));
-        visit("#view=hosts&host=vm-1");
-        press("Drain host");
-        type("[name=reason]", "<b>disk</b>");
-        type("[name=for]", "2h");
-        see("dialog pre", "rollcall drain --host vm-1 --lasting --reason '<b>disk</b>' --for 2h --at " + node.url());
-        confirm();
-        read(".lasting", "vm-1 has a lasting drain until ", " by 127.0.0.1: <b>disk</b>");
-        ScreenshotsBrowserTest.take("lasting-drain");
-        press("ORDERS");
-        read(".lasting", "vm-1 has a lasting drain");
-
-        node.cancel(order);
-        press("Hosts");
-        see(STATES, "Drained", "Up");
-        press("Undrain");
-        confirm();
-        see(HOSTS, "vm-2");
     }
 }

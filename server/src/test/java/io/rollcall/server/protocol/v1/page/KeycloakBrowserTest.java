@@ -69,7 +69,7 @@ class KeycloakBrowserTest extends HeadlessBrowserTest {
     }
 
     @Test
-    void a_workload_registers_and_a_person_drains_it() throws IOException {
+    void a_workload_registers_and_a_person_starts_its_maintenance() throws IOException {
         try (Keycloak keycloak = Keycloak.start(folder.resolve("keycloak"), JsonText.read(REALM));
                 TestProcess secured = followManual(keycloak)) {
             HttpTarget http = HttpTarget.at(nodePort);
@@ -90,7 +90,7 @@ class KeycloakBrowserTest extends HeadlessBrowserTest {
             http.putJson("/ns/shop/api/v1/instances/CART/c-1", InstanceBody.up("CART", "c-1"), "Authorization", bearer)
                     .expect(403);
 
-            drainOnThePage();
+            startMaintenanceOnThePage();
 
             try (RunningLogin login = new RunningLogin(folder, root, commandPort)) {
                 load(login.url());
@@ -99,7 +99,7 @@ class KeycloakBrowserTest extends HeadlessBrowserTest {
             assertThat(RunningLogin.command(folder, "why", "ORDERS", "o-1", "--at", root + "ns/shop")
                             .out())
                     .contains("company:alice");
-            assertThat(secured.output()).containsPattern("drain.* by 'company:alice'");
+            assertThat(secured.output()).containsPattern("maintenance.* by 'company:alice'");
         }
     }
 
@@ -139,15 +139,14 @@ class KeycloakBrowserTest extends HeadlessBrowserTest {
                 .asText();
     }
 
-    private void drainOnThePage() {
+    private void startMaintenanceOnThePage() {
         load(root + "#ns=shop&app=ORDERS");
         press("Sign in");
         type("#username", "alice");
         type("#password", "alice-password");
         click("#kc-login");
         see("#rights", "company:alice may change all instances");
-        press("Drain");
-        confirm();
-        see("#instances td.action", "Undrain");
+        takeLastInstance();
+        see("#instances td.action", "End maintenance");
     }
 }

@@ -37,6 +37,8 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
             "page-outage.png",
             "host-states-light",
             "page-hosts.png",
+            "maintenance-light",
+            "page-maintenance.png",
             "cluster-dark",
             "page-cluster.png");
 
@@ -73,6 +75,15 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
             }).map((button) => button.outerHTML);
             """;
 
+    /** Returns the statuses, versions and shares that need scrolling, or that the column of actions covers. */
+    private static final String HIDDEN_CELLS =
+            """
+            return [...document.querySelectorAll('#instances td:is(.status, .version, .weight)')].filter((cell) =>
+                cell.getBoundingClientRect().right - 1 > Math.min(cell.closest('.table').getBoundingClientRect().right,
+                    cell.parentElement.querySelector('.action')?.getBoundingClientRect().left ?? Infinity)
+            ).map((cell) => cell.outerHTML);
+            """;
+
     private enum Screen {
         LAPTOP(1366, "light"),
         NARROW(800, "light"),
@@ -103,6 +114,9 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
                         .isLessThanOrEqualTo(screen.width));
                 eventually(() -> assertThat(strings(FAULTS)).as(name).isEmpty());
                 eventually(() -> assertThat(strings(OUT_OF_SIGHT)).as(name).isEmpty());
+                if (screen == Screen.LAPTOP) {
+                    eventually(() -> assertThat(strings(HIDDEN_CELLS)).as(name).isEmpty());
+                }
                 write(screen, name);
             }
         } finally {
@@ -223,7 +237,7 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
     }
 
     @Test
-    void the_actions_of_each_table_stay_in_sight_beside_pod_names() {
+    void status_version_and_actions_stay_in_sight_beside_pod_names() {
         String app = "payment-gateway";
         node.register(
                 pod(app, "payment-gateway-7d9f8b6c5d-x2k4q", "10.244.1.17").withMoreMetadata(Map.of("weight", "9")));
@@ -234,14 +248,15 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
                 InstanceStatus.OUT_OF_SERVICE);
 
         visit("#app=" + app);
-        see("#instances td.action", "Undrain", "Drain", "Drain");
+        see("#instances td.action", "Undrain", "Start maintenance", "Start maintenance");
         read("#instances .remark", "Shares hold");
+        see("#instances td.version", "2.14.1", "–", "2.14.1");
         take("pods");
         click("#instances tbody th a");
         read("#details", "Home node");
         take("pod");
         visit("#filter=payment");
-        see("#instances td.action", "Undrain", "Drain", "Drain");
+        see("#instances td.action", "Undrain", "Start maintenance", "Start maintenance");
         take("pods-found");
         try (LocalNode east = new LocalNode("remotes=west=" + node.url(), "fallback=public=west")) {
             east.override(
@@ -270,7 +285,7 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
                 LocalNode.of(new AccessList(folder).add("ops", "admin").settings(), true)) {
             secured.register(
                     Instance.of("X".repeat(200), "i".repeat(200), "h".repeat(200), "10.0.0.1", new Port(80, true))
-                            .withMetadata(Map.of("key", "v".repeat(500))));
+                            .withMetadata(Map.of("key", "v".repeat(500), "version", "1".repeat(500))));
             load(secured.url() + "/#filter=xxx");
             logIn("ops", "wrong");
             read("#login", "is wrong");

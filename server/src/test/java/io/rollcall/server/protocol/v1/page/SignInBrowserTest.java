@@ -114,9 +114,10 @@ class SignInBrowserTest extends HeadlessBrowserTest {
         see("#rights", "company:alice may change everything");
         assertThat(browser.getCurrentUrl()).isEqualTo(ROOT + path + "#app=ORDERS");
         assertThat(number("sessionStorage.length + localStorage.length")).isOne();
-        press("Drain");
+        press("o-1");
+        press("Override status");
         confirm();
-        see("#instances td.action", "Undrain");
+        see(".title .mark", "override");
         browser.navigate().refresh();
         press("Changes");
         read("main", "company:alice");
@@ -140,14 +141,13 @@ class SignInBrowserTest extends HeadlessBrowserTest {
 
         browser.get(ROOT + "#ns=shop&filter=s-1");
         see("#rights", "company:bob may change all instances");
-        see("#instances td.action", "Drain");
+        see("#instances td.action", "Start maintenance");
 
         browser.get(ROOT + "#ns=web&filter=w-");
         see("#instances tbody th", "w-1", "w-2");
-        see("#instances td.action", "Drain", "");
-        press("Drain");
-        confirm();
-        see("#instances td.action", "Undrain", "");
+        see("#instances td.action", "Start maintenance", "");
+        takeLastInstance();
+        see("#instances td.action", "End maintenance", "");
     }
 
     @Test

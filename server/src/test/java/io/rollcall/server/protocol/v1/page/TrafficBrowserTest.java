@@ -145,13 +145,12 @@ class TrafficBrowserTest extends HeadlessBrowserTest {
             see("#instances .mark", "from west");
             see("#instances td.weight", "1 · 50%", "1 · 50%");
 
-            press("Drain");
+            press("Start maintenance");
             confirm();
             see("#instances tbody th", "a-west");
             read("#own", "each is held or not up, so callers get those of west", "b-east");
 
-            press("Undrain");
-            confirm();
+            endMaintenance("no-restart");
             see("#instances tbody th", "a-west", "b-east");
             see("#own");
             leavePage();
@@ -166,15 +165,13 @@ class TrafficBrowserTest extends HeadlessBrowserTest {
             open(east.url() + "/#app=ORDERS");
             see("#instances tbody th", "in-east");
 
-            press("Drain");
-            confirm();
+            takeLastInstance();
 
             see("#instances tbody th", "in-west");
             see("#own tbody th", "in-east");
             read("#own", "so callers get those of west", "Out of service");
 
-            press("Undrain");
-            confirm();
+            endMaintenance("no-restart");
 
             see("#instances tbody th", "in-east");
             see("#own");

@@ -16,8 +16,10 @@ import { capital, count, plain, printable, quoted } from "./words.js";
  * @property {string} [warning] about input that is valid, but probably not meant
  * @property {boolean} [isDestructive]
  * @property {boolean} [isDisabled]
- * @property {() => Promise<string>} run returns what happened
+ * @property {(wait: Wait) => Promise<string>} run returns what happened
  */
+
+/** @typedef {{show: (text: string) => void, signal: AbortSignal}} Wait The user can end a wait that an action shows. */
 
 const DRAIN_WAIT_SECONDS = 10;
 const DRAIN_OPTIONS = { waitMillis: DRAIN_WAIT_SECONDS * 1000 };
@@ -26,7 +28,7 @@ const DRAIN_OPTIONS = { waitMillis: DRAIN_WAIT_SECONDS * 1000 };
 const PARALLEL_REQUESTS = 3;
 
 /** @param {string[]} words */
-function command(...words) {
+export function command(...words) {
   const scope = namespace() === PUBLIC ? [] : ["--namespace", namespace()];
   return ["rollcall", ...words, ...scope, "--at", ROOT.replace(/\/$/, "")].map(quoted).join(" ");
 }
@@ -35,7 +37,7 @@ function command(...words) {
 const segments = ({ app, id }) => `${encodeURIComponent(app)}/${encodeURIComponent(id)}`;
 
 /** @param {InstanceName} instance */
-const pathOf = (instance, ns = namespace()) => inNamespace(`api/v1/instances/${segments(instance)}`, ns);
+const pathOf = (instance) => inNamespace(`api/v1/instances/${segments(instance)}`);
 
 /**
  * Runs all steps, also after a failure, and then throws the first failure.
@@ -56,31 +58,12 @@ async function runAll(steps) {
   throw new Error(`${failures.length} of ${steps.length} changes failed: ${failures[0].message}`);
 }
 
-/** The drains that this page began, by path. @type {Map<string, {report: DrainReport, doneAt: number}>} */
-const drains = new Map();
-
-/** @param {DrainReport} report */
-const beginning = (report) => ({ report, doneAt: Date.now() + report.slowestPollMillis });
-
-/**
- * Returns the progress of a drain that this page began; null if it began none.
- * @param {InstanceName} instance
- */
-export function drainProgress(instance) {
-  const drained = drains.get(pathOf(instance));
-  return drained === undefined ? null : progressOf(drained);
-}
-
-/** @param {ReturnType<typeof beginning>} drained */
-function progressOf(drained) {
-  if (!drained.report.complete) {
-    const late = drained.report.nodes.filter(({ state, dead }) => state !== "TOLD" && !dead).map(({ name }) => name);
-    return { mark: "drain unconfirmed", text: `Clients of these nodes may still call it: ${late.join(", ")}.` };
-  }
-  const seconds = Math.ceil((drained.doneAt - Date.now()) / 1000);
-  return seconds > 0
-    ? { mark: `draining, wait ${seconds} s`, text: `Clients that poll need ${seconds} s more. Do not stop it yet.` }
-    : { mark: "drained", text: "All clients were sent the change. You can stop it.", isDone: true };
+/** A drain does not wait for the caches of callers, so it never permits a stop. @param {DrainReport[]} reports */
+function afterDrain(reports) {
+  const late = new Set(reports.flatMap(({ nodes }) => nodes)
+    .filter(({ state, dead }) => state !== "TOLD" && !dead).map(({ name }) => name));
+  return late.size > 0 ? `Clients of these nodes may still call it: ${[...late].join(", ")}.`
+    : "Calls can arrive until the caches of callers expire: about 70 s with Spring's defaults.";
 }
 
 /** A cancel or an expiry ends the override of an ephemeral instance. @param {Instance} instance */
@@ -107,57 +90,32 @@ export function drain(instance, registry) {
     verb: "Drain",
     commands: [command("drain", instance.app, instance.id)],
     run: async () => {
-      const drained = beginning(await change("POST", `${path}/drain?${query}`, DRAIN_OPTIONS));
-      drains.set(path, drained);
-      return `${instance.id}: ${progressOf(drained).text}`;
+      const report = await change("POST", `${path}/drain?${query}`, DRAIN_OPTIONS);
+      return `${instance.id} is drained. ${afterDrain([report])}`;
     },
   };
 }
 
-/**
- * @typedef {{host: string, verb: "drain" | "undrain", isEverywhere: boolean, isLasting: boolean, reason: string,
- *   length: string}} HostRequest
- */
+/** @typedef {{host: string, verb: "drain" | "undrain", isEverywhere: boolean}} HostRequest */
 
 /** A GET of this path previews what a POST does. @param {HostRequest} request */
-export const hostPath = ({ host, verb, isEverywhere, isLasting }) =>
-  inNamespace(`api/v1/hosts/${encodeURIComponent(host)}/${verb}?all-namespaces=${isEverywhere}`)
-  + (isLasting ? "&lasting=true" : "");
+export const hostPath = ({ host, verb, isEverywhere }) =>
+  inNamespace(`api/v1/hosts/${encodeURIComponent(host)}/${verb}?all-namespaces=${isEverywhere}`);
 
-/** Remembers the drains of a host, or forgets them after an undrain. @param {HostChange} result */
-function noteDrains({ instances, deliveries }) {
-  for (const { instance } of instances.filter(({ step }) => step === "CHANGE" || step === "ALREADY")) {
-    const path = pathOf(instance, instance.namespace);
-    if (Object.hasOwn(deliveries, instance.namespace)) drains.set(path, beginning(deliveries[instance.namespace]));
-    else drains.delete(path);
-  }
-}
-
-/**
- * Says "you can stop it" only if no instance on the host can still get calls.
- * @param {HostChange} result
- * @param {boolean} isDrain
- */
+/** @param {HostChange} result @param {boolean} isDrain */
 function hostOutcome({ host, steps, remaining, seesAllNamespaces, deliveries }, isDrain) {
   const changed = `${host}: ${isDrain ? "drained" : "undrained"} ${count(steps.CHANGE ?? 0, "instance")}.`;
   if (remaining > 0) {
     return `${changed} ${count(remaining, "other stays", "others stay")} ${isDrain ? "in service" : "drained"}.`;
   }
-  const [slowest] = Object.values(deliveries)
-    .sort((a, b) => Number(a.complete) - Number(b.complete) || b.slowestPollMillis - a.slowestPollMillis);
-  if (slowest === undefined) return changed;
-  return `${changed} ${seesAllNamespaces ? progressOf(beginning(slowest)).text : "Other namespaces may still use it."}`;
+  if (!isDrain) return changed;
+  const others = seesAllNamespaces ? "" : " Other namespaces may still use it.";
+  return `${changed} ${afterDrain(Object.values(deliveries))}${others}`;
 }
 
 const HOST_EFFECTS = {
-  drain: {
-    plain: "Clients stop calling them until somebody undrains them. A restart of an instance can also end its drain.",
-    lasting: "Clients stop calling this host until somebody undrains it. That includes instances that register later.",
-  },
-  undrain: {
-    plain: "This ends their drains. Each gets the status that it reports itself.",
-    lasting: "This ends the lasting drain of the host. An instance with an override keeps it.",
-  },
+  drain: "Clients stop calling them until somebody undrains them. A restart of an instance can also end its drain.",
+  undrain: "This ends their drains. Each gets the status that it had before.",
 };
 
 /**
@@ -169,24 +127,20 @@ const HOST_EFFECTS = {
  * @returns {Action}
  */
 export function changeHost(request, preview, takesLast) {
-  const { host, verb, isEverywhere, isLasting } = request;
-  const terms = [["reason", request.reason.trim()], ["for", request.length.trim()]]
-    .filter(([, text]) => isLasting && text !== "");
-  const changesLasting = (preview?.lasting?.namespaces.length ?? 0) > 0;
+  const { host, verb, isEverywhere } = request;
+  const endsRule = (preview?.lasting?.namespaces.length ?? 0) > 0;
   const isDrain = verb === "drain";
   const { CHANGE: changes = 0, ALREADY: repeats = 0 } = preview?.steps ?? {};
   const options = isDrain ? `&take-last=${takesLast}&wait=${DRAIN_WAIT_SECONDS}s` : "";
-  const path = `${hostPath(request)}&plan=${preview?.plan}${options}`
-    + terms.map(([name, text]) => `&${name}=${encodeURIComponent(text)}`).join("");
+  const path = `${hostPath(request)}&plan=${preview?.plan}${options}`;
   const takesAny = preview !== null && preview.lastOf.length > 0;
-  const flags = [...(isEverywhere ? ["--all-namespaces"] : []), ...(takesLast ? ["--take-last"] : []),
-    ...(isLasting ? ["--lasting"] : []), ...terms.flatMap(([name, text]) => [`--${name}`, text])];
+  const flags = [...(isEverywhere ? ["--all-namespaces"] : []), ...(takesLast ? ["--take-last"] : [])];
   return {
     title: `${capital(verb)} ${preview ? count(changes, "instance") : "the instances"} on ${host}?`,
-    effect: HOST_EFFECTS[verb][isLasting || changesLasting ? "lasting" : "plain"],
+    effect: endsRule ? "This ends the maintenance of the host, without a check." : HOST_EFFECTS[verb],
     verb: `${capital(verb)} host`,
     isDestructive: takesAny,
-    isDisabled: (!changesLasting && (isLasting || changes + repeats === 0)) || (takesAny && !takesLast),
+    isDisabled: changes + repeats === 0 || (takesAny && !takesLast),
     commands: [command(verb, "--host", host, ...flags)],
     run: async () => {
       /** @type {HostChange} */
@@ -194,7 +148,6 @@ export function changeHost(request, preview, takesLast) {
         const outdated = "the instances have changed meanwhile, so nothing was done. Check the new list";
         throw failure.status === 412 ? new Error(outdated) : failure;
       });
-      noteDrains(result);
       const failed = result.instances.find(({ step }) => step === "FAILED");
       if (failed) throw new Error(`${count(result.steps.FAILED, "change")} failed: ${failed.problem}`);
       return hostOutcome(result, isDrain);
@@ -228,12 +181,15 @@ export function putBack(instance) {
   const isDrain = override === "OUT_OF_SERVICE";
   return {
     title: `${isDrain ? "Undrain" : "Remove the override of"} ${id} of ${app}?`,
-    effect: "The instance gets the status that it reports itself.",
+    effect: `The instance gets the status that it ${isDrain ? "had before the drain" : "reports itself"}.`,
     verb: putBackLabel(override),
     commands: [isDrain ? command("undrain", app, id) : command("override", app, id, "none")],
     run: async () => {
+      if (isDrain && (await read(path)).promoted) {
+        await change("PUT", `${path}/override?status=UP`);
+        return `${id} has its override UP again.`;
+      }
       await change("DELETE", `${path}/override?ephemeral=${instance.mode === "ephemeral"}`);
-      drains.delete(path);
       return `${id} has no override any more.`;
     },
   };
@@ -249,18 +205,25 @@ export function setStatus(instance, status) {
     commands: [command("override", instance.app, instance.id, status)],
     run: async () => {
       await change("PUT", `${path}/override?status=${status}`);
-      drains.delete(path);
       return `${instance.id} is set to ${plain(status)}.`;
     },
   };
 }
+
+/** @param {Instance} standby @returns {Action} */
+export const promote = (standby) => ({
+  ...setStatus(standby, "UP"),
+  title: `Put ${standby.id} of ${standby.app} into service?`,
+  effect: `It reports that it is out of service. With the override UP, it gets calls.${restartNote(standby)}`,
+  verb: "Put into service",
+});
 
 /** @param {Instance} instance @param {import("./registry.js").Registry} registry @returns {Action} */
 export function remove(instance, registry) {
   const path = `${pathOf(instance)}?ephemeral=${instance.mode === "ephemeral"}`;
   const effect = instance.mode === "persistent"
     ? "It stays away until somebody registers it again."
-    : "If its process runs, it registers again with its next renewal. To keep calls away from it, drain it instead.";
+    : "If its process runs, it registers again with its next renewal. To keep calls away, use maintenance instead.";
   return {
     title: `Remove ${instance.id} from ${instance.app}?`,
     effect: effect + lastOne(instance, registry),

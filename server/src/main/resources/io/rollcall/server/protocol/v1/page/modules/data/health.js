@@ -1,6 +1,6 @@
 // Gives words and colours to the verdicts and findings of the node, and counts instances by their state.
 
-import { keyOf, SHOWN_STATUSES, STATUSES } from "./registry.js";
+import { GROUPS, keyOf } from "./registry.js";
 import { capital, number, plain, withLocalTimes } from "./words.js";
 
 /** @typedef {import("./registry.js").Instance} Instance */
@@ -12,8 +12,10 @@ const TONES = {
   STOPPED: "warn",
 };
 
-/** The statuses, and the reasons why an instance is listed as up although nothing confirms it. */
-export const GROUPS = [...SHOWN_STATUSES, "HELD", "REMEMBERED", "UNCHECKED"];
+/** The words of `rollcall ls`. @type {Record<string, string>} */
+const GROUP_WORDS = {
+  HELD: "held with calls", SKIPPED: "held without calls", UNCHECKED: "with a check that cannot run",
+};
 
 const ZEROS = Object.fromEntries(GROUPS.map((group) => [group, 0]));
 
@@ -36,26 +38,18 @@ export const isTrouble = (judged) => judged !== undefined && judged.verdict !== 
 
 /** @typedef {ReturnType<typeof healthOf>} Health */
 
-/**
- * The watch tells of a skip sooner than a polled document could, so only the hold comes from the marks.
- * @param {Instance} instance
- * @param {Marks} marks
- */
-export const shownStatus = (instance, { held }) =>
-  (instance.status === "UNKNOWN" && held.has(keyOf(instance)) ? "SKIPPED" : instance.status);
-
-/** Returns the words that follow a number of instances. @param {string} status @param {number} amount */
-export const statusWords = (status, amount) =>
-  (status === "SKIPPED" ? `held, ${amount === 1 ? "gets" : "get"} no calls` : plain(status));
+/** Returns the words that follow a number of instances. @param {string} group */
+export const groupWords = (group) => GROUP_WORDS[group] ?? plain(group);
 
 /**
  * Returns the group in which an instance counts: its status, unless nothing confirms that it is up.
  * @param {Instance} instance
  * @param {Marks} marks
  */
-function groupOf(instance, marks) {
-  const { held, remembered, checkProblems } = marks;
-  if (instance.status !== "UP") return shownStatus(instance, marks);
+export function groupOf(instance, { held, remembered, checkProblems }) {
+  // The watch tells of a skip sooner than a polled document could, so only the hold comes from the marks.
+  if (instance.status === "UNKNOWN" && held.has(keyOf(instance))) return "SKIPPED";
+  if (instance.status !== "UP") return instance.status;
   if (held.size + remembered.size + checkProblems.size === 0) return "UP";
   const key = keyOf(instance);
   return held.has(key) ? "HELD" : remembered.has(key) ? "REMEMBERED" : checkProblems.has(key) ? "UNCHECKED" : "UP";
@@ -68,26 +62,24 @@ export const isUnconfirmed = (instance, marks) => groupOf(instance, marks) !== i
 export const notesOf = (counts) =>
   counts.filter(([amount]) => amount > 0).map(([amount, what]) => `${number(amount)} ${what}`);
 
+/**
+ * Returns one note for counts that do not add to the total.
+ * @param {string} prefix
+ * @param {[number, string][]} counts
+ */
+export function aside(prefix, counts) {
+  const notes = notesOf(counts);
+  return notes.length === 0 ? [] : [`${prefix} ${notes.join(", ")}`];
+}
+
 /** Counts instances by their group. @param {Instance[]} instances @param {Marks} marks */
 export function census(instances, marks) {
   const groups = { ...ZEROS };
-  const overridden = { ...groups };
-  for (const instance of instances) {
-    const group = groupOf(instance, marks);
-    groups[group]++;
-    if (instance.override !== null) overridden[group]++;
-  }
-  /** Returns notes on the instances that are in any state other than plain UP. */
-  const notes = () => notesOf([
-    ...STATUSES.flatMap((status) => /** @type {[number, string][]} */ ([
-      [status === "UP" ? 0 : groups[status] - overridden[status], plain(status)],
-      [overridden[status], `${plain(status)} (override)`],
-    ])),
-    [groups.HELD, "held"],
-    [groups.SKIPPED, statusWords("SKIPPED", groups.SKIPPED)],
-    [groups.REMEMBERED, "remembered"],
-    [groups.UNCHECKED, "with a check that cannot run"],
-  ]);
+  for (const instance of instances) groups[groupOf(instance, marks)]++;
+  const notes = () => [
+    ...notesOf(GROUPS.filter((name) => name !== "UP").map((name) => [groups[name], groupWords(name)])),
+    ...aside("including", [[instances.filter(({ override }) => override !== null).length, "with an override"]]),
+  ];
   return { groups, notes };
 }
 
@@ -102,16 +94,15 @@ export function census(instances, marks) {
 export function healthOf(name, verdict, instances, marks, lost) {
   const counted = census(instances, marks);
   const expired = lost.filter(({ event }) => event === "EXPIRED").length;
-  const notes = [...counted.notes(),
-    ...notesOf([[verdict?.flapping.length ?? 0, "flapping"], [expired, "expired"], [lost.length - expired, "lost"]])];
+  const notes = [...counted.notes(), ...aside("lately",
+    [[verdict?.flapping.length ?? 0, "flapping"], [expired, "expired"], [lost.length - expired, "lost"]])];
   const level = VERDICTS.indexOf(verdict?.verdict ?? "HEALTHY");
   return {
     name, instances, notes,
     trouble: isTrouble(verdict) ? verdict : undefined,
-    // After a failover, the node counts only the namespace's own instances, so hide the groups of the borrowed ones.
-    groups: verdict?.fallback ? {} : counted.groups,
-    up: verdict?.up ?? counted.groups.UP,
-    total: verdict?.instances ?? instances.length,
+    groups: counted.groups,
+    up: counted.groups.UP,
+    total: instances.length,
     word: verdict ? capital(plain(verdict.verdict)) : instances.length > 0 ? "New" : "Not listed",
     tone: toneOf(verdict?.verdict ?? ""),
     // Within a level, applications with a note come first.

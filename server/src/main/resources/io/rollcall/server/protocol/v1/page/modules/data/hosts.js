@@ -1,9 +1,7 @@
 // Groups instances by their host. The listed instances come from the page's watch, so the node need not search a large
 // registry.
 
-import { useMemo } from "../lib/hooks.js";
-import { namespace } from "./address.js";
-import { census, isTrouble, notesOf } from "./health.js";
+import { aside, census, isTrouble, notesOf } from "./health.js";
 import { grouped, keyOf, sortKey } from "./registry.js";
 import { inNamespace, usePolled, withQuery } from "./requests.js";
 
@@ -18,19 +16,6 @@ import { inNamespace, usePolled, withQuery } from "./requests.js";
  */
 export const useUnlisted = (host) => usePolled(withQuery(inNamespace("page/unlisted"), { host }));
 
-/** Polls the lasting drains that apply in this namespace, and returns them by host. */
-export function useLastingDrains() {
-  /** @type {import("./requests.js").Polled<{drains: LastingDrain[]}>} */
-  const { value } = usePolled(inNamespace("api/v1/host-drains"));
-  return useMemo(() => grouped(
-    (value?.drains ?? []).filter((each) => each.namespace === "*" || each.namespace === namespace()),
-    ({ host }) => host), [value]);
-}
-
-/** Returns the lasting drains of some host names and IP addresses. @param {string[]} names @param {World} world */
-export const drainsOn = (names, { drains }) =>
-  (drains.size === 0 ? [] : [...new Set(names)].flatMap((name) => drains.get(name) ?? []));
-
 /**
  * @param {string} name
  * @param {Instance[]} instances
@@ -38,8 +23,9 @@ export const drainsOn = (names, { drains }) =>
  * @param {World} world
  */
 export function hostOf(name, instances, unlisted, world) {
-  const { marks, verdicts } = world;
-  const drains = drainsOn([name, ...instances.flatMap(({ hostNames }) => hostNames)], world);
+  const { marks, verdicts, rules: { byHost } } = world;
+  const hasRule = byHost.has(name) || (byHost.size > 0 && instances.length > 0
+    && instances.every(({ hostNames }) => hostNames.some((other) => byHost.has(other))));
   const listed = census(instances, marks);
   const groups = { ...listed.groups };
   const lost = unlisted.filter(({ status }) => status === null);
@@ -57,31 +43,33 @@ export function hostOf(name, instances, unlisted, world) {
   const silent = missing + groups.HELD + groups.SKIPPED;
   const down = groups.DOWN + groups.UNKNOWN;
   // Instances stop and start during maintenance.
-  const isMaintained = drains.length > 0 && up === 0;
+  const isMaintained = hasRule && up === 0;
   const failures = isMaintained ? 0 : silent + down + flapping;
   const total = registered.length + missing;
   /** The first true condition gives the host's state. @type {[boolean, Tone, string][]} */
   const states = [
-    [isMaintained, "warn", "Drained"],
+    [isMaintained, "warn", "In maintenance"],
     [silent > 0 && silent === total, "bad", "Lost"],
     [up === 0 && silent + down > 0, "bad", "Down"],
     [failures > 0, "warn", "Degraded"],
-    [groups.OUT_OF_SERVICE > 0, "warn", up === 0 ? "Drained" : "Partly drained"],
+    [groups.OUT_OF_SERVICE > 0, "warn", up === 0 ? "Out of service" : "Partly out of service"],
     [total === 0 && lost.length > 0, "plain", "Gone"],
     [up === 0 && total > 0, "info", "Starting"],
     [up > 0, "good", "Up"],
     [true, "plain", "No instances"],
   ];
   const [, tone, word] = states.filter(([applies]) => applies)[0];
-  const rank = states.map((state) => state[2]).lastIndexOf(word);
+  // Planned work ranks below all failures.
+  const rank = states.findIndex((state) => state[2] === (isMaintained ? "Out of service" : word));
   // The bar shows missing instances in the colour of those that are down.
   groups.DOWN += missing;
   return {
-    name, instances, unlisted, registered, groups, up, total, failures, rank, tone, word, drains,
+    name, instances, unlisted, registered, groups, total, failures, rank, tone, word, hasRule,
+    up: groups.UP,
     lostAt: registered.length === 0 ? lost[0]?.at : null,
     order: sortKey(name),
-    notes: () => [...(drains.length > 0 ? ["lasting drain"] : []), ...listed.notes(),
-      ...notesOf([[replaced.length, "failed over"], [flapping, "flapping"], [lost.length, "lost"]])],
+    notes: () => [...notesOf([[replaced.length, "failed over"], [missing, "lost"]]), ...listed.notes(),
+      ...aside("lately", [[flapping, "flapping"], [lost.length - missing, "lost"]])],
   };
 }
 
@@ -103,7 +91,7 @@ export const ownInstances = (registry, document) => ({
 export function hostsOf(own, world) {
   const listed = grouped(own.listed, ({ host }) => host);
   const unlisted = grouped(own.unlisted, ({ host }) => host);
-  return [...new Set([...listed.keys(), ...unlisted.keys(), ...world.drains.keys()])]
+  return [...new Set([...listed.keys(), ...unlisted.keys(), ...world.rules.byHost.keys()])]
     .map((name) => hostOf(name, listed.get(name) ?? [], unlisted.get(name) ?? [], world))
     .sort(byName);
 }

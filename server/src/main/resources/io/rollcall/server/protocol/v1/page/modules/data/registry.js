@@ -2,8 +2,8 @@
 
 export const STATUSES = ["UP", "DOWN", "STARTING", "OUT_OF_SERVICE", "UNKNOWN"];
 
-/** Callers get a skipped instance as UNKNOWN, but the page shows it with a status of its own. */
-export const SHOWN_STATUSES = [...STATUSES, "SKIPPED"];
+/** Each instance counts in one of these groups: its status, or the reason why nothing confirms that it is up. */
+export const GROUPS = [...STATUSES, "HELD", "SKIPPED", "REMEMBERED", "UNCHECKED"];
 
 const INTERNAL_KEY = /^(@class$|rollcall\.)/;
 
@@ -47,11 +47,12 @@ function fromEureka(sent) {
     status: sent.status,
     override: sent.overriddenStatus && sent.overriddenStatus !== "UNKNOWN" ? sent.overriddenStatus : null,
     host: hostNames.find((name) => !ANY_MACHINE.test(name)) ?? (hostNames[0] || hostNames[1]),
-    /** A host drain matches the instance by any of these names. */
+    /** A rule or a drain of a host matches the instance by any of these names. */
     hostNames,
     ip: sent.ipAddr,
     addresses: addresses(sent.hostName),
     zone,
+    version: all.version ?? "",
     mode: all["rollcall.ephemeral"] === "false" ? "persistent" : "ephemeral",
     vip: sent.vipAddress ?? "",
     /** The namespace or remote that it comes from; empty for an own instance. */
@@ -62,10 +63,14 @@ function fromEureka(sent) {
     statusPage: sent.statusPageUrl ?? "",
     registeredAt: sent.leaseInfo?.registrationTimestamp ?? 0,
     metadata,
+    allMetadata: all,
+    /** Such an instance is out of service even with the override UP. */
+    hasNoWeight: Number(all["rollcall.weight"] ?? all["nacos.weight"]) === 0,
     order: {
       name: sortKey(`${sent.app}\n${id}`),
       address: sortKey(addresses(sent.hostName)[0]),
       zone: sortKey(zone),
+      version: sortKey(all.version ?? ""),
     },
     text: [...searched, ...metadata.map((pair) => pair.join("="))].join("\n").toLowerCase(),
   };
@@ -138,7 +143,7 @@ export class Registry {
 export const wordsOf = (text) => text.toLowerCase().split(/\s+/).filter(Boolean);
 
 /** Returns the statuses of an address, without unknown ones. @param {string} list */
-export const statusesOf = (list) => list.split(",").filter((status) => SHOWN_STATUSES.includes(status));
+export const statusesOf = (list) => list.split(",").filter((status) => GROUPS.includes(status));
 
 /**
  * Returns a predicate for the search text, the zone and the mode. Each word of the search must occur in a name, an

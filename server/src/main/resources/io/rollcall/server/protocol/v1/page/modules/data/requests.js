@@ -19,10 +19,11 @@ export const LOGIN_NEEDED = "rollcall-login-needed";
 
 /** An answer with an error status. The message is for the user. */
 export class Refusal extends Error {
-  /** @param {number} status @param {string} message */
-  constructor(status, message) {
+  /** @param {number} status @param {string} message @param {any} body the JSON of the answer */
+  constructor(status, message, body = null) {
     super(message);
     this.status = status;
+    this.body = body;
   }
 }
 
@@ -57,7 +58,7 @@ export async function send(path, options = {}) {
   // A late answer to a request with an earlier token says nothing about the present one.
   if (response.status === 401 && token === sessionStorage.getItem(TOKEN)) dispatchEvent(new Event(LOGIN_NEEDED));
   const problem = await response.json().catch(() => null);
-  throw new Refusal(response.status, problem?.detail ?? `the node answers ${response.status}`);
+  throw new Refusal(response.status, problem?.detail ?? `the node answers ${response.status}`, problem);
 }
 
 /** Keeps the token of a login for this tab. @param {Response} response */
@@ -87,13 +88,16 @@ export function logOut() {
   return hadToken;
 }
 
+export const announceChange = () => dispatchEvent(new Event(CHANGED));
+
 /**
  * Changes something, and returns the node's answer; null if that is empty.
  * @param {string} method
  * @param {string} path
- * @param {{body?: object, headers?: Record<string, string>, waitMillis?: number}} options
+ * @param {{body?: object, headers?: Record<string, string>, waitMillis?: number, isQuiet?: boolean}} options
+ *     With `isQuiet`, the caller announces the change itself.
  */
-export async function change(method, path, { body, headers = {}, waitMillis = 0 } = {}) {
+export async function change(method, path, { body, headers = {}, waitMillis = 0, isQuiet = false } = {}) {
   try {
     const response = await send(path, {
       method,
@@ -106,12 +110,12 @@ export async function change(method, path, { body, headers = {}, waitMillis = 0 
     if (failure instanceof Refusal) throw failure;
     throw new Error("the node did not answer, so it may or may not have made the change", { cause: failure });
   } finally {
-    dispatchEvent(new Event(CHANGED));
+    if (!isQuiet) announceChange();
   }
 }
 
 /** @param {string} path */
-export const read = async (path) => (await send(path)).json();
+export const read = async (path, options = {}) => (await send(path, options)).json();
 
 /**
  * @template T

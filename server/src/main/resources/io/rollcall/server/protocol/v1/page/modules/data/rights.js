@@ -23,6 +23,9 @@ export function mayChange(identity, app) {
  */
 export const mayChangeInstance = (identity, { app, origin }) => origin === "" && mayChange(identity, app);
 
+/** @param {Identity | null} identity @param {Selector} rule */
+export const mayChangeRule = (identity, { app }) => (app ? mayChange(identity, app) : mayOperate(identity));
+
 /** @param {Identity} identity */
 export function rightsOf({ role, patterns }) {
   if (role === "admin") return "may change everything";

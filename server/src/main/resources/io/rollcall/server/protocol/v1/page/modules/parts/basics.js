@@ -2,8 +2,8 @@
 
 import { h } from "../lib/preact.js";
 import { useState } from "../lib/hooks.js";
-import { GROUPS, toneOf } from "../data/health.js";
-import { naturally } from "../data/registry.js";
+import { toneOf } from "../data/health.js";
+import { GROUPS, naturally } from "../data/registry.js";
 import { age, capital, count, number, plain, printable, sentence, time } from "../data/words.js";
 
 /** In a table, a name with more characters wraps, so that it leaves room for the other columns. */

@@ -25,18 +25,26 @@ export function Question({ action, close, preview, children }) {
   const outcome = useRef("");
   const [isRunning, setRunning] = useState(false);
   const [failure, setFailure] = useState("");
+  const [progress, show] = useState("");
+  const wait = useRef(new AbortController());
   useLayoutEffect(() => dialog.current?.showModal(), []);
+  // A wait ends with its dialog, or when the user changes a field.
+  useLayoutEffect(() => () => wait.current.abort(), []);
+  const mayClose = !isRunning || progress !== "";
   /** @param {Event} event */
   const submit = async (event) => {
     event.preventDefault();
     if (isRunning || action.isDisabled) return;
     setRunning(true);
     setFailure("");
+    wait.current = new AbortController();
+    const { signal } = wait.current;
     try {
-      outcome.current = await action.run();
+      outcome.current = await action.run({ show, signal });
       dialog.current?.close();
     } catch (failed) {
-      setFailure(sentence(asError(failed).message));
+      if (failed !== signal.reason) setFailure(sentence(asError(failed).message));
+      show("");
       setRunning(false);
     }
   };
@@ -45,8 +53,8 @@ export function Question({ action, close, preview, children }) {
   return h("dialog", {
     ref: dialog, "aria-labelledby": "question",
     onClose: () => close(outcome.current),
-    onCancel: (/** @type {Event} */ event) => isRunning && event.preventDefault(),
-  }, h("form", { onSubmit: submit },
+    onCancel: (/** @type {Event} */ event) => mayClose || event.preventDefault(),
+  }, h("form", { onSubmit: submit, onInput: () => wait.current.abort() },
     h("h2", { id: "question" }, printable(action.title)),
     h("p", { class: "effect" }, printable(action.effect)),
     preview,
@@ -55,11 +63,12 @@ export function Question({ action, close, preview, children }) {
     h("figure", null,
       h("figcaption", null, "Equivalent command"),
       h("pre", { tabIndex: 0 }, commands.map(printable).join("\n"))),
+    progress && h("p", { id: "progress", class: "notice info", role: "status" }, printable(progress)),
     failure && h("p", { class: "failure", role: "alert" }, printable(failure)),
     h("footer", null,
       // Cancel has the focus, so that a second click or key press confirms nothing.
-      h("button", { type: "button", disabled: isRunning, autofocus: !children, onClick: () => dialog.current?.close() },
-        "Cancel"),
+      h("button", { type: "button", disabled: !mayClose, autofocus: !children, onClick: () => dialog.current?.close() },
+        progress ? "Stop waiting" : "Cancel"),
       h("button", {
         type: "submit", class: action.isDestructive ? "danger" : "primary",
         "aria-disabled": isRunning || action.isDisabled,
@@ -81,7 +90,7 @@ export function StatusQuestion({ instance, close }) {
  * @param {T} fields
  * @param {(update: (last: T) => T) => void} setFields
  */
-const binder = (fields, setFields) => (/** @type {keyof T & string} */ name) => ({
+export const binder = (fields, setFields) => (/** @type {keyof T & string} */ name) => ({
   name, value: /** @type {string} */ (fields[name]), autocomplete: "off", spellcheck: false,
   onInput: (/** @type {Event} */ event) => {
     const value = valueOf(event);
@@ -90,7 +99,11 @@ const binder = (fields, setFields) => (/** @type {keyof T & string} */ name) => 
 });
 
 /** @param {string} label @param {Child} control @param {string} hint says what to write */
-const field = (label, control, hint) => h("label", null, label, control, h("small", { class: "quiet" }, hint));
+export const field = (label, control, hint) => h("label", null, label, control, h("small", { class: "quiet" }, hint));
+
+/** @param {string} name @param {boolean} checked @param {() => void} onChange @param {string} label */
+export const checkbox = (name, checked, onChange, label) =>
+  h("label", { class: "check" }, h("input", { type: "checkbox", name, checked, onChange }), label);
 
 /** @param {{app: string, id: string | null, close: Close}} props */
 function ValuesQuestion({ app, id, close }) {

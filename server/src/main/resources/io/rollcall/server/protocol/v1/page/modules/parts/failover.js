@@ -1,10 +1,10 @@
 // The own instances of an application that only other sources serve. Callers do not see them, but operators must.
 
-import { putBack, putBackLabel } from "../data/actions.js";
 import { inNamespace, usePolled } from "../data/requests.js";
 import { mayChange } from "../data/rights.js";
 import { duration, printable } from "../data/words.js";
-import { button, card, empty, foreign, pending, status, table, usePages } from "./basics.js";
+import { card, empty, foreign, pending, status, table, usePages } from "./basics.js";
+import { endButton, putBackButton } from "./service.js";
 
 /** @param {{app: string, origin: string, failover?: FailedOver, world: import("../views/shell.js").World}} props */
 export function OwnInstances({ app, origin, failover, world }) {
@@ -18,10 +18,11 @@ export function OwnInstances({ app, origin, failover, world }) {
     { title: "Status", name: "status", cell: (instance) => status(instance.status) },
     { title: "Host", name: "address", cell: ({ hostName }) => foreign(hostName) },
   ];
-  if (mayChange(world.identity, app) && shown.some(({ overriddenStatus }) => overriddenStatus !== null)) {
-    columns.push({ title: "Action", name: "action", cell: ({ id, mode, overriddenStatus: override }) =>
-      override !== null && button(putBackLabel(override), () => world.ask(putBack({ app, id, mode, override })),
-        { "aria-label": `${putBackLabel(override)} ${printable(id)}` }) });
+  /** @param {OwnInstance} instance */
+  const action = ({ id, mode, overriddenStatus: override, maintenance = [] }) =>
+    endButton(maintenance, world) ?? putBackButton({ app, id, mode, override }, world);
+  if (mayChange(world.identity, app) && shown.some(action)) {
+    columns.push({ title: "Action", name: "action", cell: action });
   }
   const state = failover
     ? `has been held or not up for ${duration(failover.sinceMillisAgo / 1000)}` : "is held or not up";

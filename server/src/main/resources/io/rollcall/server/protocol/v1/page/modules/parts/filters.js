@@ -2,8 +2,8 @@
 
 import { h } from "../lib/preact.js";
 import { refine } from "../data/address.js";
-import { shownStatus, statusWords, toneOf } from "../data/health.js";
-import { matcher, naturally, SHOWN_STATUSES, statusesOf } from "../data/registry.js";
+import { census, groupOf, groupWords, toneOf } from "../data/health.js";
+import { GROUPS, matcher, naturally, statusesOf } from "../data/registry.js";
 import { number } from "../data/words.js";
 import { button, empty, select, valueOf } from "./basics.js";
 
@@ -38,11 +38,9 @@ export const isFiltered = ({ filter, status, zone, mode }) =>
 export function applyFilters(all, address, marks) {
   const wanted = statusesOf(address.status);
   const matching = all.filter(matcher(address));
-  const counts = Object.fromEntries(SHOWN_STATUSES.map((status) => [status, 0]));
-  for (const instance of matching) counts[shownStatus(instance, marks)]++;
   return {
-    found: wanted.length === 0 ? matching : matching.filter((each) => wanted.includes(shownStatus(each, marks))),
-    counts,
+    found: wanted.length === 0 ? matching : matching.filter((each) => wanted.includes(groupOf(each, marks))),
+    counts: census(matching, marks).groups,
     zones: zonesOf(all),
   };
 }
@@ -57,13 +55,13 @@ export function filters(address, { counts, zones }) {
     return h("button", {
       key: status, type: "button", class: `chip state ${toneOf(status)}`, "data-status": status, "aria-pressed": isOn,
       onClick: () => refine({ status: toggled.join(",") }),
-    }, h("b", null, number(counts[status])), ` ${statusWords(status, counts[status])}`);
+    }, h("b", null, number(counts[status])), ` ${groupWords(status)}`);
   };
   const modes = [["", "All modes"], ["ephemeral", "Ephemeral"], ["persistent", "Persistent"]];
   return h("div", { class: "filters", role: "search" },
     searchField(address.filter, "Search names, addresses, metadata"),
     h("div", { class: "chips", role: "group", "aria-label": "Status" },
-      SHOWN_STATUSES.filter((status) => status === "UP" || counts[status] > 0 || wanted.includes(status)).map(chip)),
+      GROUPS.filter((status) => status === "UP" || counts[status] > 0 || wanted.includes(status)).map(chip)),
     zoneChoice(address, zones),
     select("Mode", address.mode, modes, (mode) => refine({ mode })));
 }

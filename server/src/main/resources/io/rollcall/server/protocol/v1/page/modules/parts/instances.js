@@ -2,20 +2,24 @@
 
 import { h } from "../lib/preact.js";
 import { useMemo } from "../lib/hooks.js";
-import { drain, drainProgress, putBack, putBackLabel } from "../data/actions.js";
 import { hostLink, link, refine } from "../data/address.js";
-import { isUnconfirmed, shownStatus } from "../data/health.js";
+import { groupOf, isUnconfirmed } from "../data/health.js";
 import { keyOf, orderBy } from "../data/registry.js";
 import { inNamespace, read, usePolled, withQuery } from "../data/requests.js";
 import { mayChangeInstance } from "../data/rights.js";
+import { rulesOf, subjectOf } from "../data/rules.js";
 import { duration, number, plain, printable } from "../data/words.js";
-import { button, card, foreign, mark, NONE, quiet, sorted, state, status, table, usePages } from "./basics.js";
+import { card, foreign, mark, NONE, quiet, sorted, state, status, table, usePages } from "./basics.js";
+import { instanceButtons } from "./service.js";
 
 /** @typedef {import("../data/registry.js").Instance} Instance */
 /** @typedef {import("../views/shell.js").World} World */
 
 /** Nodes and proxies limit the head of a request to about 8 KB. */
 const LONGEST_QUERY = 4000;
+
+/** The table cuts metadata after this many characters. */
+const LONGEST_VALUE = 100;
 
 /** Reads a document's only list in as many requests as the ids need. @param {string} target */
 async function readInParts(target) {
@@ -93,15 +97,15 @@ export const flappingMark = (instance, world) =>
 
 /** @param {Instance} instance @param {World} world */
 export function statusWithMarks(instance, world) {
-  const progress = instance.override === "OUT_OF_SERVICE" ? drainProgress(instance) : null;
+  const rules = rulesOf([instance], world.rules);
   const key = keyOf(instance);
   const checkProblem = world.marks.checkProblems.get(key);
-  const isSkipped = shownStatus(instance, world.marks) === "SKIPPED";
+  const isSkipped = groupOf(instance, world.marks) === "SKIPPED";
   return h("span", { class: "marks" },
     isSkipped ? state("warn", "Held, gets no calls")
       : isUnconfirmed(instance, world.marks) ? state("plain", "Up") : status(instance.status),
-    progress && mark("info", progress.mark, progress.text),
-    instance.override && !progress && mark("warn", "override", `Somebody set it to ${plain(instance.override)}.`),
+    rules.length > 0 && mark("info", "maintenance", printable(`Rules: ${rules.map(subjectOf).join("; ")}`)),
+    instance.override && mark("warn", "override", `Somebody set it to ${plain(instance.override)}.`),
     flappingMark(instance, world),
     !isSkipped && world.marks.held.has(key) && mark("warn", "held", "It has stopped renewing, but stays listed."),
     world.marks.remembered.has(key) &&
@@ -111,18 +115,14 @@ export function statusWithMarks(instance, world) {
     instance.mode === "persistent" && mark("plain", "persistent", "It stays until somebody removes it."));
 }
 
-/** Drains the instance, or puts it back. @param {Instance} instance @param {World} world */
-export function serviceButton(instance, world) {
-  const label = instance.override === null ? "Drain" : putBackLabel(instance.override);
-  const action = () => (instance.override === null ? drain(instance, world.registry) : putBack(instance));
-  return button(label, () => world.ask(action()), { "aria-label": `${label} ${printable(instance.id)}` });
-}
+/** @param {string[]} entry of the metadata */
+const hasNoColumn = ([key]) => key !== "zone" && key !== "version";
 
 /** @param {Instance} instance */
 const metadata = (instance) => h("span", { class: "pairs" }, instance.metadata
-  .filter(([key]) => key !== "zone")
+  .filter(hasNoColumn)
   .slice(0, 4)
-  .map(([key, value]) => h("span", { key }, foreign(`${key}=${value}`.slice(0, 100)))));
+  .map(([key, value]) => h("span", { key }, foreign(`${key}=${value}`.slice(0, LONGEST_VALUE)))));
 
 /** Those in trouble come first. @param {Instance} instance @param {World} world */
 const rank = (instance, world) =>
@@ -140,17 +140,37 @@ const rank = (instance, world) =>
 export function Instances({ instances, world, isOneApplication }) {
   const { address } = world;
   /** @typedef {import("./basics.js").Column<Instance>} Column */
-  /** @type {Column[]} */
+  /** @param {string} title @param {"home" | "protocol" | "registeredBy"} name @returns {Column} */
+  const leaseColumn = (title, name) => ({ title, name, cell: ({ id }) => foreign(leases.get(id)?.[name] ?? NONE) });
+  /** @param {boolean} isShown @param {Column[]} some */
+  const only = (isShown, ...some) => (isShown ? some : []);
+  /** What a deployment changes comes first, because long names push the last columns out of sight. @type {Column[]} */
   const columns = [
     { title: "Instance", name: "name", order: orderBy("name"),
       cell: ({ app, id }) => h("a", { href: link({ app, id }) }, foreign(id)) },
+    ...only(!isOneApplication,
+      { title: "Application", name: "app", cell: ({ app }) => h("a", { href: link({ app }) }, foreign(app)) }),
     { title: "Status", name: "status", order: (a, b) => rank(a, world) - rank(b, world),
       cell: (instance) => statusWithMarks(instance, world) },
+    ...only(instances.some(({ version }) => version !== ""), { title: "Version", name: "version",
+      order: orderBy("version"), cell: ({ version }) => foreign(version.slice(0, LONGEST_VALUE) || NONE) }),
+    ...only(isOneApplication, { title: "Weight · share", name: "weight", cell: ({ id }) => {
+      const known = traffic.get(id);
+      return known ? weightAndShare(known) : NONE;
+    } }),
+    ...only(instances.some((instance) => instance.metadata.some(hasNoColumn)),
+      { title: "Metadata", name: "metadata", cell: metadata }),
     { title: "Address", name: "address", order: orderBy("address"),
       cell: ({ addresses, host, origin }) => (origin !== "" || host === address.host ? foreign(addresses[0])
         : h("a", { href: hostLink(host), title: "Show this host" }, foreign(addresses[0]))) },
-    { title: "Zone", name: "zone", order: orderBy("zone"),
-      cell: ({ zone }) => (zone ? foreign(zone) : NONE) },
+    { title: "Zone", name: "zone", order: orderBy("zone"), cell: ({ zone }) => (zone ? foreign(zone) : NONE) },
+    ...only(isOneApplication && instances.some(({ cluster }) => cluster !== ""),
+      { title: "Cluster", name: "cluster", cell: ({ cluster }) => foreign(cluster || NONE) }),
+    ...only(isOneApplication,
+      { title: "Last renewal", name: "renewed", cell: (instance) => renewed(instance, leases.get(instance.id), world) },
+      leaseColumn("Home node", "home"),
+      leaseColumn("Protocol", "protocol"),
+      leaseColumn("Registered by", "registeredBy")),
   ];
   const by = (isOneApplication && address.sort) || "status";
   const byName = useMemo(() => instances.toSorted(orderBy("name")), [instances]);
@@ -158,29 +178,9 @@ export function Instances({ instances, world, isOneApplication }) {
   const [shown, pages] = usePages(ordered, JSON.stringify(address));
   const leases = useLeases(isOneApplication ? shown : []);
   const traffic = useTraffic(isOneApplication ? shown : []);
-  /** @param {string} title @param {"home" | "protocol" | "registeredBy"} name @returns {Column} */
-  const leaseColumn = (title, name) => ({ title, name, cell: ({ id }) => foreign(leases.get(id)?.[name] ?? NONE) });
-  if (isOneApplication) {
-    if (instances.some(({ cluster }) => cluster !== "")) {
-      columns.push({ title: "Cluster", name: "cluster", cell: ({ cluster }) => foreign(cluster || NONE) });
-    }
-    columns.push(
-      { title: "Weight · share", name: "weight", cell: ({ id }) => {
-        const known = traffic.get(id);
-        return known ? weightAndShare(known) : NONE;
-      } },
-      { title: "Last renewal", name: "renewed", cell: (instance) => renewed(instance, leases.get(instance.id), world) },
-      leaseColumn("Home node", "home"),
-      leaseColumn("Protocol", "protocol"),
-      leaseColumn("Registered by", "registeredBy"));
-  } else {
-    columns.splice(1, 0,
-      { title: "Application", name: "app", cell: ({ app }) => h("a", { href: link({ app }) }, foreign(app)) });
-  }
-  columns.push({ title: "Metadata", name: "metadata", cell: metadata });
   if (shown.some((instance) => mayChangeInstance(world.identity, instance))) {
     columns.push({ title: "Action", name: "action",
-      cell: (instance) => mayChangeInstance(world.identity, instance) && serviceButton(instance, world) });
+      cell: (instance) => mayChangeInstance(world.identity, instance) && instanceButtons(instance, world)[0] });
   }
   const sorting = isOneApplication ? { by, choose: (/** @type {string} */ sort) => refine({ sort }) } : undefined;
   const followers = whoFollowsWeights([...traffic.values()][0]);

@@ -5,21 +5,21 @@ import { useMemo } from "../lib/hooks.js";
 import { release, retire } from "../data/actions.js";
 import { link, namespace } from "../data/address.js";
 import { healthOf } from "../data/health.js";
-import { drainsOn } from "../data/hosts.js";
 import { keyOf } from "../data/registry.js";
 import { inNamespace, usePolled, withQuery } from "../data/requests.js";
 import { mayChange, mayOperate } from "../data/rights.js";
+import { rulesOf } from "../data/rules.js";
 import { number, printable } from "../data/words.js";
 import { button, card, empty, foreign, heading, pending, state } from "../parts/basics.js";
 import { CallersOf, useCallers } from "../parts/callers.js";
 import { changeTable, Gone } from "../parts/changes.js";
 import { newEntryButton, setValuesButton } from "../parts/dialogs.js";
-import { drainNotices } from "../parts/drains.js";
 import { Elsewhere } from "../parts/elsewhere.js";
 import { OwnInstances } from "../parts/failover.js";
 import { applyFilters, filters, nothingMatches } from "../parts/filters.js";
 import { Instances, originMarks } from "../parts/instances.js";
 import { LostInstances, OutageStory, useOutage } from "../parts/outage.js";
+import { RuleTable } from "../parts/rules.js";
 
 const MOST_CHANGES = 8;
 
@@ -29,8 +29,7 @@ export function Application({ world }) {
   const app = address.app.toUpperCase();
   const instances = useMemo(() => registry.instancesOf(app), [version]);
   const filtered = useMemo(() => applyFilters(instances, address, world.marks), [instances, address, world.marks]);
-  const drains = useMemo(() => drainsOn(instances.flatMap((each) => (each.origin ? [] : each.hostNames)), world),
-    [instances, world.drains]);
+  const rules = useMemo(() => rulesOf(instances, world.rules, (rule) => rule.app === app), [instances, world.rules]);
   const lost = world.lost.filter((change) => change.app === app);
   const verdict = world.verdicts.get(app);
   const health = useMemo(
@@ -66,7 +65,7 @@ export function Application({ world }) {
         listsOwn && setValuesButton(world, app, null),
         newEntryButton(world))),
     trouble && h(OutageStory, { trouble, outage, callers: callers.value, isListed, now: world.now }),
-    drainNotices(drains, world.now),
+    h(RuleTable, { rules, world }),
     !isFlapping && losses,
     lender && h(OwnInstances, { app, origin: lender, failover, world }),
     instances.length > 0 && filters(address, filtered),

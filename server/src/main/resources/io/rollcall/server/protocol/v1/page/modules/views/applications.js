@@ -14,18 +14,21 @@ import { newEntryButton } from "../parts/dialogs.js";
 import { Elsewhere } from "../parts/elsewhere.js";
 import { applyFilters, filters, isFiltered, nothingMatches } from "../parts/filters.js";
 import { Instances, originMarks } from "../parts/instances.js";
+import { RuleTable } from "../parts/rules.js";
 
 /** @typedef {import("../data/health.js").Health} Health */
 /** @typedef {import("./shell.js").World} World */
 
 /**
- * Shows the node's reason for the verdict if no instance is up, and otherwise the notes.
+ * Shows the node's reason for the verdict if no instance is up, and otherwise the notes. After a failover, the notes
+ * count the borrowed instances, and the reason counts the own ones.
  * @param {Health} application
  */
 function notesCell({ trouble, notes, instances }) {
-  if (trouble?.up === 0) return printable(trouble.reason);
+  if (trouble?.up === 0 && !trouble.fallback) return printable(trouble.reason);
+  const text = [...notes, ...(trouble?.fallback ? [`own: ${printable(trouble.reason)}`] : [])].join(" · ");
   const marks = originMarks(instances).flatMap((each) => [each, " "]);
-  return marks.length > 0 ? [...marks, notes.join(" · ")] : notes.join(" · ") || null;
+  return marks.length > 0 ? [...marks, text] : text || null;
 }
 
 /** @param {World} world @returns {import("../parts/basics.js").Column<Health>[]} */
@@ -88,6 +91,7 @@ export function Applications({ world }) {
       rows.length === 0 ? nothing
         : table(columns, shown, ({ name }) => name, { by, choose: (sort) => refine({ sort }) }),
       pages),
+    h(RuleTable, { rules: world.rules.all, world }),
     isSearch && filtered.found.length > 0 &&
       h(Instances, { instances: filtered.found, world, isOneApplication: false }),
     isSearch && h(Elsewhere, { world }),

@@ -5,11 +5,12 @@ import { useMemo } from "../lib/hooks.js";
 import { link } from "../data/address.js";
 import { hostOf, ownInstances, useUnlisted } from "../data/hosts.js";
 import { keyOf, normalized } from "../data/registry.js";
-import { mayChange, mayOperate } from "../data/rights.js";
+import { rulesOf } from "../data/rules.js";
 import { capital, number } from "../data/words.js";
 import { card, empty, foreign, heading, pending, quiet, status, table, timeAndAge, usePages } from "../parts/basics.js";
-import { drainNotices, hostButtons } from "../parts/drains.js";
 import { Instances } from "../parts/instances.js";
+import { RuleTable } from "../parts/rules.js";
+import { hostButtons } from "../parts/service.js";
 import { hostState } from "./hosts.js";
 
 /** @typedef {import("./shell.js").World} World */
@@ -40,17 +41,15 @@ export function HostView({ world }) {
   const host = useMemo(() => {
     const { listed, unlisted } = ownInstances(world.registry, value);
     return hostOf(name, listed.filter(({ hostNames }) => hostNames.includes(name)), unlisted, world);
-  }, [world.version, world.marks, world.verdicts, world.drains, value]);
+  }, [world.version, world.marks, world.verdicts, world.rules, value]);
   const summary = [`${number(host.up)} of ${number(host.total)} up`, ...host.notes()].join(" · ");
   return h(Fragment, null,
     h("nav", { class: "path", "aria-label": "Path" }, h("a", { href: link({ view: "hosts" }) }, "Hosts")),
     h("div", { class: "title" },
       heading(foreign(name)),
       value && [hostState(host, world.now), h("span", { id: "summary", class: "quiet" }, summary)],
-      // Offer both drain and undrain, because other namespaces or nodes may still need either change.
-      (mayOperate(world.identity) || host.registered.some(({ app }) => mayChange(world.identity, app))) &&
-        h("span", { class: "buttons" }, hostButtons(name, ["drain", "undrain"], world))),
-    drainNotices(host.drains, world.now),
+      h("span", { class: "buttons" }, hostButtons(host, world))),
+    h(RuleTable, { rules: rulesOf(host.instances, world.rules, (rule) => rule.host === name), world }),
     host.unlisted.length > 0 && h(NotListed, { rows: host.unlisted, world }),
     host.instances.length > 0 && h(Instances, { instances: host.instances, world, isOneApplication: false }),
     host.instances.length + host.unlisted.length === 0 && h("section", { class: "card" },

@@ -2,33 +2,24 @@
 
 import { Fragment, h } from "../lib/preact.js";
 import { useMemo } from "../lib/hooks.js";
-import { drainProgress } from "../data/actions.js";
 import { hostLink, refine } from "../data/address.js";
 import { byName, hostsOf, ownInstances, useUnlisted } from "../data/hosts.js";
 import { matcher } from "../data/registry.js";
 import { mayRegister } from "../data/rights.js";
 import { age, count, number } from "../data/words.js";
 import {
-  distinct, empty, foreign, heading, mark, pending, quiet, share, sorted, state, table, usePages,
+  distinct, empty, foreign, heading, pending, quiet, share, sorted, state, table, usePages,
 } from "../parts/basics.js";
-import { hostButtons, usefulVerbs } from "../parts/drains.js";
 import { nothingMatches, searchField, zoneChoice, zonesOf } from "../parts/filters.js";
+import { RuleTable } from "../parts/rules.js";
+import { hostButtons } from "../parts/service.js";
 
 /** @typedef {import("../data/hosts.js").Host} Host */
 /** @typedef {import("./shell.js").World} World */
 
-/**
- * Shows the state of a host, with a mark until all clients know of a drain that this page began.
- * @param {Host} host
- * @param {number} now
- */
-export function hostState({ tone, word, registered, lostAt, drains }, now) {
-  const waiting = registered
-    .map((each) => (drains.length > 0 || each.override === "OUT_OF_SERVICE" ? drainProgress(each) : null))
-    .find((progress) => progress && !progress.isDone);
-  return h("span", { class: "marks" }, state(tone, word),
-    lostAt && quiet(`for ${age(lostAt, now)}`), waiting && mark("info", waiting.mark, waiting.text));
-}
+/** @param {Host} host @param {number} now */
+export const hostState = ({ tone, word, lostAt }, now) =>
+  h("span", { class: "marks" }, state(tone, word), lostAt && quiet(`for ${age(lostAt, now)}`));
 
 /** @param {World} world */
 function columnsOf(world) {
@@ -45,8 +36,7 @@ function columnsOf(world) {
     { title: "Zone", name: "zone", cell: (host) => distinct(all(host, "zone"), "zone") },
   ];
   if (mayRegister(world.identity)) {
-    columns.push({ title: "Action", name: "action",
-      cell: (host) => hostButtons(host.name, usefulVerbs(host, world), world, "") });
+    columns.push({ title: "Action", name: "action", cell: (host) => hostButtons(host, world, "")[0] });
   }
   return columns;
 }
@@ -57,8 +47,8 @@ function matching(hosts, { address: { filter, zone } }) {
   /** @param {Unlisted} each */
   const searched = (each) =>
     ({ zone: each.zone, mode: "", text: [each.app, each.id, each.host, each.address].join("\n").toLowerCase() });
-  return hosts.filter(({ name, instances, unlisted, drains }) => instances.some(matches)
-    || unlisted.map(searched).some(matches) || (drains.length > 0 && matches({ zone: "", mode: "", text: name })));
+  return hosts.filter(({ name, instances, unlisted, hasRule }) => instances.some(matches)
+    || unlisted.map(searched).some(matches) || (hasRule && matches({ zone: "", mode: "", text: name })));
 }
 
 /** @param {{world: World}} props */
@@ -68,7 +58,7 @@ export function Hosts({ world }) {
   const version = useMemo(() => world.version, [Math.floor(world.now / 1000)]);
   const { value, failure } = useUnlisted("");
   const own = useMemo(() => ownInstances(registry, value), [version, value]);
-  const all = useMemo(() => hostsOf(own, world), [own, marks, verdicts, world.drains]);
+  const all = useMemo(() => hostsOf(own, world), [own, marks, verdicts, world.rules]);
   const zones = useMemo(() => zonesOf([...own.listed, ...own.unlisted]), [own]);
   const columns = columnsOf(world);
   const by = address.sort || "health";
@@ -83,6 +73,7 @@ export function Hosts({ world }) {
     h("div", { class: "title" },
       heading("Hosts"),
       h("span", { id: "summary", class: "quiet", "aria-live": isSearch ? "polite" : "off" }, value && summary)),
+    h(RuleTable, { rules: world.rules.all.filter(({ host }) => host), world }),
     h("div", { class: "filters", role: "search" },
       searchField(address.filter, "Search hosts, applications, metadata"), zoneChoice(address, zones)),
     h("section", { id: "hosts", class: "card", "aria-label": "Hosts" },

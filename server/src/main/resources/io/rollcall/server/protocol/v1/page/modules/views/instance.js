@@ -1,20 +1,22 @@
 // One instance, listed or gone: why callers see it as they do, and what each node knows.
 
 import { Fragment, h } from "../lib/preact.js";
-import { drainProgress, remove } from "../data/actions.js";
+import { remove } from "../data/actions.js";
 import { hostLink, link } from "../data/address.js";
 import { isUnconfirmed, toneOf } from "../data/health.js";
 import { keyOf } from "../data/registry.js";
 import { inNamespace, usePolled, withQuery } from "../data/requests.js";
 import { mayChangeInstance } from "../data/rights.js";
+import { rulesOf } from "../data/rules.js";
 import { capital, duration, printable, sentence, time, withLocalTimes } from "../data/words.js";
 import { button, card, empty, foreign, heading, pending, quiet, state } from "../parts/basics.js";
 import { changeTable } from "../parts/changes.js";
 import { setValuesButton, StatusQuestion } from "../parts/dialogs.js";
-import { hostButtons, usefulVerbs } from "../parts/drains.js";
 import {
-  flappingMark, renewed, serviceButton, statusWithMarks, useLeases, useTraffic, weightAndShare, whoFollowsWeights,
+  flappingMark, renewed, statusWithMarks, useLeases, useTraffic, weightAndShare, whoFollowsWeights,
 } from "../parts/instances.js";
+import { RuleTable } from "../parts/rules.js";
+import { hostButtons, instanceButtons } from "../parts/service.js";
 
 /** @typedef {import("../data/registry.js").Instance} Instance */
 /** @typedef {import("./shell.js").World} World */
@@ -36,10 +38,10 @@ function actions(instance, world) {
   const { registry } = world;
   const neighbours = registry.all().filter(({ origin, hostNames }) => !origin && hostNames.includes(instance.host));
   return h("span", { class: "buttons" },
-    serviceButton(instance, world),
+    instanceButtons(instance, world),
     button("Override status", () => world.open((close) => h(StatusQuestion, { instance, close }))),
     setValuesButton(world, instance.app, instance.id),
-    hostButtons(instance.host, usefulVerbs({ name: instance.host, registered: neighbours }, world), world),
+    hostButtons({ name: instance.host, registered: neighbours }, world)[0],
     button("Remove", () => world.ask(remove(instance, registry)), { class: "risky" }));
 }
 
@@ -100,7 +102,6 @@ const atEachNode = ({ nodes, notAsked }, now) => card("nodes", "At each node", n
 
 /** @param {Story} story @param {Instance | undefined} instance @param {World} world */
 function verdict({ cause, next, doubtsAddress }, instance, world) {
-  const progress = instance?.override === "OUT_OF_SERVICE" ? drainProgress(instance) : null;
   const isFlapping = instance?.status === "UP" && world.marks.flapping.has(keyOf(instance));
   const tone = !instance || world.marks.checkProblems.has(keyOf(instance)) ? "bad"
     : isUnconfirmed(instance, world.marks) || instance.override || doubtsAddress || isFlapping ? "warn"
@@ -110,7 +111,6 @@ function verdict({ cause, next, doubtsAddress }, instance, world) {
   return h("section", { id: "verdict", class: `notice ${tone}`, "aria-label": "Cause" },
     h("b", null, "It ", foreign(cause), "."),
     isFlapping && h("span", null, "But it keeps failing and returning, as its history shows."),
-    progress && h("span", null, progress.text),
     next && h("span", null, foreign(advice), command && [": ", h("code", null, printable(command))]));
 }
 
@@ -124,6 +124,7 @@ export function InstanceView({ world }) {
   const { value: story, failure } = usePolled(withQuery(inNamespace("page/story"), name), 1000);
   const metadata = instance?.metadata
     .map(([key, value]) => /** @type {[Child, Child]} */ ([foreign(key), foreign(value)]));
+  const rules = rulesOf(instance ? [instance] : [], world.rules, ({ app, id }) => app === name.app && id === name.id);
   return h(Fragment, null,
     h("nav", { class: "path", "aria-label": "Path" },
       h("a", { href: link({}) }, "Applications"), h("a", { href: link({ app: name.app }) }, foreign(name.app))),
@@ -132,6 +133,7 @@ export function InstanceView({ world }) {
       instance ? statusWithMarks(instance, world) : [state("plain", "Not listed"), flappingMark(name, world)],
       instance && mayChangeInstance(world.identity, instance) && actions(instance, world)),
     story ? verdict(story, instance, world) : h("section", { class: "card" }, pending(failure)),
+    h(RuleTable, { rules, world }),
     h("div", { class: "columns" },
       instance && h("div", null, details(instance, lease, traffic, world),
         setByOperators(lease?.values ?? [], world.now)),

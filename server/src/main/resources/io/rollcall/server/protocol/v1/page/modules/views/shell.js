@@ -4,10 +4,10 @@ import { Fragment, h } from "../lib/preact.js";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "../lib/hooks.js";
 import { link, namespace, PUBLIC, ROOT, useAddress } from "../data/address.js";
 import { problemsOf } from "../data/health.js";
-import { useLastingDrains } from "../data/hosts.js";
 import { keyOf, Registry } from "../data/registry.js";
 import { inNamespace, LOGIN_NEEDED, logOut, openWithToken, Refusal, usePolled } from "../data/requests.js";
 import { rightsOf } from "../data/rights.js";
+import { useRules } from "../data/rules.js";
 import { useWatch } from "../data/watch.js";
 import { printable } from "../data/words.js";
 import { button, foreign, pending, select, state } from "../parts/basics.js";
@@ -35,7 +35,7 @@ import { Plots } from "./plots.js";
  * @property {number} now by the node's clock, in milliseconds since the epoch
  * @property {Identity | null} identity
  * @property {Map<string, Verdict>} verdicts by the name of the application
- * @property {Map<string, LastingDrain[]>} drains those that apply in this namespace, by host
+ * @property {import("../data/rules.js").Rules} rules
  * @property {Change[]} lost instances that went in the last hour without a cancellation
  * @property {import("../data/health.js").Marks} marks
  * @property {NodeSummary[]} nodes those that answered
@@ -108,8 +108,13 @@ function NamespaceGuard({ address, leave }) {
 function useNow(nodeTime) {
   const [, tick] = useState(0);
   useEffect(() => {
-    const timer = setInterval(() => document.hidden || tick(Date.now()), 1000);
-    return () => clearInterval(timer);
+    const render = () => document.hidden || tick(Date.now());
+    const timer = setInterval(render, 1000);
+    document.addEventListener("visibilitychange", render);
+    return () => {
+      clearInterval(timer);
+      document.removeEventListener("visibilitychange", render);
+    };
   }, []);
   return Date.now() + useMemo(() => (nodeTime ? Date.parse(nodeTime) - Date.now() : 0), [nodeTime]);
 }
@@ -176,7 +181,7 @@ function Shell({ address, leave, identity, readable }) {
   const nodes = summaries.value?.nodes ?? [];
   const applications = judged.value?.applications ?? [];
   const verdicts = useMemo(() => new Map(applications.map((each) => [each.name, each])), [judged.value]);
-  const drains = useLastingDrains();
+  const rules = useRules();
   const marks = useMemo(() => ({
     held: new Set((page.value?.held ?? []).map(keyOf)),
     remembered: new Set((page.value?.remembered ?? []).map(keyOf)),
@@ -196,7 +201,7 @@ function Shell({ address, leave, identity, readable }) {
   /** @type {World} */
   const world = {
     address, registry, version: watched.version, now, identity: identity.value, verdicts, lost, marks, nodes, cluster,
-    drains, problems, raftProblems: problemsOf(ofRaft, now),
+    rules, problems, raftProblems: problemsOf(ofRaft, now),
     open, ask: (action) => open((close) => h(Question, { action, close })),
   };
   const title = [address.id || address.app || address.host || tabLabel, page.value?.node, "Rollcall"];
@@ -205,7 +210,7 @@ function Shell({ address, leave, identity, readable }) {
   }, title);
 
   const failure = page.failure ?? watched.failure ?? judged.failure;
-  const hasRegistry = watched.registry !== null && judged.value !== null;
+  const hasRegistry = watched.registry !== null && judged.value !== null && !rules.isPending;
   const connection = connectionOf(failure, hasRegistry && page.value !== null && identity.value !== null);
   const unavailable = applications.filter(({ verdict }) => verdict === "UNAVAILABLE").length;
   const View = NODE_VIEWS.get(tab) ?? registryView(address);

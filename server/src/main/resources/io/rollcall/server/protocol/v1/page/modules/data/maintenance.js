@@ -1,0 +1,150 @@
+// Starts and ends maintenance, and asks how far it is. The node decides each step; the page keeps no timer.
+
+import { command } from "./actions.js";
+import { announceChange, asError, change, inNamespace, read, Refusal, withQuery } from "./requests.js";
+import { ALL_NAMESPACES, subjectOf } from "./rules.js";
+import { sentence } from "./words.js";
+
+/** @typedef {import("./actions.js").Action} Action */
+
+/** @typedef {Record<string, string | boolean | null>} Options The route and the command use the same names. */
+
+const REPEAT_MILLIS = 1000;
+
+/** Returns the options that are set, after those of the selector. @param {Selector} selector @param {Options} more */
+const optionsOf = ({ namespace, host, zone, where }, more) => [
+  ...Object.entries({ host, zone }),
+  ...where.map((pair) => ["where", pair]),
+  ...Object.entries({ "all-namespaces": namespace === ALL_NAMESPACES, ...more }),
+].filter(([, value]) => value);
+
+/** @param {"on" | "off"} verb @param {Selector} selector @param {Options} options */
+export const maintenancePath = (verb, selector, options) => withQuery(inNamespace(`api/v1/maintenance/${verb}`),
+  optionsOf(selector, { app: selector.app, id: selector.id, ...options }).map((option) => option.map(String)));
+
+/** @param {"on" | "off"} verb @param {Selector} selector @param {Options} options */
+const commandOf = (verb, selector, options) => command("maintenance", verb,
+  ...[selector.app, selector.id].flatMap((name) => name ?? []),
+  ...optionsOf(selector, options).flatMap(([name, value]) => [`--${name}`, ...(value === true ? [] : [`${value}`])]));
+
+/** The node also sends its report with the statuses 409 and 429. @param {unknown} failure @returns {Maintenance} */
+function reportIn(failure) {
+  if (failure instanceof Refusal && failure.body?.state) return failure.body;
+  throw failure;
+}
+
+/** @param {unknown} failure */
+export const codeOf = (failure) => (failure instanceof Refusal ? failure.body?.code : undefined);
+
+/** @param {string} path @returns {Promise<Maintenance>} */
+export const preview = (path) => read(`${path}&dry-run=true`, { method: "POST" }).catch(reportIn);
+
+/** The node does not wait, so no request is left open when the user stops waiting. @param {string} path */
+const post = (path) => change("POST", `${path}&wait=0s`, { isQuiet: true }).catch(reportIn);
+
+/**
+ * Sends a request, and repeats it while the node waits for anything but the delay.
+ * @param {string} path
+ * @param {string} repetition the path of the later requests
+ * @param {import("./actions.js").Wait} wait
+ * @returns {Promise<Maintenance>}
+ */
+async function repeat(path, repetition, { signal, show }) {
+  try {
+    let report = await post(path);
+    while (report.state === "WAITING" && report.waitsFor !== "DELAY") {
+      show(sentence(report.message));
+      await new Promise((resolve) => setTimeout(resolve, REPEAT_MILLIS));
+      signal.throwIfAborted();
+      report = await post(repetition).catch((failure) => {
+        // The node may be restarting, perhaps behind a proxy.
+        if (failure instanceof Refusal && ![502, 503, 504].includes(failure.status)) throw failure;
+        return { ...report, message: `trying again: ${asError(failure).message}` };
+      });
+    }
+    return report;
+  } finally {
+    announceChange();
+  }
+}
+
+/**
+ * @param {Selector} selector
+ * @param {{reason: string, for: string}} terms
+ * @param {Maintenance | null} shown the preview
+ * @param {boolean} takesLast whether the user has agreed to take the last instances of `shown.lastOf`
+ * @returns {Action}
+ */
+export function startMaintenance(selector, terms, shown, takesLast) {
+  const options = { "take-last": takesLast, reason: terms.reason.trim(), for: terms.for.trim() };
+  const path = maintenancePath("on", selector, options);
+  const lastOf = shown?.lastOf ?? [];
+  return {
+    title: `Start maintenance of ${subjectOf(selector)}?`,
+    effect: "Calls stay away until the maintenance ends, also after a restart."
+      + (shown?.delaySeconds ? ` Callers need ${shown.delaySeconds} s to follow, and the page shows that wait.` : ""),
+    verb: "Start maintenance",
+    isDestructive: lastOf.length > 0,
+    isDisabled: shown === null || (lastOf.length > 0 && !takesLast),
+    commands: [commandOf("on", selector, options)],
+    run: async (wait) => {
+      if (takesLast && (await preview(path)).lastOf.some((app) => !lastOf.includes(app))) {
+        announceChange();
+        throw new Error("another application would now lose its last instance, so nothing was done");
+      }
+      await repeat(path, `${path}&resume=true`, wait);
+      return `Maintenance of ${subjectOf(selector)} has started. The table "Maintenance" says when a stop is safe.`;
+    },
+  };
+}
+
+/** @param {Selector} rule @param {Options} options @param {Maintenance | null} shown the preview @returns {Action} */
+export function endMaintenance(rule, options, shown) {
+  const path = maintenancePath("off", rule, options);
+  return {
+    title: `End maintenance of ${subjectOf(rule)}?`,
+    effect: "The instances get calls again.",
+    verb: shown?.waitsFor === "INSTANCES" ? "Wait, then end" : "End maintenance",
+    isDestructive: options.force === true,
+    commands: [commandOf("off", rule, options)],
+    run: async (wait) => {
+      const { state, message } = await repeat(path, path, wait);
+      if (state !== "DONE") throw new Error(message);
+      return `Maintenance of ${subjectOf(rule)} has ended.`;
+    },
+  };
+}
+
+/**
+ * @typedef {object} Progress
+ * @property {Maintenance} report
+ * @property {number} askedAt by the browser's clock, in milliseconds since the epoch
+ */
+
+/**
+ * Asks without `take-last` first, because only then does the node check that the other instances are confirmed.
+ * @param {string} path
+ * @returns {Promise<Progress>}
+ */
+async function askForProgress(path) {
+  const askedAt = Date.now();
+  try {
+    return { report: await read(path).catch(reportIn), askedAt };
+  } catch (failure) {
+    if (codeOf(failure) !== "LAST_INSTANCE") throw failure;
+    return { report: await read(`${path}&take-last=true`).catch(reportIn), askedAt };
+  }
+}
+
+/** @type {Promise<unknown>} */
+let lastQuestion = Promise.resolve();
+
+/**
+ * Asks about one rule at a time, because a silent node delays each answer, and a browser has only six connections.
+ * @param {string} path
+ */
+export function readProgress(path) {
+  const question = Promise.allSettled([lastQuestion]).then(() => askForProgress(path));
+  lastQuestion = question;
+  return question;
+}
