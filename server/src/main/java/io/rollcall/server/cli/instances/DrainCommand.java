@@ -7,10 +7,8 @@ import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.protocol.v1.document.DrainDocument;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
-import io.rollcall.server.registry.holds.HoldReason;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -102,17 +100,13 @@ public final class DrainCommand extends InstanceOrHostCommand {
             console.printJson(answer);
             return 0;
         }
-        Optional<HoldReason> hold = instance.node()
+        boolean isHeld = instance.node()
                 .findDetail(instance.path(), InstanceDocument.class)
                 .map(InstanceDocument::holdReason)
-                .map(HoldReason::named);
-        boolean hasCrashed = hold.filter(HoldReason::isConclusive).isPresent();
+                .isPresent();
         console.out()
                 .println(instance.name() + " is out of service. "
-                        + String.join(System.lineSeparator(), report.lines(hasCrashed)));
-        if (hold.isPresent() && !hasCrashed) {
-            console.out().println("It is held, and seems dead. You need to wait only if it still runs.");
-        }
+                        + String.join(System.lineSeparator(), report.lines(isHeld)));
         console.out().println("To put it back: " + at.suggest("undrain", instance));
         return 0;
     }

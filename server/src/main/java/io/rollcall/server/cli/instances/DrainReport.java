@@ -19,18 +19,14 @@ record DrainReport(Collection<DrainDocument> parts) {
         return parts.stream().allMatch(DrainDocument::complete);
     }
 
-    /** @param isDead whether the instances seem dead and got no calls, so that waiting for callers is useless */
-    List<String> lines(boolean isDead) {
+    /** @param seemsDead whether all drained instances are held. That is no proof, and scripts read the time, so it stays */
+    List<String> lines(boolean seemsDead) {
         List<String> lines = new ArrayList<>();
         int confirmed = sum(DrainDocument::confirmed);
         lines.add("Watchers that know of the drain: " + confirmed + ".");
         int sent = sum(DrainDocument::watchers) - confirmed;
         if (sent > 0) {
             lines.add("Watchers that were sent the drain, and do not confirm: " + sent + ".");
-        }
-        if (isDead) {
-            lines.add("It seems to have crashed, and already got no calls. You need not wait.");
-            return lines;
         }
         if (sum(DrainDocument::pollers) > 0) {
             long slowest = parts.stream()
@@ -44,6 +40,9 @@ record DrainReport(Collection<DrainDocument> parts) {
         if (sum(DrainDocument::pollers) + sum(DrainDocument::watchers) > 0) {
             lines.add(
                     "Spring callers without the starter cache it for 35 s more. rollcall maintenance on waits for that too.");
+        }
+        if (seemsDead) {
+            lines.add("It is held, and seems dead. You need to wait only if it still runs.");
         }
         return lines;
     }

@@ -72,7 +72,7 @@ record HostChange(HostClient client, NodeOptions at, JsonOption json, Console co
         recommendMaintenance(previews.get(0));
         DrainReport deliveries = new DrainReport(result.deliveries().values());
         if (!json.isWanted()) {
-            deliveries.lines(previews.stream().allMatch(HostChange::isDead)).forEach(console.out()::println);
+            deliveries.lines(previews.stream().allMatch(HostChange::isAllHeld)).forEach(console.out()::println);
             if (result.lasting() == null) {
                 console.out()
                         .println("A reboot of the host can end this drain. To keep it, use rollcall maintenance on.");
@@ -90,11 +90,11 @@ record HostChange(HostClient client, NodeOptions at, JsonOption json, Console co
         return exitCode;
     }
 
-    private static boolean isDead(HostChangeDocument preview) {
-        long skipped = preview.instances().stream()
-                .filter(row -> row.instance().skipped())
+    private static boolean isAllHeld(HostChangeDocument preview) {
+        long held = preview.instances().stream()
+                .filter(row -> row.instance().held())
                 .count();
-        return skipped > 0 && skipped == preview.steps().values().stream().reduce(0, Integer::sum);
+        return held > 0 && held == preview.steps().values().stream().reduce(0, Integer::sum);
     }
 
     private void recommendMaintenance(HostChangeDocument preview) {

@@ -34,12 +34,12 @@ class CrashMessagesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"shop 10.0.0.9", "--host 10.0.0.9"})
-    void a_drain_asks_for_no_wait(String target) {
+    void a_drain_keeps_its_time_and_says_that_a_dead_instance_needs_no_wait(String target) {
         shop.kill();
         fleet.pass(5);
         cluster.node("a").get("/eureka/apps");
 
-        assertThat(out("a", "drain " + target)).contains("already got no calls").doesNotContain("Wait another");
+        assertThat(out("a", "drain " + target)).containsSubsequence("Wait another", "wait only if it still runs");
     }
 
     @Test
