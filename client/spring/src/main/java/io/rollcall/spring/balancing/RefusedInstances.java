@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
@@ -31,6 +32,9 @@ final class RefusedInstances implements LoadBalancerLifecycle<Object, Object, Se
     private static final long FIRST_PERIOD_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long LONGEST_PERIOD_NANOS = Duration.ofSeconds(160).toNanos();
     private static final long TIMEOUT_MEMORY_NANOS = Duration.ofMinutes(10).toNanos();
+
+    /** The retries of a refused call follow within this time, and must not meet the same instances again. */
+    private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final LongSupplier nanos;
     private final ConcurrentMap<Address, Refusal> refusals = new ConcurrentHashMap<>();
@@ -144,26 +148,32 @@ final class RefusedInstances implements LoadBalancerLifecycle<Object, Object, Se
                 : nanos.getAsLong() - refusal.atNanos >= TIMEOUT_MEMORY_NANOS;
     }
 
-    /** Returns the other instances, or all if none is left. */
+    /** Returns the other instances. If none is left, it leaves out only those that have just failed, or else none. */
     List<ServiceInstance> without(List<ServiceInstance> all) {
         lastList = all;
         if (refusals.isEmpty()) {
             return all;
         }
         refusals.values().removeIf(this::isForgotten);
-        List<ServiceInstance> others =
-                all.stream().filter(instance -> !contains(instance)).toList();
+        List<ServiceInstance> others = without(all, refusal -> !isOver(refusal));
+        if (others.isEmpty()) {
+            others = without(all, refusal -> nanos.getAsLong() - refusal.atNanos < RETRY_NANOS);
+        }
         return others.isEmpty() ? all : others;
+    }
+
+    private List<ServiceInstance> without(List<ServiceInstance> all, Predicate<Refusal> counts) {
+        return all.stream()
+                .filter(instance -> {
+                    Refusal refusal = refusals.get(Address.of(instance));
+                    return refusal == null || !counts.test(refusal) || !refusal.entries.contains(instance);
+                })
+                .toList();
     }
 
     /** Whether the service has no other instances. False if the balancer gets its list from another source. */
     boolean listsOnly(List<ServiceInstance> instances) {
         List<ServiceInstance> listed = lastList;
         return !listed.isEmpty() && instances.containsAll(listed);
-    }
-
-    private boolean contains(ServiceInstance candidate) {
-        Refusal refusal = refusals.get(Address.of(candidate));
-        return refusal != null && !isOver(refusal) && refusal.entries.contains(candidate);
     }
 }

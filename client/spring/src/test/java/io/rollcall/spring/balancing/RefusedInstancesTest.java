@@ -64,6 +64,15 @@ class RefusedInstancesTest {
         assertThat(refused.without(both)).isEqualTo(both);
     }
 
+    @Test
+    void if_all_are_avoided_a_retry_goes_to_one_that_has_not_just_failed() {
+        refuse(one);
+        nanos = Duration.ofSeconds(2).toNanos();
+        refuse(other);
+        assertThat(refused.without(both)).containsExactly(shown(one));
+        assertThat(secondsLeftOut(both)).isOne();
+    }
+
     private void timeOut(Instance instance) {
         refused.started(shown(instance));
         refused.failed(shown(instance), new SocketTimeoutException("Connect timed out"));
