@@ -243,7 +243,9 @@ public final class ClusterHolds {
     /** The other holds of a cut-off node are probably wrong, and would start a failover after a restart. */
     private void save() {
         file.ifPresent(it -> it.save(() -> KnownHolds.of(core, changedAtMillis)
-                .only((key, hold) -> hold.isSkipped() || !isCutOff.getAsBoolean())
+                .only((key, hold) -> hold.isSkipped()
+                        || !isCutOff.getAsBoolean()
+                        || core.replica().expiry().isOnlyRemembered(key))
                 .saved()));
     }
 

@@ -190,16 +190,24 @@ final class HoldTracker {
         if (known != null && known.isProof()) {
             return known;
         }
-        if (contact == Contact.SILENT && hasLostAddress(instance.key(), home)) {
+        if (contact == Contact.SILENT && isFoundAfterRestart(HoldReason.ADDRESS_REUSED, instance.key(), home)) {
             return HoldReason.ADDRESS_REUSED;
         }
         if (known == HoldReason.NOT_RETURNED || (hasExpired && expiry.isOnlyRemembered(instance.key()))) {
-            boolean mayAccept = (known != HoldReason.NOT_RETURNED && lacksReport())
-                    || byHome.values().stream()
-                            .anyMatch(report -> report.findings().accepting().contains(instance.key()));
-            return mayAccept ? HoldReason.EXPIRED : HoldReason.NOT_RETURNED;
+            return mayStillRun(instance.key(), home, known) ? HoldReason.EXPIRED : HoldReason.NOT_RETURNED;
         }
         return known == null && hasExpired ? HoldReason.EXPIRED : known;
+    }
+
+    /** Once a remembered instance is held with calls, only a failed connect skips it at once. A restart loses the reports. */
+    private boolean mayStillRun(InstanceKey key, NodeId home, @Nullable HoldReason known) {
+        if (byHome.values().stream()
+                .anyMatch(report -> report.findings().accepting().contains(key))) {
+            return true;
+        }
+        return known != HoldReason.NOT_RETURNED
+                && !isFoundAfterRestart(HoldReason.NOT_RETURNED, key, home)
+                && (known == HoldReason.EXPIRED || lacksReport());
     }
 
     /** Whether a node may know of accepting ports, or receive renewals, without this node's knowledge. */
@@ -208,10 +216,10 @@ final class HoldTracker {
     }
 
     /** A restarted home watches the addresses of its earlier process's instances. */
-    private boolean hasLostAddress(InstanceKey key, NodeId home) {
+    private boolean isFoundAfterRestart(HoldReason reason, InstanceKey key, NodeId home) {
         return byHome.entrySet().stream()
                 .anyMatch(each -> each.getKey().name().equals(home.name())
-                        && each.getValue().findings().held().get(key) == HoldReason.ADDRESS_REUSED);
+                        && each.getValue().findings().held().get(key) == reason);
     }
 
     /** Returns the reason of the last update, or the inherited one; null if the instance has moved since. */

@@ -119,7 +119,9 @@ public final class CrashDetector implements AutoCloseable {
         loop.after(Duration.ofSeconds(1), () -> {
             if (isSynchronized.getAsBoolean()) {
                 hasNewFindings |= remembered.review(holds.get(), this::saveSoon);
-                scheduleRound(0);
+                // At once, or the file would lack a returned instance until the next round.
+                nextRound.cancel();
+                runRound();
             }
             reviewRememberedSoon(isSynchronized);
         });

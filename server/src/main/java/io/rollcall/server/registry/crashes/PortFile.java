@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code NAME+ports}, with a line for each instance of this home whose port has accepted a connect. It keeps
- * the sender's address, which {@code health.allow} needs and no record has. Thread-safe.
+ * The file {@code NAME+ports}, with a line for each instance of this home whose port has accepted a connect, or awaits
+ * the first. It keeps the sender's address, which {@code health.allow} needs and no record has. Thread-safe.
  */
 public final class PortFile {
     private static final Logger log = LoggerFactory.getLogger(PortFile.class);

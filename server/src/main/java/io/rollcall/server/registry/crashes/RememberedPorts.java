@@ -94,11 +94,14 @@ final class RememberedPorts {
                     each.hasRival = true;
                     onRemoval.run();
                 }
-                if (findings.held().containsKey(each.row.key()) || hasLostAddress(each.row, rival)) {
+                if (findings.held().get(each.row.key()) == HoldReason.ADDRESS_REUSED
+                        || hasLostAddress(each.row, rival)) {
                     held.put(each.row.key(), HoldReason.ADDRESS_REUSED);
+                } else if (endsWithin(each.row.key(), Duration.ZERO)) {
+                    held.put(each.row.key(), HoldReason.NOT_RETURNED);
                 }
             } else if (each.triesLeft < TRIES || endsWithin(each.row.key(), lead)) {
-                // The port has accepted before the restart. That stands until a connect has ended, which is slow under
+                // The port counts as open until a connect has ended, which is slow under
                 // load.
                 boolean isPresumed = each.triesLeft == TRIES
                         && holds.reason(each.row.key())
@@ -106,6 +109,8 @@ final class RememberedPorts {
                                 .isEmpty();
                 if (isPresumed || each.accepts) {
                     now.add(each.row.key());
+                } else if (endsWithin(each.row.key(), Duration.ZERO)) {
+                    held.put(each.row.key(), HoldReason.NOT_RETURNED);
                 }
                 if (each.triesLeft > 0 && !each.isConnecting) {
                     connects.add(each, ConnectQueue.Priority.DOUBT, () -> connect(each));

@@ -125,7 +125,8 @@ final class TrackedInstance {
 
     /** Returns what the node's next process needs for a connect; null if it should make none. */
     synchronized PortFile.@Nullable Row row() {
-        return target == null || source == null || evidence.coverage() != PortCoverage.COVERED || evidence.isConcluded()
+        boolean mayAccept = evidence.coverage() == PortCoverage.COVERED || evidence.coverage() == PortCoverage.PENDING;
+        return target == null || source == null || !mayAccept || evidence.isConcluded()
                 ? null
                 : new PortFile.Row(key, target, source);
     }

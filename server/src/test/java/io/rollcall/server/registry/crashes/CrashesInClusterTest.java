@@ -11,6 +11,7 @@ import io.rollcall.server.registry.crashes.Workload.Program;
 import io.rollcall.server.registry.holds.HoldReason;
 import io.rollcall.server.registry.holds.PortFindings;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -185,10 +186,14 @@ class CrashesInClusterTest {
     private void restartAllWithoutRenewals(Result port) {
         shop.renews = false;
         fleet.pass(10);
-        cluster.members().forEach(VirtualNode::kill);
-        cluster.start();
-        shop.node = cluster.node("a");
+        restartAll(VirtualNode::kill, port);
+    }
+
+    private void restartAll(Consumer<VirtualNode> end, Result port) {
+        cluster.members().forEach(end);
+        shop.node = cluster.member("a").start();
         shop.setPort(port);
+        cluster.start();
     }
 
     @Test
@@ -221,6 +226,31 @@ class CrashesInClusterTest {
         fleet.pass(60);
         cluster.isolate(cluster.member("a"));
         fleet.pass(45);
+        assertListedAs("UP");
+    }
+
+    @Test
+    void a_held_instance_keeps_its_calls_through_a_second_restart_until_its_port_refuses() {
+        restartAllWithoutRenewals(Result.ACCEPTED);
+        fleet.pass(100);
+        // A clean stop saves that the stay is over.
+        restartAll(VirtualNode::stop, Result.LOCAL_FAILURE);
+        assertListedAs("UP");
+        fleet.passChecking(10, () -> assertListedAs("UP"));
+
+        shop.setPort(Result.REFUSED);
+        fleet.pass(5);
+        assertListedAs("UNKNOWN");
+    }
+
+    @Test
+    void an_instance_that_returns_just_before_a_second_restart_keeps_its_calls() {
+        restartAllWithoutRenewals(Result.UNANSWERED);
+        fleet.pass(3);
+        shop.renew();
+        fleet.pass(2);
+        restartAll(VirtualNode::stop, Result.ACCEPTED);
+        fleet.pass(100);
         assertListedAs("UP");
     }
 }
