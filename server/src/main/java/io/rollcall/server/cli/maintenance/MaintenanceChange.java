@@ -48,7 +48,7 @@ abstract class MaintenanceChange extends NodeCommand {
             names = "--wait",
             paramLabel = "TIME",
             description =
-                    "Gives up after this time, and leaves the rule. Default 10m, or twice the delay if that is longer.")
+                    "Gives up after this time, and undoes nothing. Default 10m, or twice the delay or stable time if that is longer.")
     void setWait(String typed) {
         wait = OptionValue.duration("wait", typed, "1s", "24h");
     }

@@ -1,5 +1,7 @@
 package io.rollcall.server.cli.maintenance;
 
+import io.rollcall.server.cli.console.OptionValue;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -7,7 +9,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "off",
         description =
-                "Waits until the instances have restarted and report UP, and then ends their maintenance. Select them as for maintenance on.")
+                "Waits until the instances have restarted and stayed UP, and then ends their maintenance. Select them as for maintenance on.")
 final class MaintenanceOff extends MaintenanceChange {
     @Option(names = "--no-restart", description = "Accepts instances that have not restarted.")
     private boolean acceptsOld;
@@ -21,14 +23,25 @@ final class MaintenanceOff extends MaintenanceChange {
             description = "Sets this weight before the instances get calls, as rollcall set does.")
     private @Nullable String weight;
 
+    private @Nullable Duration stable;
+
     MaintenanceOff() {
         super("off");
+    }
+
+    @Option(
+            names = "--stable",
+            paramLabel = "TIME",
+            description = "How long the same processes must stay UP first. Default 10s, or 0s with --no-restart.")
+    void setStable(String typed) {
+        stable = OptionValue.duration("stable", typed, "0s", "1h");
     }
 
     @Override
     Query withOwnOptions(Query query) {
         return query.withFlag("no-restart", acceptsOld)
                 .withFlag("force", isForced)
+                .withTime("stable", stable)
                 .with("weight", weight);
     }
 }

@@ -69,6 +69,15 @@ public final class LastingDrains {
                 .toList();
     }
 
+    /** Matches the instances whose rule has ended or expired after a time. */
+    public synchronized TargetIndex endedAfter(long time) {
+        return new TargetIndex(Stream.concat(hosts.stream(), others.stream())
+                .filter(row -> row.table() == DrainTable.of(row.target()) && row.until() > time)
+                .map(LastingDrain::target)
+                .filter(target -> active.find(target).isEmpty())
+                .toList());
+    }
+
     /** The rows of both tables for some targets. */
     public synchronized List<LastingDrain> rowsFor(List<Target> targets) {
         return targets.stream()

@@ -56,13 +56,16 @@ class MaintenanceCommandTest {
                         .asInt())
                 .isEqualTo(4);
         assertThat(maintenance("off shop --host web-1 --wait 1s").expect(1).err())
-                .contains("SHOP 1 has not restarted");
+                .contains("SHOP 1 is an entry without a health check; register it again");
         maintenance("on shop --host web-2").expectFailure(1, "--take-last");
 
         node.pass(Duration.ofSeconds(1));
         run("cancel shop 1").expect(0);
         start("1");
-        maintenance("off shop --host web-1 --weight 0.1 --wait 30s").expect(0);
+        assertThat(maintenance("off shop --host web-1 --weight 0.1 --stable 3s --wait 30s")
+                        .expect(0)
+                        .err())
+                .contains("stay ready for 3 s", " s left");
 
         assertThat(run("ls shop").out()).containsPattern("1 +up +10.0.0.1:80 +0.1");
         run("set shop --where host=web-1 --weight none").expect(0);

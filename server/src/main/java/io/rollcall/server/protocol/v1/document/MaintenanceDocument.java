@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param state the name of a {@link State}
  * @param message the result, or what the node waits for. It contains no countdown
  * @param waitsFor the name of a {@link Wait}
- * @param secondsLeft the rest of the delay; null unless the node waits for it
+ * @param secondsLeft the rest of {@code delaySeconds}; null unless the node waits for it
+ * @param delaySeconds the delay of {@code on}, or the stable time of {@code off}
  * @param nodes those that have not confirmed the change
  * @param lastOf the applications that lose their last living instance
  * @param matches the number of matching instances, including those that do not fit into {@code instances}

@@ -97,7 +97,7 @@ final class Coordinator implements Executor {
 
     RuleTimers timers(List<Target> targets) {
         if (!timers.containsKey(targets)) {
-            timers.keySet().removeIf(known -> active(known).isEmpty());
+            timers.keySet().removeIf(known -> rules.rowsFor(known).stream().allMatch(LastingDrain::isEnd));
         }
         return timers.computeIfAbsent(targets, first -> new RuleTimers());
     }

@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param selector has the namespace of the request
  * @param timeout how long this request may wait
  * @param delay null for the node's setting
+ * @param stable how long the instances must stay ready before the rule ends
  * @param expect 0 if no instances are announced
  */
 record MaintenanceRequest(
@@ -47,6 +48,7 @@ record MaintenanceRequest(
         Duration timeout,
         LastingDrains.Terms terms,
         @Nullable Duration delay,
+        Duration stable,
         int expect,
         @Nullable ValueEdit weight) {
 
@@ -54,6 +56,7 @@ record MaintenanceRequest(
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(20);
 
     private static final Duration LONGEST_DELAY = Duration.ofHours(1);
+    private static final Duration DEFAULT_STABLE = Duration.ofSeconds(10);
     private static final int MOST_CONDITIONS = 10;
     private static final List<String> FIELDS = List.of(Target.APP, Target.ID, Target.HOST, Target.ZONE);
     private static final List<String> REPEATABLE = List.of("where", "ignore-node");
@@ -99,6 +102,9 @@ record MaintenanceRequest(
                 "an application belongs to one namespace; remove --all-namespaces");
         String expect = query.getFirst("expect");
         require(expect == null || expect.matches("0*[1-9][0-9]{0,5}"), "expect is a number from 1 to 999999");
+        Duration stable = time("stable", query.getFirst("stable"), LONGEST_DELAY);
+        require(stable == null || !flags.contains(Flag.FORCE), "--force checks no instance; remove --stable");
+        boolean awaitsRestart = !flags.contains(Flag.FORCE) && !flags.contains(Flag.NO_RESTART);
         return new MaintenanceRequest(
                 new Target(conditions(query), namespace.name()),
                 caller,
@@ -107,6 +113,7 @@ record MaintenanceRequest(
                 Objects.requireNonNullElse(time("wait", query.getFirst("wait"), LONGEST_WAIT), LONGEST_WAIT),
                 RulePolicy.terms(query.getFirst("reason"), query.getFirst("for")),
                 time("delay", query.getFirst("delay"), LONGEST_DELAY),
+                Objects.requireNonNullElse(stable, awaitsRestart ? DEFAULT_STABLE : Duration.ZERO),
                 expect == null ? 0 : Integer.parseInt(expect),
                 weight(query.getFirst("weight")));
     }
@@ -197,8 +204,12 @@ record MaintenanceRequest(
 
     /** Says why a request for all namespaces may have missed instances. */
     Optional<String> unseenNamespaces() {
+        return limitOfLogin().filter(any -> has(Flag.ALL_NAMESPACES));
+    }
+
+    Optional<String> limitOfLogin() {
         Identity identity = caller.identity();
-        return has(Flag.ALL_NAMESPACES) && identity != null && !identity.mayReadAll()
+        return identity != null && !identity.mayReadAll()
                 ? Optional.of("this login may not read all namespaces, so others may have matching instances")
                 : Optional.empty();
     }

@@ -131,7 +131,7 @@ public final class MaintenanceResource {
     @Path("off")
     @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.CHANGES, needsSync = true)
     public CompletionStage<Response> off(@Context Request http, @Context UriInfo uri, byte[] body) {
-        MaintenanceRequest request = parse(http, uri, "dry-run", "no-restart", "force", "weight");
+        MaintenanceRequest request = parse(http, uri, "dry-run", "no-restart", "stable", "force", "weight");
         admit(request, body);
         return run(http, () -> new OffOperation(coordinator, request), request.timeout());
     }

@@ -13,7 +13,9 @@ import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
 import io.rollcall.server.registry.drains.Baseline;
 import io.rollcall.server.registry.drains.LastingDrain;
 import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.view.ProcessAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -101,6 +103,22 @@ record Match(LiveInstance shown, long dirty, boolean isHeld, @Nullable String fa
             return fault;
         }
         return isHeld ? "seems dead; if its process has ended, remove it with rollcall cancel" : obstacle;
+    }
+
+    /** Only one process can listen at an address, so an older registration there belongs to a killed one. */
+    static Stream<Match> withoutReplaced(Stream<Match> matches) {
+        return matches
+                .collect(Collectors.groupingBy(match -> Map.entry(match.application(), ProcessAddress.of(match.shown))))
+                .entrySet()
+                .stream()
+                .flatMap(group -> {
+                    boolean hasPort = group.getKey().getValue().port() > 0;
+                    long newest = group.getValue().stream()
+                            .mapToLong(Match::dirty)
+                            .max()
+                            .orElseThrow();
+                    return group.getValue().stream().filter(match -> !hasPort || match.dirty == newest);
+                });
     }
 
     static Baseline count(Stream<Match> matches) {

@@ -1,6 +1,8 @@
 package io.rollcall.server.protocol.v1.maintenance;
 
+import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.server.feature.http.Refusals;
@@ -27,6 +29,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Waits for the new instances of a rule, sets their weight, ends the rule, and waits for the nodes. */
 final class OffOperation implements Coordinator.Operation {
@@ -70,6 +73,17 @@ final class OffOperation implements Coordinator.Operation {
         return Selection.of(coordinator.node, request, active.isEmpty() ? all : active);
     }
 
+    /** The active rules, or else those that have expired, because their instances have passed no check yet. */
+    private List<LastingDrain> openRules(Selection selection) {
+        List<LastingDrain> active = coordinator.active(selection.targets());
+        long lastWrite = rows().mapToLong(LastingDrain::stamp).max().orElse(0);
+        return active.isEmpty()
+                ? rows().filter(row -> row.until() > lastWrite
+                                && coordinator.rules.baseline(row).isPresent())
+                        .toList()
+                : active;
+    }
+
     @Override
     public CompletionStage<Progress> round() {
         return checks(select()).thenComposeAsync(this::advance, coordinator);
@@ -80,7 +94,7 @@ final class OffOperation implements Coordinator.Operation {
         List<InstanceKey> entries = checkedEntries(selection).toList();
         if (entries.isEmpty()
                 || request.has(Flag.DRY_RUN)
-                || coordinator.active(selection.targets()).isEmpty()) {
+                || openRules(selection).isEmpty()) {
             return CompletableFuture.completedFuture(Set.of());
         }
         Duration within = coordinator.timers(selection.targets()).offRunsFor(coordinator.loop.nanos());
@@ -107,10 +121,10 @@ final class OffOperation implements Coordinator.Operation {
 
     private CompletionStage<Progress> advance(Set<InstanceKey> passed) {
         Selection selection = select();
-        List<LastingDrain> rules = coordinator.active(selection.targets());
+        List<LastingDrain> rules = openRules(selection);
         Optional<Progress> waiting = rules.isEmpty() || request.has(Flag.FORCE)
                 ? Optional.empty()
-                : check(selection, rules, passed).waiting();
+                : awaitStable(selection, check(selection, rules, passed));
         if (request.has(Flag.DRY_RUN)) {
             return CompletableFuture.completedFuture(waiting.map(Progress::asPreview)
                     .orElseGet(() -> Progress.of(
@@ -119,7 +133,10 @@ final class OffOperation implements Coordinator.Operation {
                             findings(selection.matches().stream()))));
         }
         if (waiting.isPresent()) {
-            return CompletableFuture.completedFuture(waiting.get());
+            return CompletableFuture.completedFuture(
+                    coordinator.active(selection.targets()).isEmpty()
+                            ? waiting.get().after("the rule has expired, so its instances may get calls")
+                            : waiting.get());
         }
         ValueEdit weight = request.weight();
         if (weight != null && !selection.matches().stream().map(Match::key).allMatch(weighted::contains)) {
@@ -141,7 +158,10 @@ final class OffOperation implements Coordinator.Operation {
                 .thenApplyAsync(
                         unconfirmed -> {
                             if (!request.awaited(unconfirmed).isEmpty()) {
-                                return Progress.waitingForNodes(request.awaited(unconfirmed));
+                                return Progress.waitingForNodes(
+                                                request.awaited(unconfirmed),
+                                                coordinator.node.peers().view())
+                                        .after("the rule has ended at this node");
                             }
                             return coordinator.active(targets()).isEmpty()
                                     ? conclude(select())
@@ -152,6 +172,24 @@ final class OffOperation implements Coordinator.Operation {
                                             List.of());
                         },
                         coordinator);
+    }
+
+    /** A release that crashes soon after its start reports UP first. */
+    private Optional<Progress> awaitStable(Selection selection, ReturnCheck check) {
+        Optional<Progress> unready = check.waiting();
+        Duration left = request.stable();
+        if (!request.has(Flag.DRY_RUN)) {
+            RuleTimers timers = coordinator.timers(selection.targets());
+            if (unready.isPresent()) {
+                timers.noteUnready();
+            } else {
+                left = left.minus(timers.readyFor(
+                        selection.matches().stream().filter(Match::isFit).toList(), coordinator.loop.nanos()));
+            }
+        }
+        return unready.isPresent() || left.toNanos() <= 0
+                ? unready
+                : Optional.of(Progress.waitingForStability(request.stable(), left));
     }
 
     /** A lasting drain has recorded nothing, so its time tells the old processes from the new ones. */
@@ -198,7 +236,8 @@ final class OffOperation implements Coordinator.Operation {
                             List<String> behind = request.awaited(
                                     report.unfinished(node -> node.state() != PeerAnswer.Watching.State.BEHIND));
                             if (!behind.isEmpty()) {
-                                return CompletableFuture.completedFuture(Progress.waitingForNodes(behind));
+                                return CompletableFuture.completedFuture(Progress.waitingForNodes(
+                                        behind, coordinator.node.peers().view()));
                             }
                             selection.matches().forEach(match -> weighted.add(match.key()));
                             return round();
@@ -259,6 +298,34 @@ final class OffOperation implements Coordinator.Operation {
 
     @Override
     public MaintenanceDocument document(Progress last) {
-        return last.document(select(), Duration.ZERO, List.of(), List.of());
+        Selection selection = select();
+        boolean mayKeepWeight = last.state() == State.DONE && request.weight() == null;
+        return last.document(
+                selection,
+                request.stable(),
+                List.of(),
+                mayKeepWeight ? keptWeight(selection).stream().toList() : List.of());
+    }
+
+    /** The weight of a canary can survive its restart. */
+    private Optional<String> keptWeight(Selection selection) {
+        return selection.matches().stream()
+                .flatMap(match -> {
+                    String weight = weightOf(match.shown());
+                    return weight == null || weight.equals(weightOf(registry.registered(match.key())))
+                            ? Stream.<String>empty()
+                            : Stream.of(new Progress.Finding(
+                                            match.shown(),
+                                            "keeps the weight " + weight
+                                                    + "; remove it with rollcall set --weight none")
+                                    .describe(request));
+                })
+                .findFirst();
+    }
+
+    private static @Nullable String weightOf(@Nullable LiveInstance instance) {
+        return instance == null
+                ? null
+                : instance.encoded().instance().metadata().get(Destination.OPERATOR_WEIGHT);
     }
 }

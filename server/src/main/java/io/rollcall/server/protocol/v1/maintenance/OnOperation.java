@@ -11,12 +11,14 @@ import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.MaintenanceDocument;
 import io.rollcall.server.protocol.v1.document.MaintenanceDocument.State;
 import io.rollcall.server.protocol.v1.document.MaintenanceDocument.Wait;
+import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
 import io.rollcall.server.protocol.v1.maintenance.MaintenanceRequest.Flag;
 import io.rollcall.server.registry.drains.Baseline;
 import io.rollcall.server.registry.drains.LastingDrain;
 import io.rollcall.server.registry.drains.LastingDrains;
 import io.rollcall.server.registry.drains.TableFullException;
 import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.drains.TargetIndex;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,12 +28,16 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Begins a rule, and waits for the nodes, their watchers and the delay. A request succeeds only in a round in which all
  * nodes have confirmed the rule again, and each application still has a survivor.
  */
 final class OnOperation implements Coordinator.Operation {
+    /** After this many delays without a steady survivor, the others seem to be in a crash loop. */
+    private static final int MOST_DELAYS = 3;
+
     private final Coordinator coordinator;
     private final MaintenanceRequest request;
     private final boolean isReadOnly;
@@ -116,7 +122,10 @@ final class OnOperation implements Coordinator.Operation {
                 .filter(target -> coordinator.rules.active().find(target).isEmpty())
                 .toList();
         Baseline recorded = recorded();
-        Baseline baseline = recorded.updatedBy(Match.count(selection.matches().stream()));
+        Stream<Match> unrecorded = selection.matches().stream()
+                .filter(match -> !recorded.byApplication().containsKey(match.application()));
+        Baseline baseline = recorded.updatedBy(Match.count(Match.withoutReplaced(unrecorded)))
+                .updatedBy(Match.count(selection.matches().stream()));
         if (request.expect() > 0) {
             baseline = baseline.expecting(request.selector().application().orElseThrow(), request.expect());
         }
@@ -181,11 +190,12 @@ final class OnOperation implements Coordinator.Operation {
         Selection selection = select();
         List<String> lastOf = withoutSurvivor(selection, any -> false);
         if (!lastOf.isEmpty()) {
-            return withdraw(timers, lastOf);
+            return withdraw(timers, lastOf, "it was withdrawn");
         }
         List<String> nodes = awaitedNodes(unconfirmed, answers, timers);
         if (!nodes.isEmpty()) {
-            return CompletableFuture.completedFuture(Progress.waitingForNodes(nodes));
+            return CompletableFuture.completedFuture(
+                    Progress.waitingForNodes(nodes, coordinator.node.peers().view()));
         }
         RuleTimers.Countdown countdown = timers.countdown(request.ignoredNodes());
         if (countdown.delivery == null) {
@@ -206,9 +216,34 @@ final class OnOperation implements Coordinator.Operation {
             countdown.delayStart = coordinator.loop.nanos();
         }
         long sinceStall = coordinator.node.drains().stalls().nanosSinceLast(request.ignoredNodes());
-        Duration left = countdown.left(delay, Math.min(coordinator.loop.nanos() - countdown.delayStart, sinceStall));
-        return CompletableFuture.completedFuture(
-                left.toNanos() > 0 ? Progress.waitingForDelay(left) : conclude(selection, timers, unconfirmed));
+        long waited = Math.min(coordinator.loop.nanos() - countdown.delayStart, sinceStall);
+        Duration left = countdown.left(delay, waited);
+        if (left.toNanos() > 0) {
+            return CompletableFuture.completedFuture(Progress.waitingForDelay(left));
+        }
+        List<String> unsteady = withoutSteadySurvivor(selection);
+        if (unsteady.isEmpty()) {
+            return CompletableFuture.completedFuture(conclude(selection, timers, unconfirmed));
+        }
+        return waited > MOST_DELAYS * delay.toNanos() && !withdrawable(timers).isEmpty()
+                ? withdraw(timers, unsteady, "it was withdrawn, because the others keep restarting or changing")
+                : CompletableFuture.completedFuture(Progress.waiting(
+                        Wait.INSTANCES,
+                        "another instance of " + unsteady.get(0) + " to stay in service unchanged for "
+                                + Words.time(delay) + ", so that callers know it",
+                        List.of(),
+                        List.of()));
+    }
+
+    /** Callers need as long to find an instance as to forget one. The end of a rule changes no timestamp of an entry. */
+    private List<String> withoutSteadySurvivor(Selection selection) {
+        if (delay.isZero()) {
+            return List.of();
+        }
+        long start = coordinator.now() - delay.toMillis();
+        TargetIndex released = coordinator.rules.endedAfter(start);
+        return withoutSurvivor(
+                selection, each -> each.lastUpdatedMillis() > start || released.matches(each.key(), each.encoded()));
     }
 
     private static Progress waitingForWatchers(List<String> nodes) {
@@ -267,25 +302,40 @@ final class OnOperation implements Coordinator.Operation {
         return request.has(Flag.TAKE_LAST) ? List.of() : selection.lastOf(recorded(), isDoubtful);
     }
 
-    private CompletionStage<Progress> withdraw(RuleTimers timers, List<String> lastOf) {
-        List<Target> created = targets.stream()
-                .filter(target -> coordinator.rules.active().activation(target).equals(timers.created.get(target)))
+    private List<Target> withdrawable(RuleTimers timers) {
+        return targets.stream()
+                .filter(target -> !isReadOnly
+                        && coordinator.rules.active().activation(target).equals(timers.created.get(target)))
                 .toList();
-        if (isReadOnly || created.isEmpty()) {
+    }
+
+    private CompletionStage<Progress> withdraw(RuleTimers timers, List<String> lastOf, String outcome) {
+        List<Target> created = withdrawable(timers);
+        if (created.isEmpty()) {
             throw lastInstance(lastOf, "it stays until rollcall maintenance off --no-restart");
         }
         coordinator.rules.end(created, coordinator.now());
         coordinator.audit(request, "withdrew the maintenance, because no other instance lives");
         return coordinator.spread(created).thenApply(unconfirmed -> {
-            throw lastInstance(lastOf, "it was withdrawn");
+            throw lastInstance(lastOf, outcome);
         });
     }
 
-    private static ProblemException lastInstance(List<String> lastOf, String outcome) {
+    /** Names another rule for these applications, because a failed script leaves its rule behind. */
+    private ProblemException lastInstance(List<String> lastOf, String outcome) {
+        String remedy = coordinator.rules.active().all().stream()
+                .filter(rule -> !targets.contains(rule.target()))
+                .filter(rule -> coordinator.rules.baseline(rule).orElse(Baseline.EMPTY).applications().stream()
+                        .map(request::name)
+                        .anyMatch(lastOf::contains))
+                .findFirst()
+                .map(rule -> "first finish another maintenance with "
+                        + MaintenanceRuleDocument.of(rule, false).offCommand())
+                .orElse("start another instance");
         return new ProblemException(
                 ProblemCode.LAST_INSTANCE,
                 "the rule takes the last living instance of " + Excerpt.of(String.join(", ", lastOf), 120) + "; "
-                        + outcome + "; start another instance, or add --take-last");
+                        + outcome + "; " + remedy + ", or add --take-last");
     }
 
     @Override
@@ -293,9 +343,13 @@ final class OnOperation implements Coordinator.Operation {
         Selection selection = select();
         List<String> warnings =
                 new ArrayList<>(coordinator.policy.warnings(request.selector().host(), request.terms()));
-        if (last.state() == State.PREVIEW) {
-            request.unseenNamespaces().ifPresent(warnings::add);
+        // With --all-namespaces, the result itself names this limit.
+        if (request.has(Flag.ALL_NAMESPACES)
+                ? last.state() == State.PREVIEW
+                : request.selector().isWholeHost()) {
+            request.limitOfLogin().ifPresent(warnings::add);
         }
+        selection.unknownKeys().forEach(warnings::add);
         return last.document(selection, delay, selection.lastOf(recorded()), warnings);
     }
 }

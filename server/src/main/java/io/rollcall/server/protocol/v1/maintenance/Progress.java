@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.v1.maintenance;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Excerpt;
+import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.logging.Words;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of one round of a request.
  *
- * @param delayLeft null unless the request waits for the delay
+ * @param delayLeft null unless the request waits for the delay or the stable time
  */
 record Progress(
         State state,
@@ -49,19 +50,36 @@ record Progress(
         return new Progress(State.WAITING, "waiting for " + subject, wait, null, nodes, findings);
     }
 
-    static Progress waitingForNodes(List<String> nodes) {
-        return waiting(
-                Wait.NODES,
-                "node " + String.join(" and ", nodes) + " to confirm; if it is switched off, add"
+    static Progress waitingForNodes(List<String> nodes, ClusterView cluster) {
+        boolean isOneWay = cluster.peers().stream()
+                .anyMatch(peer -> nodes.contains(peer.name())
+                        && peer.link() == ClusterView.Link.DOWN
+                        && peer.life() == ClusterView.Life.CALLING);
+        String advice = isOneWay
+                ? "a link works only towards this node, so choose another node with --at"
+                : "if it is switched off, add"
                         + nodes.stream()
                                 .map(node -> " --ignore-node " + Words.argument(node))
-                                .collect(Collectors.joining()),
-                nodes,
-                List.of());
+                                .collect(Collectors.joining());
+        return waiting(Wait.NODES, "node " + String.join(" and ", nodes) + " to confirm; " + advice, nodes, List.of());
     }
 
     static Progress waitingForDelay(Duration left) {
         return new Progress(State.WAITING, "waiting for the caches of callers", Wait.DELAY, left, List.of(), List.of());
+    }
+
+    static Progress waitingForStability(Duration stable, Duration left) {
+        return new Progress(
+                State.WAITING,
+                "waiting for the same processes to stay ready for " + Words.time(stable),
+                Wait.INSTANCES,
+                left,
+                List.of(),
+                List.of());
+    }
+
+    Progress after(String fact) {
+        return new Progress(state, fact + "; " + message, waitsFor, delayLeft, nodes, findings);
     }
 
     Progress asPreview() {

@@ -8,10 +8,13 @@ import io.rollcall.server.protocol.v1.document.MaintenanceDocument.Wait;
 import io.rollcall.server.protocol.v1.maintenance.MaintenanceRequest.Flag;
 import io.rollcall.server.registry.drains.Baseline;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,9 +31,13 @@ record ReturnCheck(
         MaintenanceRequest request = selection.request();
         List<Match> ready = new ArrayList<>();
         List<Progress.Finding> unready = new ArrayList<>();
+        Set<StoredName> restarted = selection.matches().stream()
+                .filter(this::isNew)
+                .map(Match::application)
+                .collect(Collectors.toSet());
         int harmful = 0;
         for (Match match : selection.matches()) {
-            String why = whyNotReady(match);
+            String why = whyNotReady(match, restarted);
             if (why == null) {
                 ready.add(match);
                 continue;
@@ -51,6 +58,9 @@ record ReturnCheck(
             // A standby that returns first must not stand in for an instance that had calls.
             int returned = now.expected() + Math.max(0, now.keptOut() - before.keptOut());
             if (returned < before.expected()) {
+                // A line of progress names only the first instances.
+                unready.sort(Comparator.comparing(
+                        each -> !StoredName.of(each.instance().key()).equals(application)));
                 return waiting(
                         request.name(application) + " (" + returned + " of " + before.expected() + " ready)", unready);
             }
@@ -68,7 +78,7 @@ record ReturnCheck(
         return Optional.of(Progress.waiting(Wait.INSTANCES, subject + advice, List.of(), unready));
     }
 
-    private @Nullable String whyNotReady(Match match) {
+    private @Nullable String whyNotReady(Match match, Set<StoredName> restarted) {
         if (!match.isFit()) {
             return match.whyNotLiving();
         }
@@ -79,8 +89,18 @@ record ReturnCheck(
         if (hasPassed != null) {
             return hasPassed ? null : "has not passed its next health check yet";
         }
-        return selection.request().has(Flag.NO_RESTART) || match.dirty() > oldUntil.applyAsLong(match.application())
-                ? null
+        if (selection.request().has(Flag.NO_RESTART) || isNew(match)) {
+            return null;
+        }
+        if (match.shown().kind().isPersistent()) {
+            return "is an entry without a health check; register it again, or add --no-restart";
+        }
+        return restarted.contains(match.application())
+                ? "is an old registration; if its process has ended, wait for its lease or use rollcall cancel"
                 : "has not restarted; if it need not, add --no-restart";
+    }
+
+    private boolean isNew(Match match) {
+        return match.dirty() > oldUntil.applyAsLong(match.application());
     }
 }

@@ -28,6 +28,11 @@ final class RuleTimers {
     private long offStart;
     private @Nullable Long lastOff;
 
+    /** A hash of the processes that were ready in the last round of {@code off}; null if that round had to wait. */
+    private @Nullable Integer readyProcesses;
+
+    private long readySince;
+
     /** The waits of {@code on} after the nodes have confirmed the rule. */
     static final class Countdown {
         /** Completes with the nodes whose watchers may lack the rule; null before the check. */
@@ -67,5 +72,22 @@ final class RuleTimers {
         }
         lastOff = now;
         return Duration.ofNanos(now - offStart);
+    }
+
+    /** Returns how long the present {@code off} has seen exactly these processes ready. */
+    Duration readyFor(List<Match> ready, long now) {
+        Integer processes = ready.stream()
+                .map(match -> List.of(match.key(), match.shown().encoded().lastDirtyTimestamp()))
+                .toList()
+                .hashCode();
+        if (!processes.equals(readyProcesses)) {
+            readyProcesses = processes;
+            readySince = now;
+        }
+        return Duration.ofNanos(Math.min(now - readySince, offRunsFor(now).toNanos()));
+    }
+
+    void noteUnready() {
+        readyProcesses = null;
     }
 }

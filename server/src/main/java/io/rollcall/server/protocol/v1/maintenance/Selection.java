@@ -133,8 +133,10 @@ record Selection(NodeContext node, MaintenanceRequest request, List<Target> targ
                                 ? "matches only by metadata that an operator has set; select it by its id"
                                 : "belongs to another namespace; use --all-namespaces with the role operate there"));
         neighbours(own)
-                .forEach(each ->
-                        add.accept(each, "seems to run on this host under another name; give that name a rule first"));
+                .forEach(each -> add.accept(
+                        each,
+                        "seems to run on this host under another name; "
+                                + "replace this rule with one for the IP address or name that all share"));
         // A rule for a whole application moves its calls to the joined instances.
         if (!selector.conditions().keySet().equals(Set.of(Target.APP))) {
             namespaces(node, request)
@@ -169,6 +171,18 @@ record Selection(NodeContext node, MaintenanceRequest request, List<Target> targ
         return list.applications().stream()
                 .flatMap(app -> list.instances(app).stream())
                 .filter(each -> sources.contains(Namespace.of(each.key())));
+    }
+
+    /** Warns of metadata keys that the application does not use, because --expect accepts a rule without a match. */
+    Stream<String> unknownKeys() {
+        return request.selector().conditions().keySet().stream()
+                .filter(name -> request.expect() > 0 && name.startsWith(Target.METADATA))
+                .map(name -> name.substring(Target.METADATA.length()))
+                .sorted()
+                .filter(key -> ownInstances(node, request, covered(targets))
+                        .noneMatch(each -> each.encoded().instance().metadata().containsKey(key)))
+                .map(key -> "no instance of the application has the metadata key '" + Excerpt.of(key)
+                        + "'; if it is misspelled, new instances get calls at once");
     }
 
     /** Names the part of the selector that fails. {@code advice} follows unless there is a better one. */

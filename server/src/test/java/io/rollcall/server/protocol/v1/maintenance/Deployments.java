@@ -35,7 +35,12 @@ final class Deployments {
     /** A process that has just started on the host web-NUMBER. */
     Instance process(String app, String id, int host) {
         time.pass(Duration.ofMillis(1));
-        return Instance.of(app, id, "web-" + host, "10.0.0." + host, new Port(8080, true))
+        return Instance.of(
+                        app,
+                        id,
+                        "web-" + host,
+                        "10.0.0." + host,
+                        new Port(8000 + Math.floorMod(id.hashCode(), 1000), true))
                 .withLease(new LeaseTerms(30, 3_000))
                 .withLastDirtyTimestamp(time.millis());
     }
@@ -75,7 +80,8 @@ final class Deployments {
                 + answer.instances().stream()
                         .filter(row -> row.problem() != null)
                         .map(row -> "\n" + row.instance().id() + " " + row.problem())
-                        .collect(Collectors.joining());
+                        .collect(Collectors.joining())
+                + answer.warnings().stream().map(warning -> "\n" + warning).collect(Collectors.joining());
     }
 
     /** The ids of ORDERS that get calls. */

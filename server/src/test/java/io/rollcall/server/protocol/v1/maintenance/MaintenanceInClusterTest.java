@@ -136,8 +136,16 @@ class MaintenanceInClusterTest {
         start(1);
         assertThat(at("a", OFF + " weight=2")).startsWith("NODES");
         assertAllOffer("2");
-        assertThat(at("a", OFF)).startsWith("NODES");
+        assertThat(at("a", OFF)).startsWith("NODES: the rule has ended");
         assertThat(at("b", OFF + " ignore-node=c")).startsWith("DONE");
+    }
+
+    @Test
+    void a_one_way_link_gets_the_advice_to_use_another_node() {
+        cluster.blockCalls(cluster.member("a"), cluster.member("c"));
+
+        assertThat(at("a", ON)).startsWith("NODES").endsWith("another node with --at");
+        assertWholeDelay("b", ON);
     }
 
     @Test

@@ -110,6 +110,7 @@ class MaintenanceResourceTest {
             node.send("POST", ON + "app=orders", "host=web-1", "Content-Type", "application/x-www-form-urlencoded")
                     .expectProblem(400, "curl -G");
             node.post(RULES + "/off?app=orders&weight=-1", "").expect(400);
+            node.post(RULES + "/off?app=orders&force=true&stable=5s", "").expectProblem(400, "--stable");
 
             assertThat(node.registry.lastingDrains().bytes()).isZero();
         }
@@ -125,7 +126,10 @@ class MaintenanceResourceTest {
             register(node, "ORDERS", "CART", "DEV/ORDERS", "TEST/ORDERS");
             as("ci", node, "POST", ON + "app=cart").expect(403);
             as("ci", node, "POST", ON + "host=web-1").expectProblem(403, "operate");
-            as("dev", node, "POST", "/ns/dev" + ON + "host=web-1&dry-run=true").expect(200);
+            assertThat(as("dev", node, "POST", "/ns/dev" + ON + "host=web-1&dry-run=true")
+                            .expect(200)
+                            .text())
+                    .contains("may not read all");
             assertThat(as("dev", node, "POST", "/ns/dev" + ON + "host=web-1&all-namespaces=true")
                             .expect(409)
                             .text())

@@ -12,6 +12,7 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.protocol.nacos.NacosPart;
 import io.rollcall.testkit.HttpTarget;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -55,7 +56,11 @@ class MaintenanceTest {
         node.register(deployments.process("ORDERS", "1", 1).withStatus(InstanceStatus.DOWN));
 
         expect("off" + FIRST, "INSTANCES", "0 of 1", "reports DOWN");
-        expect("on app=orders host=web-2", "LAST_INSTANCE", "nothing was changed");
+        expect(
+                "on app=orders host=web-2",
+                "LAST_INSTANCE",
+                "nothing was changed",
+                "maintenance off ORDERS --host web-1, or add --take-last");
         start("ORDERS", "1", 1);
         assertThat(up(node)).containsExactly("2");
         expect("off where=host=WEB-1. app=Orders", "DONE");
@@ -70,9 +75,102 @@ class MaintenanceTest {
         expect("off" + FIRST, "INSTANCES", "1 has not restarted");
 
         start("ORDERS", "random", 1);
-        expect("off" + FIRST, "INSTANCES", "must not get calls");
+        expect("off" + FIRST, "INSTANCES", "must not get calls", "1 is an old registration");
         node.pass(Duration.ofSeconds(50));
         expect("off" + FIRST, "DONE");
+    }
+
+    @Test
+    void a_restart_another_status_or_a_pause_of_the_command_begins_the_stable_time_again() {
+        expect("on" + FIRST, "DONE");
+        start("ORDERS", "1", 1);
+        expect("off wait=9s" + FIRST, "INSTANCES", "stay ready for 10 s");
+        Instance restarted = deployments.process("ORDERS", "1", 1);
+        node.register(restarted);
+        expect("off wait=9s" + FIRST, "INSTANCES", "stay ready");
+        node.register(restarted.withStatus(InstanceStatus.DOWN));
+        expect("off wait=0s" + FIRST, "INSTANCES", "reports DOWN");
+        node.register(restarted);
+        expect("off wait=9s" + FIRST, "INSTANCES", "stay ready");
+        node.pass(Duration.ofSeconds(11));
+        expect("off wait=9s" + FIRST, "INSTANCES", "stay ready");
+
+        assertThat(up(node)).containsExactly("2");
+        expect("off wait=1s" + FIRST, "DONE");
+    }
+
+    @Test
+    void a_survivor_in_a_crash_loop_never_counts_and_the_rule_is_withdrawn() {
+        for (String outcome : List.of("DELAY", "INSTANCES", "INSTANCES", "INSTANCES", "LAST_INSTANCE")) {
+            start("ORDERS", "2", 2);
+            expect("on wait=2s" + FIRST, outcome);
+        }
+
+        assertThat(up(node)).contains("1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_survivor_counts_one_delay_after_its_own_maintenance(boolean isEntry) {
+        if (isEntry) {
+            node.cancel(second);
+            node.persist(deployments.process("ORDERS", "entry", 2));
+        }
+        expect("on host=web-2", "DONE");
+        expect("on take-last" + FIRST, "DONE");
+        expect("off host=web-2 no-restart wait=0s", "DONE");
+
+        expect("on wait=2s" + FIRST, "INSTANCES", "callers know it");
+        expect("on wait=2s" + FIRST, "DONE");
+    }
+
+    @Test
+    void two_registrations_at_one_address_count_as_one_process() {
+        Instance killed = deployments.process("ORDERS", "1", 1);
+        InstanceKey successor = node.register(Instance.of("ORDERS", "next", "web-1", "10.0.0.1", killed.port())
+                .withLastDirtyTimestamp(node.time.millis()));
+        expect("on" + FIRST, "DONE", "2 instances");
+        node.cancel(successor);
+        start("ORDERS", "1", 1);
+
+        expect("off" + FIRST, "DONE");
+    }
+
+    @Test
+    void an_expired_rule_still_waits_for_its_instances() {
+        InstanceKey stock = start("STOCK", "1", 1);
+        expect("on host=web-1 for=10s take-last", "DONE");
+        node.cancel(stock);
+        start("ORDERS", "1", 1);
+
+        expect("off host=web-1", "INSTANCES", "has expired", "STOCK (0 of 1");
+        start("STOCK", "1", 1);
+        expect("off host=web-1", "DONE");
+        expect("off host=web-1 wait=0s", "DONE");
+    }
+
+    @Test
+    void an_unknown_metadata_key_and_a_surviving_weight_get_warnings() {
+        startGreen("ORDERS", "1", 1);
+        expect("on app=orders where=colour=blue expect=1", "DONE", "key 'colour'");
+        assertThat(deployments.run(node, "on app=orders where=color=blue expect=1"))
+                .doesNotContain("metadata key");
+
+        set("orders", "1", "{\"weight\":0.1}");
+        expect("on" + FIRST, "DONE");
+        expect("off no-restart" + FIRST, "DONE", "keeps the weight 0.1");
+    }
+
+    @Test
+    void one_rule_for_the_ip_address_serves_a_host_with_eureka_and_nacos_instances() {
+        HttpTarget nacos = HttpTarget.at(node.node.part(NacosPart.class).port());
+        String registration = "/nacos/v1/ns/instance?serviceName=orders&ip=10.0.0.1&port=80";
+        nacos.send("POST", registration, "").expect(200);
+        expect("on host=10.0.0.1 all-namespaces", "DONE", "2 instances");
+
+        start("ORDERS", "1", 1);
+        nacos.send("POST", registration, "").expect(200);
+        expect("off host=10.0.0.1 all-namespaces", "DONE", "2 matching instances");
     }
 
     @Test
@@ -139,7 +237,7 @@ class MaintenanceTest {
         startGreen("ORDERS", "g1", 3);
         expect("off app=orders where=color=green weight=0.1", "INSTANCES", "1 of 2");
         startGreen("ORDERS", "g2", 4);
-        expect("off app=orders where=color=green dry-run", "PREVIEW");
+        expect("off app=orders where=color=green dry-run stable=0s", "PREVIEW");
         assertThat(up(node)).containsExactly("1", "2");
 
         expect("off app=orders where=color=green weight=0.1", "DONE");
@@ -247,7 +345,7 @@ class MaintenanceTest {
         String registration = "/nacos/v1/ns/instance?serviceName=orders&ip=10.0.0.7&port=80&ephemeral=" + isEphemeral;
         nacos.send("POST", registration, "").expect(200);
         expect("on host=10.0.0.7", "DONE");
-        expect("off host=10.0.0.7 wait=0s", "INSTANCES", "has not restarted");
+        expect("off host=10.0.0.7 wait=0s", "INSTANCES", "--no-restart");
 
         nacos.send("POST", registration, "").expect(200);
         expect("off host=10.0.0.7", "DONE");

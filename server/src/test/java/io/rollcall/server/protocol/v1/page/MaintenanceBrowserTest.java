@@ -51,6 +51,8 @@ class MaintenanceBrowserTest extends HeadlessBrowserTest {
         read("#progress", "Waiting");
         ScreenshotsBrowserTest.take("maintenance-end");
         node.register(on(1, "ORDERS", "o-1").withLastDirtyTimestamp(node.time.millis()));
+        read("#progress", "stay ready", "10 s left");
+        pass(node, 10);
         see("#outcome", "Maintenance of o-1 of ORDERS has ended.");
         see("#instances td.status", "Up");
         see(STATE);

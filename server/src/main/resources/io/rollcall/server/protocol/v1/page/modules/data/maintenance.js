@@ -53,13 +53,13 @@ async function repeat(path, repetition, { signal, show }) {
   try {
     let report = await post(path);
     while (report.state === "WAITING" && report.waitsFor !== "DELAY") {
-      show(sentence(report.message));
+      show(sentence(report.message + (report.secondsLeft ? `, ${report.secondsLeft} s left` : "")));
       await new Promise((resolve) => setTimeout(resolve, REPEAT_MILLIS));
       signal.throwIfAborted();
       report = await post(repetition).catch((failure) => {
         // The node may be restarting, perhaps behind a proxy.
         if (failure instanceof Refusal && ![502, 503, 504].includes(failure.status)) throw failure;
-        return { ...report, message: `trying again: ${asError(failure).message}` };
+        return { ...report, secondsLeft: null, message: `trying again: ${asError(failure).message}` };
       });
     }
     return report;

@@ -76,7 +76,7 @@ export function StartQuestion({ host, instance, world, close }) {
 }
 
 const CHECKS = [
-  ["restart", "When the instances have restarted and are up"],
+  ["restart", "When the instances have restarted and stay up"],
   ["no-restart", "When they are up: I have not restarted them (--no-restart)"],
   ["force", "Now, without a check: they may be down or gone (--force)"],
 ];
