@@ -135,6 +135,20 @@ final class Comparison implements AutoCloseable {
         compare("requests/s", pair, Pressure.Cost::perSecond);
     }
 
+    /** Compares registrations at a node without maintenance rules and at one with many. */
+    void ofMaintenance() throws IOException, InterruptedException {
+        ready(LoadCommand.SHORT_DELTAS);
+        // The rules come first, because the fleet's leases could end meanwhile.
+        MaintenanceRules.create(ready(LoadCommand.SHORT_DELTAS), settings.fleet());
+        for (Server server : servers) {
+            Load.send(server.port(), settings.connections(), LoadRequest.registrations(settings.fleet()));
+        }
+        Figures.say("%d instances; %s; medians (ranges)", settings.fleet().size(), conditions());
+        table(
+                "registrations | no rules | " + MaintenanceRules.COUNT + " rules",
+                measure(LoadRequest.changes(settings.fleet())));
+    }
+
     /** Compares two builds with the same kind of requests, to see what a change costs. */
     void ofBuilds() throws IOException, InterruptedException {
         List<String> beforeFlags = new ArrayList<>(settings.jvm());

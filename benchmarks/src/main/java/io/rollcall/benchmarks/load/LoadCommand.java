@@ -16,7 +16,7 @@ public final class LoadCommand {
     static final String[] SHORT_DELTAS = {"--delta.retention", "2s"};
 
     private static final String[] MODES = {
-        "renew", "register", "full", "full-changing", "delta", "compare", "ways", "credentials", "builds"
+        "renew", "register", "full", "full-changing", "delta", "compare", "ways", "credentials", "builds", "maintenance"
     };
 
     private LoadCommand() {}
@@ -24,12 +24,13 @@ public final class LoadCommand {
     public static void run(String[] arguments) throws IOException, InterruptedException {
         LoadSettings settings = Flags.readAfterMode(LoadSettings.class, arguments, MODES);
         System.out.println(Hardware.describe());
-        if (List.of("compare", "ways", "credentials", "builds").contains(arguments[0])) {
+        if (List.of("compare", "ways", "credentials", "builds", "maintenance").contains(arguments[0])) {
             try (Comparison comparison = new Comparison(settings)) {
                 switch (arguments[0]) {
                     case "compare" -> comparison.withBareServer();
                     case "ways" -> comparison.ofWays();
                     case "builds" -> comparison.ofBuilds();
+                    case "maintenance" -> comparison.ofMaintenance();
                     default -> comparison.ofCredentials();
                 }
             }
