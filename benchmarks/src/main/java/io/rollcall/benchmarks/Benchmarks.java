@@ -28,7 +28,7 @@ public final class Benchmarks {
               nacos --address A --pid P          Nacos clients, beside a running Nacos server
               scale                              cost by instances, watchers and nodes
               tls connections|arrival|move       new TLS connections, beside Consul and Eureka
-              load builds|compare|ways|credentials|renew|register|full|delta
+              load builds|compare|ways|credentials|maintenance|renew|register|full|delta
                                                  requests over HTTP
               jmh [JMH options and regex]        parts of the server alone
             With --help, a command lists its flags. See benchmarks/README.md.
