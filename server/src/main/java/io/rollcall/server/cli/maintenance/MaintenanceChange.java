@@ -54,7 +54,11 @@ abstract class MaintenanceChange extends NodeCommand {
     }
 
     @Spec
-    void describeExitCodes(CommandSpec spec) {
+    void setSpec(CommandSpec spec) {
+        describeExitCodes(spec);
+    }
+
+    static void describeExitCodes(CommandSpec spec) {
         spec.usageMessage()
                 .exitCodeList(UsageMessageSpec.keyValuesMap(
                         "0:it is safe to go on",

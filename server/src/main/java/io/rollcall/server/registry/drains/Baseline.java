@@ -21,6 +21,11 @@ public record Baseline(Map<StoredName, Counts> byApplication) {
     public record Counts(int expected, int keptOut, long newestDirty) {
         public static final Counts NONE = new Counts(0, 0, 0);
 
+        /** How many must return. A reboot also restarts the instances that were kept out, but a deployment may not. */
+        public int awaitedBy(Target rule) {
+            return rule.isWholeHost() ? expected + keptOut : expected;
+        }
+
         public Counts plus(Counts other) {
             return new Counts(
                     expected + other.expected, keptOut + other.keptOut, Math.max(newestDirty, other.newestDirty));

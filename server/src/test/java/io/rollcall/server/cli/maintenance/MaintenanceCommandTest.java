@@ -130,4 +130,10 @@ class MaintenanceCommandTest {
         maintenance("off shop --where color=green --force").expect(0);
         assertThat(run("maintenance ls --json").json().path("rules")).isEmpty();
     }
+
+    @Test
+    void the_help_of_the_group_lists_all_exit_codes() {
+        assertThat(CommandRun.of("maintenance", "--help").out())
+                .contains("the wait is unfinished", "has begun or ended");
+    }
 }

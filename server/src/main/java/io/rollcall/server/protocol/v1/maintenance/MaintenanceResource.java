@@ -99,9 +99,9 @@ public final class MaintenanceResource {
     private Map<String, Integer> expected(LastingDrain rule, Predicate<Namespace> mayRead) {
         Map<String, Integer> expected = new TreeMap<>();
         coordinator.rules.baseline(rule).orElse(Baseline.EMPTY).byApplication().forEach((app, counts) -> {
-            if (counts.expected() > 0 && mayRead.test(app.namespace())) {
-                expected.put(
-                        (app.namespace().isPublic() ? "" : app.namespace() + "/") + app.shown(), counts.expected());
+            int awaited = counts.awaitedBy(rule.target());
+            if (awaited > 0 && mayRead.test(app.namespace())) {
+                expected.put((app.namespace().isPublic() ? "" : app.namespace() + "/") + app.shown(), awaited);
             }
         });
         return expected;

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1.maintenance;
 
+import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
@@ -14,6 +15,7 @@ import io.rollcall.server.registry.drains.Baseline;
 import io.rollcall.server.registry.drains.LastingDrain;
 import io.rollcall.server.registry.drains.Target;
 import io.rollcall.server.registry.view.ProcessAddress;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,13 +114,21 @@ record Match(LiveInstance shown, long dirty, boolean isHeld, @Nullable String fa
                 .entrySet()
                 .stream()
                 .flatMap(group -> {
-                    boolean hasPort = group.getKey().getValue().port() > 0;
+                    boolean isOneProcess = identifiesProcess(group.getKey().getValue());
                     long newest = group.getValue().stream()
                             .mapToLong(Match::dirty)
                             .max()
                             .orElseThrow();
-                    return group.getValue().stream().filter(match -> !hasPort || match.dirty == newest);
+                    return group.getValue().stream().filter(match -> !isOneProcess || match.dirty == newest);
                 });
+    }
+
+    /** Each machine has its own loopback addresses, and any number of processes can register the port 0. */
+    private static boolean identifiesProcess(ProcessAddress at) {
+        return at.port() > 0
+                && HostAndPort.ipAddress(at.address())
+                        .filter(InetAddress::isLoopbackAddress)
+                        .isEmpty();
     }
 
     static Baseline count(Stream<Match> matches) {

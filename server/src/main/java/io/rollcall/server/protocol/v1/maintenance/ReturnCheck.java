@@ -51,18 +51,20 @@ record ReturnCheck(
                 harmful++;
             }
         }
-        Baseline present = Match.count(ready.stream());
+        Baseline present = Match.count(Match.withoutReplaced(ready.stream()));
         for (StoredName application : baseline.applications()) {
             Baseline.Counts before = baseline.of(application);
             Baseline.Counts now = present.of(application);
             // A standby that returns first must not stand in for an instance that had calls.
-            int returned = now.expected() + Math.max(0, now.keptOut() - before.keptOut());
-            if (returned < before.expected()) {
+            int returned = request.selector().isWholeHost()
+                    ? now.expected() + now.keptOut()
+                    : now.expected() + Math.max(0, now.keptOut() - before.keptOut());
+            int awaited = before.awaitedBy(request.selector());
+            if (returned < awaited) {
                 // A line of progress names only the first instances.
                 unready.sort(Comparator.comparing(
                         each -> !StoredName.of(each.instance().key()).equals(application)));
-                return waiting(
-                        request.name(application) + " (" + returned + " of " + before.expected() + " ready)", unready);
+                return waiting(request.name(application) + " (" + returned + " of " + awaited + " ready)", unready);
             }
         }
         if (ready.isEmpty()) {

@@ -136,7 +136,7 @@ record Selection(NodeContext node, MaintenanceRequest request, List<Target> targ
                 .forEach(each -> add.accept(
                         each,
                         "seems to run on this host under another name; "
-                                + "replace this rule with one for the IP address or name that all share"));
+                                + "one rule for a shared IP address covers all, so use it in place of this one"));
         // A rule for a whole application moves its calls to the joined instances.
         if (!selector.conditions().keySet().equals(Set.of(Target.APP))) {
             namespaces(node, request)

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the decisions of one node. The namespace pods stands for a joined remote. */
@@ -136,6 +137,43 @@ class MaintenanceTest {
         expect("off" + FIRST, "DONE");
     }
 
+    @ParameterizedTest
+    @CsvSource({"10.0.0.3, INSTANCES", "127.0.0.1, DONE"})
+    void new_ids_at_one_address_count_once_unless_each_machine_has_that_address(String address, String outcome) {
+        expect("on app=orders host=web-3 expect=2", "DONE");
+        for (String id : List.of("killed", "next")) {
+            node.pass(Duration.ofSeconds(1));
+            node.register(Instance.of("ORDERS", id, "web-3", address, new Port(80, true))
+                    .withLastDirtyTimestamp(node.time.millis()));
+        }
+
+        expect("off app=orders host=web-3", outcome);
+    }
+
+    @Test
+    void a_host_waits_for_an_instance_that_another_rule_keeps_out() {
+        start("STOCK", "1", 1);
+        expect("on" + FIRST, "DONE");
+        expect("on host=web-1 take-last", "DONE");
+        node.cancel(first);
+        start("STOCK", "1", 1);
+
+        expect("off host=web-1", "INSTANCES", "ORDERS (0 of 1");
+        start("ORDERS", "1", 1);
+        expect("off host=web-1", "DONE");
+    }
+
+    @Test
+    void no_standby_stands_in_for_an_instance_of_its_application() {
+        startGreen("ORDERS", "standby", 1);
+        expect("on app=orders where=color=green", "DONE");
+        expect("on" + FIRST, "DONE");
+        node.cancel(first);
+        startGreen("ORDERS", "standby", 1);
+
+        expect("off" + FIRST, "INSTANCES", "0 of 1");
+    }
+
     @Test
     void an_expired_rule_still_waits_for_its_instances() {
         InstanceKey stock = start("STOCK", "1", 1);
@@ -209,7 +247,7 @@ class MaintenanceTest {
         start("ORDERS", "1", 1);
         startGreen("STOCK", "standby", 1);
 
-        expect("off host=web-1", "INSTANCES", "STOCK (0 of 1");
+        expect("off host=web-1", "INSTANCES", "STOCK (1 of 2");
         start("STOCK", "new", 1);
         expect("off host=web-1", "DONE");
         expect("off host=web-1", "DONE");
