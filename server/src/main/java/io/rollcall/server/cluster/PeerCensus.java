@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
 /** How well this node reaches each other node, by name. If a node has several addresses, the best one counts. */
-record PeerCensus(Map<String, Contact> nodes) {
+public record PeerCensus(Map<String, Contact> nodes) {
 
-    enum Contact {
+    public enum Contact {
         BOTH_WAYS,
         /** The node answers this node's requests, but sends no requests itself. */
         ONE_WAY,
@@ -24,7 +24,7 @@ record PeerCensus(Map<String, Contact> nodes) {
         DEAD
     }
 
-    static PeerCensus of(ClusterView view) {
+    public static PeerCensus of(ClusterView view) {
         Map<String, Contact> nodes = new TreeMap<>();
         for (ClusterView.Peer peer : view.peers()) {
 
@@ -53,7 +53,7 @@ record PeerCensus(Map<String, Contact> nodes) {
         };
     }
 
-    List<String> with(Contact contact) {
+    public List<String> with(Contact contact) {
         List<String> names = new ArrayList<>();
         nodes.forEach((name, best) -> {
             if (best == contact) {

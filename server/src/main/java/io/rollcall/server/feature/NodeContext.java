@@ -1,11 +1,11 @@
 package io.rollcall.server.feature;
 
-import io.rollcall.server.cluster.ClusterDrains;
 import io.rollcall.server.cluster.ClusterHolds;
 import io.rollcall.server.cluster.ClusterReport;
 import io.rollcall.server.cluster.OwnStanding;
 import io.rollcall.server.cluster.Peers;
 import io.rollcall.server.cluster.ReceiptRelay;
+import io.rollcall.server.cluster.drains.ClusterDrains;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Config;

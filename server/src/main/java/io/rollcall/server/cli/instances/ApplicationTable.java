@@ -76,32 +76,31 @@ record ApplicationTable(NodeClient node, OverviewDocument overview, List<Verdict
     record Marks(List<Name> held, List<Name> remembered, List<Name> checkProblems) {
         record Name(String app, String id) {}
 
-        /** Returns the group of {@link InstanceCounts} by application and id. */
+        /** Returns the group of {@link StateCounts} by application and id. */
         Map<String, Map<String, String>> groups() {
             Map<String, Map<String, String>> groups = new HashMap<>();
             BiConsumer<List<Name>, String> add = (names, group) -> names.forEach(name ->
                     groups.computeIfAbsent(name.app, app -> new HashMap<>()).putIfAbsent(name.id, group));
-            add.accept(held, InstanceCounts.HELD);
-            add.accept(remembered, InstanceCounts.REMEMBERED);
-            add.accept(checkProblems, InstanceCounts.UNCHECKED);
+            add.accept(held, StateCounts.HELD);
+            add.accept(remembered, StateCounts.REMEMBERED);
+            add.accept(checkProblems, StateCounts.UNCHECKED);
             return groups;
         }
     }
 
     /** Reads the instances only if the sums are ambiguous, because a restart or a fault can concern every application. */
-    private InstanceCounts count(OverviewDocument.Application application, Held held, Collection<String> marks) {
-        InstanceCounts counts = new InstanceCounts(application.statuses());
+    private StateCounts count(OverviewDocument.Application application, Held held, Collection<String> marks) {
+        StateCounts counts = new StateCounts(application.statuses());
         if (application.origin() != null) {
             // After a failover, the verdict counts only the own instances.
             return marks.isEmpty() && !application.statuses().containsKey("UNKNOWN")
                     ? counts
                     : read(application).orElse(counts);
         }
-        counts.move(held.skipped, "unknown", InstanceCounts.SKIPPED);
-        counts.move(held.offered, "up", InstanceCounts.HELD);
-        List<String> unconfirmed = marks.stream()
-                .filter(group -> !group.equals(InstanceCounts.HELD))
-                .toList();
+        counts.move(held.skipped, "unknown", StateCounts.SKIPPED);
+        counts.move(held.offered, "up", StateCounts.HELD);
+        List<String> unconfirmed =
+                marks.stream().filter(group -> !group.equals(StateCounts.HELD)).toList();
         if (!unconfirmed.isEmpty() && application.statuses().size() > 1) {
             return read(application).orElse(counts);
         }
@@ -109,12 +108,12 @@ record ApplicationTable(NodeClient node, OverviewDocument overview, List<Verdict
         return counts;
     }
 
-    private Optional<InstanceCounts> read(OverviewDocument.Application application) {
+    private Optional<StateCounts> read(OverviewDocument.Application application) {
         return node.findDetail(NodeClient.path("applications", application.name()), ApplicationDocument.class)
-                .map(found -> InstanceCounts.of(found.instances()));
+                .map(found -> StateCounts.of(found.instances()));
     }
 
-    private Counts row(OverviewDocument.Application application, InstanceCounts counts) {
+    private Counts row(OverviewDocument.Application application, StateCounts counts) {
         String text = counts.describe();
         if (!application.sources().isEmpty()) {
             Map<String, Integer> joined = new LinkedHashMap<>(application.sources());

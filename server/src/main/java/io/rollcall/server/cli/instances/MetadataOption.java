@@ -15,7 +15,7 @@ public final class MetadataOption {
     private MetadataOption() {}
 
     /** Splits each entry at its first {@code =}. The last value of a key counts. */
-    static Map<String, String> parse(List<String> entries, Console console) {
+    public static Map<String, String> parse(List<String> entries, Console console) {
         Map<String, String> metadata = new LinkedHashMap<>();
         for (String entry : entries) {
             int equals = entry.indexOf('=');

@@ -7,8 +7,8 @@ import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.MaintenanceDocument;
-import io.rollcall.server.protocol.v1.document.MaintenanceDocument.State;
+import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument;
+import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,20 +67,20 @@ abstract class MaintenanceChange extends NodeCommand {
                         INCOMPLETE + ":the rule has begun or ended, but some instances have not changed"));
     }
 
-    abstract Query withOwnOptions(Query query);
+    abstract RequestPath withOwnOptions(RequestPath query);
 
     /** Returns the line that follows the result. */
     Optional<String> nextStep(NodeClient node) {
         return Optional.empty();
     }
 
-    Query repetition(Query first) {
+    RequestPath repetition(RequestPath first) {
         return first;
     }
 
     @Override
     public final int run(Console console) {
-        Query query = withOwnOptions(selector.addTo(new Query("maintenance/" + action), console))
+        RequestPath query = withOwnOptions(selector.addTo(new RequestPath("maintenance/" + action), console))
                 .withEach("ignore-node", ignoredNodes);
         NodeClient node = at.connect(console);
         MaintenanceReport report = new MaintenanceReport(console, node.namespace());

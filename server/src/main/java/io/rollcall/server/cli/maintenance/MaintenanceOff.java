@@ -38,7 +38,7 @@ final class MaintenanceOff extends MaintenanceChange {
     }
 
     @Override
-    Query withOwnOptions(Query query) {
+    RequestPath withOwnOptions(RequestPath query) {
         return query.withFlag("no-restart", acceptsOld)
                 .withFlag("force", isForced)
                 .withTime("stable", stable)

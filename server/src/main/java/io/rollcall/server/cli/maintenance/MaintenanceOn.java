@@ -46,7 +46,7 @@ final class MaintenanceOn extends MaintenanceChange {
     }
 
     @Override
-    Query withOwnOptions(Query query) {
+    RequestPath withOwnOptions(RequestPath query) {
         return query.with("reason", reason)
                 .with("expect", expected)
                 .withFlag("take-last", takesLast)
@@ -61,7 +61,7 @@ final class MaintenanceOn extends MaintenanceChange {
 
     /** A waiting command must not bring back a rule that someone has ended meanwhile. */
     @Override
-    Query repetition(Query first) {
+    RequestPath repetition(RequestPath first) {
         return first.withFlag("resume", true);
     }
 }

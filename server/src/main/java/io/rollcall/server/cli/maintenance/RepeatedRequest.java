@@ -5,8 +5,8 @@ import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.platform.http.reply.ProblemCode;
-import io.rollcall.server.protocol.v1.document.MaintenanceDocument;
-import io.rollcall.server.protocol.v1.document.MaintenanceDocument.State;
+import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument;
+import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument.State;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ record RepeatedRequest(NodeClient node, Console console, MaintenanceReport repor
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    JsonNode preview(Query query) {
+    JsonNode preview(RequestPath query) {
         return send(query.withFlag("dry-run", true));
     }
 
@@ -30,8 +30,8 @@ record RepeatedRequest(NodeClient node, Console console, MaintenanceReport repor
      * @param repetition replaces {@code first} once a node has accepted that
      * @param wait null for the default
      */
-    JsonNode await(Query first, Query repetition, @Nullable Duration wait) {
-        Query query = first;
+    JsonNode await(RequestPath first, RequestPath repetition, @Nullable Duration wait) {
+        RequestPath query = first;
         long start = console.nanos().getAsLong();
         Duration limit = Objects.requireNonNullElse(wait, FIRST_ANSWER_LIMIT);
         // The first short requests show progress early. A slow link needs the longer ones.
@@ -68,7 +68,7 @@ record RepeatedRequest(NodeClient node, Console console, MaintenanceReport repor
         }
     }
 
-    private JsonNode send(Query request) {
+    private JsonNode send(RequestPath request) {
         return node.orAdvise(() -> node.postForState(request.text()), "use rollcall drain and undrain");
     }
 }

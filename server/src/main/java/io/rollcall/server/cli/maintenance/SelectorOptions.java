@@ -35,7 +35,7 @@ final class SelectorOptions {
     @Option(names = "--all-namespaces", description = "Selects in all namespaces. Not with APP.")
     private boolean allNamespaces;
 
-    Query addTo(Query query, Console console) {
+    RequestPath addTo(RequestPath query, Console console) {
         if (app == null && host == null && zone == null && where.isEmpty()) {
             throw new CommandFailedException("select the instances with APP, APP ID, --host, --zone or --where");
         }

@@ -2,7 +2,7 @@ package io.rollcall.server.cli.why;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.server.cli.instances.InstanceCounts;
+import io.rollcall.server.cli.instances.StateCounts;
 import io.rollcall.server.cli.remote.KnownNames;
 import io.rollcall.server.cli.remote.MaintenanceNotes;
 import io.rollcall.server.cli.remote.NodeClient;
@@ -113,7 +113,7 @@ record ApplicationReport(
 
         private static String count(List<ListedInstance> instances) {
             return "Instances: " + instances.size() + " listed ("
-                    + InstanceCounts.of(instances).describe() + ").";
+                    + StateCounts.of(instances).describe() + ").";
         }
     }
 

@@ -6,7 +6,7 @@ import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.registry.drains.LastingDrain;
 import io.rollcall.server.registry.drains.LastingDrains;
-import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.drains.RuleTarget;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -17,7 +17,8 @@ record DrainMetrics(LastingDrains drains) implements MetricGroup {
 
     @Override
     public void read(MetricPage page) {
-        Predicate<Target> isShown = target -> target.isEverywhere() || page.shows(new Namespace(target.namespace()));
+        Predicate<RuleTarget> isShown =
+                target -> target.isEverywhere() || page.shows(new Namespace(target.namespace()));
         Metric drained = page.gauge(
                 "registry_host_drained",
                 "1 for each lasting drain of a host, up to " + MOST_DRAINS + "; the namespace * stands for all",
@@ -36,7 +37,7 @@ record DrainMetrics(LastingDrains drains) implements MetricGroup {
         drains.active().all().stream()
                 .map(LastingDrain::target)
                 .filter(isShown)
-                .collect(Collectors.groupingBy(Target::namespace, TreeMap::new, Collectors.counting()))
+                .collect(Collectors.groupingBy(RuleTarget::namespace, TreeMap::new, Collectors.counting()))
                 .forEach((namespace, count) -> rules.add(count, namespace));
     }
 }

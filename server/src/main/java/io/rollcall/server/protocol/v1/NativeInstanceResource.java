@@ -21,7 +21,7 @@ import io.rollcall.server.platform.http.route.InstanceRequest;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.v1.document.Documents;
-import io.rollcall.server.protocol.v1.document.DrainDocument;
+import io.rollcall.server.protocol.v1.document.drains.DrainDocument;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.Mode;

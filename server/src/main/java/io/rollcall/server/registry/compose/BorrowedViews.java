@@ -3,7 +3,7 @@ package io.rollcall.server.registry.compose;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.config.Fallbacks;
-import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.drains.RuleTarget;
 import io.rollcall.server.registry.view.Block;
 import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.ViewPublisher;
@@ -93,7 +93,7 @@ final class BorrowedViews {
                 rule.joined,
                 doubts,
                 rule.exceptions,
-                hostRules.getOrDefault(Target.ALL, HostRules.NONE));
+                hostRules.getOrDefault(RuleTarget.ALL, HostRules.NONE));
         offer.step(sources, publisher.nanos(), oldestNanos, unreported::add);
         return offer;
     }
@@ -156,7 +156,7 @@ final class BorrowedViews {
     }
 
     /** Replaces the {@link HostRules}, and reports the switches that follow. */
-    void leaveOut(Set<Target> targets) {
+    void leaveOut(Set<RuleTarget> targets) {
         synchronized (this) {
             Map<String, HostRules> next = HostRules.of(targets, hostRules);
             if (next.equals(hostRules)) {

@@ -5,7 +5,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Fallbacks;
-import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.drains.RuleTarget;
 import io.rollcall.server.registry.holds.Census;
 import io.rollcall.server.registry.holds.HoldEvidence;
 import io.rollcall.server.registry.holds.Holds;
@@ -106,7 +106,7 @@ public final class ComposedViews {
     }
 
     /** Takes the targets of all maintenance rules. The caller must hold no lock of the publisher. */
-    public void applyToFallbacks(Set<Target> targets) {
+    public void applyToFallbacks(Set<RuleTarget> targets) {
         borrowed.leaveOut(targets.stream()
                 .filter(target -> !target.host().isEmpty())
                 .filter(target -> target.isEverywhere() || borrows(new Namespace(target.namespace())))

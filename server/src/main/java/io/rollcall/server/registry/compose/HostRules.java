@@ -2,7 +2,7 @@ package io.rollcall.server.registry.compose;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.drains.RuleTarget;
 import io.rollcall.server.registry.drains.TargetIndex;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,18 +15,18 @@ import java.util.stream.Collectors;
  * The maintenance rules that name a host, for one borrowing namespace. Its fallbacks offer no instance that they match.
  * Immutable.
  *
- * @param namespace {@link Target#ALL} for the namespaces without such rules of their own
+ * @param namespace {@link RuleTarget#ALL} for the namespaces without such rules of their own
  */
-record HostRules(String namespace, Set<Target> targets, TargetIndex index) {
-    static final HostRules NONE = new HostRules(Target.ALL, Set.of(), TargetIndex.EMPTY);
+record HostRules(String namespace, Set<RuleTarget> targets, TargetIndex index) {
+    static final HostRules NONE = new HostRules(RuleTarget.ALL, Set.of(), TargetIndex.EMPTY);
 
     /** Returns the rules by their {@link #namespace}. It reuses unchanged ones, so that their layers have nothing to do. */
-    static Map<String, HostRules> of(Set<Target> all, Map<String, HostRules> before) {
-        Map<String, List<Target>> byNamespace = all.stream().collect(Collectors.groupingBy(Target::namespace));
+    static Map<String, HostRules> of(Set<RuleTarget> all, Map<String, HostRules> before) {
+        Map<String, List<RuleTarget>> byNamespace = all.stream().collect(Collectors.groupingBy(RuleTarget::namespace));
         Map<String, HostRules> next = new HashMap<>();
         byNamespace.forEach((name, own) -> {
-            Set<Target> targets = new HashSet<>(own);
-            targets.addAll(byNamespace.getOrDefault(Target.ALL, List.of()));
+            Set<RuleTarget> targets = new HashSet<>(own);
+            targets.addAll(byNamespace.getOrDefault(RuleTarget.ALL, List.of()));
             HostRules known = before.getOrDefault(name, NONE);
             next.put(
                     name,
@@ -36,7 +36,7 @@ record HostRules(String namespace, Set<Target> targets, TargetIndex index) {
     }
 
     boolean areShared() {
-        return namespace.equals(Target.ALL);
+        return namespace.equals(RuleTarget.ALL);
     }
 
     Set<InstanceKey> matches(List<Source> fallbacks) {

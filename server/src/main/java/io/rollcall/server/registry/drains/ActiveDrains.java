@@ -22,8 +22,8 @@ public final class ActiveDrains {
             .thenComparingLong(LastingDrain::stamp);
 
     private final Lists lists;
-    private final Map<Target, Long> activations = new ConcurrentHashMap<>();
-    private volatile Map<Target, LastingDrain> rules = Map.of();
+    private final Map<RuleTarget, Long> activations = new ConcurrentHashMap<>();
+    private volatile Map<RuleTarget, LastingDrain> rules = Map.of();
     private volatile TargetIndex index = TargetIndex.EMPTY;
     private long lastActivation;
 
@@ -35,7 +35,7 @@ public final class ActiveDrains {
     /** Applies the rules to all lists of the node before it returns. */
     @FunctionalInterface
     public interface Lists {
-        void apply(DrainedHosts covered, Set<Target> targets);
+        void apply(DrainedHosts covered, Set<RuleTarget> targets);
     }
 
     ActiveDrains(Lists lists) {
@@ -51,7 +51,7 @@ public final class ActiveDrains {
         return all().stream().filter(rule -> rule.target().isWholeHost()).toList();
     }
 
-    public Optional<LastingDrain> find(Target target) {
+    public Optional<LastingDrain> find(RuleTarget target) {
         return Optional.ofNullable(rules.get(target));
     }
 
@@ -66,7 +66,7 @@ public final class ActiveDrains {
      * Returns a number that changes whenever a rule begins to apply here. It is 0 if the rule applied before the node's
      * first read, and empty unless the lists have the rule.
      */
-    public Optional<Long> activation(Target target) {
+    public Optional<Long> activation(RuleTarget target) {
         return Optional.ofNullable(activations.get(target));
     }
 
@@ -75,16 +75,16 @@ public final class ActiveDrains {
     }
 
     /** Watchers that resume with another digest get a snapshot. {@code hostDigest} is its part that release 7 has too. */
-    void replace(Map<Target, LastingDrain> next, long hostDigest, long now) {
-        List<Target> begun = missing(next, rules);
-        List<Target> ended = missing(rules, next);
-        List<Target> changed = Stream.concat(begun.stream(), ended.stream()).toList();
+    void replace(Map<RuleTarget, LastingDrain> next, long hostDigest, long now) {
+        List<RuleTarget> begun = missing(next, rules);
+        List<RuleTarget> ended = missing(rules, next);
+        List<RuleTarget> changed = Stream.concat(begun.stream(), ended.stream()).toList();
         ended.forEach(activations::remove);
         rules = next;
         if (!changed.isEmpty()) {
             index = new TargetIndex(next.keySet());
         }
-        for (Target target : changed) {
+        for (RuleTarget target : changed) {
             targetDigest ^= target.isWholeHost() ? 0 : LastingDrain.hash(target.toString());
             log.info("the maintenance of {} {} at this node", target, next.containsKey(target) ? "begins" : "ends");
         }
@@ -100,7 +100,7 @@ public final class ActiveDrains {
         }
     }
 
-    private static List<Target> missing(Map<Target, LastingDrain> some, Map<Target, LastingDrain> others) {
+    private static List<RuleTarget> missing(Map<RuleTarget, LastingDrain> some, Map<RuleTarget, LastingDrain> others) {
         return some.keySet().stream()
                 .filter(target -> !others.containsKey(target))
                 .toList();

@@ -22,7 +22,7 @@ public record Baseline(Map<StoredName, Counts> byApplication) {
         public static final Counts NONE = new Counts(0, 0, 0);
 
         /** How many must return. A reboot also restarts the instances that were kept out, but a deployment may not. */
-        public int awaitedBy(Target rule) {
+        public int awaitedBy(RuleTarget rule) {
             return rule.isWholeHost() ? expected + keptOut : expected;
         }
 
@@ -60,7 +60,7 @@ public record Baseline(Map<StoredName, Counts> byApplication) {
         return new Baseline(next);
     }
 
-    Baseline within(Target target) {
+    Baseline within(RuleTarget target) {
         Map<StoredName, Counts> next = new HashMap<>(byApplication);
         next.keySet().removeIf(application -> !target.covers(application.namespace()));
         return new Baseline(next);

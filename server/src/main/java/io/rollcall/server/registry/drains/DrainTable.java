@@ -17,7 +17,7 @@ public enum DrainTable {
     }
 
     /** The table whose row decides whether a rule applies. */
-    static DrainTable of(Target target) {
+    static DrainTable of(RuleTarget target) {
         return target.isWholeHost() ? HOSTS : MAINTENANCE;
     }
 }

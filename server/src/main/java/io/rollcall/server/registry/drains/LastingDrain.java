@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param laterWords the words that a later release has added. They stay, because the checksums of files and peers cover them
  */
 public record LastingDrain(
-        Target target,
+        RuleTarget target,
         long stamp,
         long until,
         String author,
@@ -55,7 +55,7 @@ public record LastingDrain(
     }
 
     /** Creates a row of {@link DrainTable#HOSTS}. */
-    public LastingDrain(Target target, long stamp, long until, String author, String reason) {
+    public LastingDrain(RuleTarget target, long stamp, long until, String author, String reason) {
         this(target, stamp, until, author, reason, null, List.of());
     }
 
@@ -111,11 +111,11 @@ public record LastingDrain(
         List<String> words = EncodedWords.split(line);
         boolean isHost = table == DrainTable.HOSTS;
         int known = isHost ? HOST_WORDS : HOST_WORDS + 2;
-        if (words.size() < known || !(words.get(1).equals(Target.ALL) || Namespace.isName(words.get(1)))) {
+        if (words.size() < known || !(words.get(1).equals(RuleTarget.ALL) || Namespace.isName(words.get(1)))) {
             throw new IllegalArgumentException("a line is no rule");
         }
         return new LastingDrain(
-                isHost ? new Target(words.get(0), words.get(1)) : Target.parse(words.get(0), words.get(1)),
+                isHost ? new RuleTarget(words.get(0), words.get(1)) : RuleTarget.parse(words.get(0), words.get(1)),
                 Long.parseLong(words.get(2)),
                 Long.parseLong(words.get(3)),
                 words.get(4),

@@ -63,7 +63,7 @@ public final class LastingDrains {
     }
 
     /** The rules and ends with these conditions, in any namespace. */
-    public synchronized List<LastingDrain> withConditionsOf(Target target) {
+    public synchronized List<LastingDrain> withConditionsOf(RuleTarget target) {
         return rows(DrainTable.of(target)).stream()
                 .filter(row -> row.target().conditions().equals(target.conditions()))
                 .toList();
@@ -79,7 +79,7 @@ public final class LastingDrains {
     }
 
     /** The rows of both tables for some targets. */
-    public synchronized List<LastingDrain> rowsFor(List<Target> targets) {
+    public synchronized List<LastingDrain> rowsFor(List<RuleTarget> targets) {
         return targets.stream()
                 .flatMap(target -> Stream.of(hosts, others).flatMap(rows -> Stream.ofNullable(rows.get(target))))
                 .toList();
@@ -100,10 +100,10 @@ public final class LastingDrains {
      * @param baseline null keeps that of a present rule
      */
     public synchronized List<LastingDrain> begin(
-            List<Target> targets, Terms terms, String author, @Nullable Baseline baseline, long now)
+            List<RuleTarget> targets, Terms terms, String author, @Nullable Baseline baseline, long now)
             throws TableFullException {
         List<LastingDrain> written = new ArrayList<>();
-        for (Target target : targets) {
+        for (RuleTarget target : targets) {
             long stamp = nextStamp(target, now);
             long until = terms.length == null ? LastingDrain.FOREVER : stamp + terms.length.toMillis();
             written.addAll(rowsOf(
@@ -128,14 +128,14 @@ public final class LastingDrains {
     }
 
     /** Ends rules, and returns the rows that say so. Such an end has no baseline. */
-    public List<LastingDrain> end(List<Target> targets, long now) {
+    public List<LastingDrain> end(List<RuleTarget> targets, long now) {
         return end(targets, Baseline.EMPTY, now);
     }
 
     /** An unknown host gets a row too while there is room, because a node beyond a partition may have its rule. */
-    public synchronized List<LastingDrain> end(List<Target> targets, Baseline baseline, long now) {
+    public synchronized List<LastingDrain> end(List<RuleTarget> targets, Baseline baseline, long now) {
         List<LastingDrain> written = new ArrayList<>();
-        for (Target target : targets) {
+        for (RuleTarget target : targets) {
             LastingDrain stored = rows(DrainTable.of(target)).get(target);
             long stamp = nextStamp(target, now);
             var end = new LastingDrain(target, stamp, stored == null || stored.until() == 0 ? 0 : stamp, "", "");
@@ -155,7 +155,7 @@ public final class LastingDrains {
 
     /** The equal stamp ties a host's baseline to its rule, which a node of release 7 may replace alone. */
     private List<LastingDrain> rowsOf(LastingDrain rule, Baseline baseline) {
-        Target target = rule.target();
+        RuleTarget target = rule.target();
         LastingDrain noted = rule.with(rule.stamp(), new LastingDrain.Notes(baseline.within(target), 0));
         if (!target.isWholeHost()) {
             return List.of(noted);
@@ -163,7 +163,7 @@ public final class LastingDrains {
         return baseline.equals(Baseline.EMPTY) && others.get(target) == null ? List.of(rule) : List.of(rule, noted);
     }
 
-    private long nextStamp(Target target, long now) {
+    private long nextStamp(RuleTarget target, long now) {
         return rowsFor(List.of(target)).stream()
                 .mapToLong(row -> row.stamp() + 1)
                 .reduce(now, Math::max);
@@ -178,7 +178,7 @@ public final class LastingDrains {
         for (LastingDrain row : others.stream()
                 .filter(each -> each.isActive(now) && now - each.stamp() > SETTLED.toMillis())
                 .toList()) {
-            Target target = row.target();
+            RuleTarget target = row.target();
             LastingDrain.Notes notes = Objects.requireNonNull(row.notes());
             boolean isUsed = target.isWholeHost()
                     ? active.find(target).isPresent()
@@ -200,7 +200,7 @@ public final class LastingDrains {
 
     /** Ends the rules whose time is over, and updates the lists. Must be called once a second while there are rows. */
     public synchronized void refresh(long now) {
-        Map<Target, LastingDrain> next = new LinkedHashMap<>();
+        Map<RuleTarget, LastingDrain> next = new LinkedHashMap<>();
         for (DrainTable table : DrainTable.values()) {
             rows(table).removeObsolete(now);
             rows(table).stream()
@@ -211,7 +211,7 @@ public final class LastingDrains {
         active.replace(
                 next,
                 hosts.knownChecksum()
-                        + next.keySet().stream().filter(Target::isWholeHost).count(),
+                        + next.keySet().stream().filter(RuleTarget::isWholeHost).count(),
                 now);
         bytes = hosts.bytes() + others.bytes() + active.bytes();
     }

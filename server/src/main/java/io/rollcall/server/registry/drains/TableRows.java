@@ -14,7 +14,7 @@ final class TableRows {
     private static final int NAMESPACE_PART = 2;
     private static final int APPLICATION_PART = 10;
 
-    private final Map<Target, LastingDrain> rows = new LinkedHashMap<>();
+    private final Map<RuleTarget, LastingDrain> rows = new LinkedHashMap<>();
     private final Map<Limit, Long> usedBytes = new HashMap<>();
     private final Limit whole;
     private long checksum;
@@ -29,7 +29,7 @@ final class TableRows {
     }
 
     @Nullable
-    LastingDrain get(Target target) {
+    LastingDrain get(RuleTarget target) {
         return rows.get(target);
     }
 
@@ -67,7 +67,7 @@ final class TableRows {
         }
     }
 
-    private List<Limit> limits(Target target) {
+    private List<Limit> limits(RuleTarget target) {
         List<Limit> limits = new ArrayList<>();
         target.application()
                 .ifPresent(app -> limits.add(new Limit("application " + app, whole.bytes / APPLICATION_PART)));

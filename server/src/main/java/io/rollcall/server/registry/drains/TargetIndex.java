@@ -26,8 +26,8 @@ public final class TargetIndex {
 
     private final Map<String, Branch> byNamespace = new HashMap<>();
 
-    public TargetIndex(Collection<Target> targets) {
-        for (Target target : targets) {
+    public TargetIndex(Collection<RuleTarget> targets) {
+        for (RuleTarget target : targets) {
             Branch branch = byNamespace.computeIfAbsent(target.namespace(), first -> new Branch());
             // The application sorts first, so a search reads no statement for the rules of other applications.
             for (var condition : new TreeMap<>(target.conditions()).entrySet()) {
@@ -50,8 +50,8 @@ public final class TargetIndex {
         return search(namespace, new Search(key, new StatementFields(statement), any -> true));
     }
 
-    List<Target> matching(InstanceKey key, EncodedInstance statement) {
-        List<Target> found = new ArrayList<>();
+    List<RuleTarget> matching(InstanceKey key, EncodedInstance statement) {
+        List<RuleTarget> found = new ArrayList<>();
         search(Namespace.of(key).name(), new Search(key, new StatementFields(statement), target -> {
             found.add(target);
             return false;
@@ -60,26 +60,26 @@ public final class TargetIndex {
     }
 
     private boolean search(String namespace, Search search) {
-        return search.visit(byNamespace.get(Target.ALL)) || search.visit(byNamespace.get(namespace));
+        return search.visit(byNamespace.get(RuleTarget.ALL)) || search.visit(byNamespace.get(namespace));
     }
 
     /** The maps lead from the name and the value of a further condition to its branch. */
     private static final class Branch {
         private final Map<String, Map<String, Branch>> byField = new LinkedHashMap<>(2);
         private final Map<String, Map<String, Branch>> byMetadata = new HashMap<>(2);
-        private @Nullable Target target;
+        private @Nullable RuleTarget target;
 
         Branch child(String name, String value) {
-            boolean isMetadata = name.startsWith(Target.METADATA);
+            boolean isMetadata = name.startsWith(RuleTarget.METADATA);
             return (isMetadata ? byMetadata : byField)
                     .computeIfAbsent(
-                            isMetadata ? name.substring(Target.METADATA.length()) : name, first -> new HashMap<>(2))
+                            isMetadata ? name.substring(RuleTarget.METADATA.length()) : name, first -> new HashMap<>(2))
                     .computeIfAbsent(value, first -> new Branch());
         }
     }
 
     /** Visits the matching targets until {@code stopsAt} accepts one. Each method returns whether it did. */
-    private record Search(InstanceKey key, StatementFields fields, Predicate<Target> stopsAt) {
+    private record Search(InstanceKey key, StatementFields fields, Predicate<RuleTarget> stopsAt) {
         boolean visit(@Nullable Branch branch) {
             if (branch == null) {
                 return false;
@@ -97,10 +97,10 @@ public final class TargetIndex {
 
         private boolean visitField(String name, Map<String, Branch> byValue) {
             return switch (name) {
-                case Target.APP -> visit(byValue.get(Namespace.shown(key.app())));
-                case Target.ID -> visit(byValue.get(key.id()));
-                case Target.ZONE -> visit(byValue.get(fields.zone()));
-                case Target.HOST -> {
+                case RuleTarget.APP -> visit(byValue.get(Namespace.shown(key.app())));
+                case RuleTarget.ID -> visit(byValue.get(key.id()));
+                case RuleTarget.ZONE -> visit(byValue.get(fields.zone()));
+                case RuleTarget.HOST -> {
                     Placement hosts = fields.hosts();
                     yield visit(byValue.get(hosts.hostName()))
                             || (!hosts.ipAddr().equals(hosts.hostName()) && visit(byValue.get(hosts.ipAddr())));

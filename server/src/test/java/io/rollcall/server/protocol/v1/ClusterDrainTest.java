@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.node.VirtualCluster;
-import io.rollcall.server.protocol.v1.document.DrainDocument;
+import io.rollcall.server.protocol.v1.document.drains.DrainDocument;
 import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
 import java.util.UUID;

@@ -23,8 +23,8 @@ class LastingDrainsTest {
 
     private final LastingDrains table = new LastingDrains(400_000, (covered, targets) -> {});
 
-    private static List<Target> host(int number) {
-        return List.of(new Target("web-" + number, "public"));
+    private static List<RuleTarget> host(int number) {
+        return List.of(new RuleTarget("web-" + number, "public"));
     }
 
     private List<LastingDrain> drain(int number, long now) {

@@ -18,20 +18,20 @@ import org.junit.jupiter.api.io.TempDir;
 class MaintenanceTableTest {
     private static final long DAY = Duration.ofDays(1).toMillis();
     private static final Baseline TWO = Baseline.EMPTY.expecting(new StoredName("A"), 2);
-    private static final Target HOST = new Target("web-1", "public");
+    private static final RuleTarget HOST = new RuleTarget("web-1", "public");
 
     private DrainedHosts published = DrainedHosts.NONE;
     private final LastingDrains rules = new LastingDrains(2_000_000, (covered, targets) -> published = covered);
 
-    private static Target instance(String app, int id) {
-        return new Target(Map.of(Target.APP, app, Target.ID, "ä +" + id), "public");
+    private static RuleTarget instance(String app, int id) {
+        return new RuleTarget(Map.of(RuleTarget.APP, app, RuleTarget.ID, "ä +" + id), "public");
     }
 
-    private List<LastingDrain> begin(Target target, String reason, long now) throws TableFullException {
+    private List<LastingDrain> begin(RuleTarget target, String reason, long now) throws TableFullException {
         return rules.begin(List.of(target), new LastingDrains.Terms(reason, null), "", TWO, now);
     }
 
-    private void fill(IntFunction<Target> targets, String owner) {
+    private void fill(IntFunction<RuleTarget> targets, String owner) {
         assertThatThrownBy(() -> {
                     for (int number = 0; number < 100; number++) {
                         begin(targets.apply(number), "", 1);
@@ -44,7 +44,7 @@ class MaintenanceTableTest {
     @Test
     void an_application_or_a_namespace_fills_only_its_own_part() throws TableFullException {
         fill(number -> instance("A", number), "application A");
-        fill(number -> new Target("web-" + number, "dev"), "namespace dev");
+        fill(number -> new RuleTarget("web-" + number, "dev"), "namespace dev");
 
         begin(instance("A", 0), "x".repeat(LastingDrain.MAX_REASON), 2);
         begin(instance("B", 0), "", 2);
@@ -57,7 +57,7 @@ class MaintenanceTableTest {
     @Test
     void only_a_rule_for_an_id_ends_after_seven_days_without_its_instance() throws TableFullException {
         begin(instance("A", 1), "", 1);
-        begin(new Target(Map.of(Target.APP, "A"), "public"), "", 1);
+        begin(new RuleTarget(Map.of(RuleTarget.APP, "A"), "public"), "", 1);
         begin(HOST, "", 1);
         rules.endUnused(key -> false, DAY);
         rules.endUnused(key -> true, 2 * DAY);

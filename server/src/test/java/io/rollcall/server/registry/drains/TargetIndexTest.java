@@ -34,24 +34,30 @@ class TargetIndexTest {
     }
 
     private String conditionName() {
-        return List.of(Target.APP, Target.ID, Target.HOST, Target.ZONE, Target.METADATA + text(), "later")
+        return List.of(
+                        RuleTarget.APP,
+                        RuleTarget.ID,
+                        RuleTarget.HOST,
+                        RuleTarget.ZONE,
+                        RuleTarget.METADATA + text(),
+                        "later")
                 .get(random.nextInt(6));
     }
 
     private static boolean holds(String name, String value, Instance instance) {
         Placement placement = Placement.of(instance);
         return switch (name) {
-            case Target.APP -> value.equals(Namespace.shown(instance.app()));
-            case Target.ID -> value.equals(instance.id());
-            case Target.HOST -> value.equals(placement.hostName()) || value.equals(placement.ipAddr());
-            case Target.ZONE -> value.equals(placement.zone());
-            default -> value.equals(instance.metadata().get(name.replace(Target.METADATA, "")));
+            case RuleTarget.APP -> value.equals(Namespace.shown(instance.app()));
+            case RuleTarget.ID -> value.equals(instance.id());
+            case RuleTarget.HOST -> value.equals(placement.hostName()) || value.equals(placement.ipAddr());
+            case RuleTarget.ZONE -> value.equals(placement.zone());
+            default -> value.equals(instance.metadata().get(name.replace(RuleTarget.METADATA, "")));
         };
     }
 
     @Test
     void the_index_finds_what_a_search_of_decoded_instances_finds() {
-        List<Target> targets = Stream.generate(() -> new Target(
+        List<RuleTarget> targets = Stream.generate(() -> new RuleTarget(
                         pairs(this::conditionName),
                         List.of("*", "dev", "public").get(random.nextInt(3))))
                 .limit(2_000)

@@ -10,7 +10,7 @@ import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.platform.files.PrivateFile;
-import io.rollcall.server.protocol.v1.document.DrainDocument;
+import io.rollcall.server.protocol.v1.document.drains.DrainDocument;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.rollcall.server.protocol.v1.document;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.registry.drains.LastingDrain;
-import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.drains.RuleTarget;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -39,8 +39,8 @@ public record LastingDrainDocument(
         return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
-    public Target target() {
-        return new Target(host, namespace);
+    public RuleTarget target() {
+        return new RuleTarget(host, namespace);
     }
 
     /** Describes the drain with its author, time and reason. The text begins with the name of the host. */

@@ -3,7 +3,7 @@ package io.rollcall.server.protocol.v1.document;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.registry.drains.LastingDrain;
-import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.drains.RuleTarget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,14 +49,14 @@ public record MaintenanceRuleDocument(
         LastingDrainDocument terms = LastingDrainDocument.of(rule, showsAuthor);
         return new MaintenanceRuleDocument(
                 terms.namespace(),
-                conditions.get(Target.APP),
-                conditions.get(Target.ID),
-                conditions.get(Target.HOST),
-                conditions.get(Target.ZONE),
+                conditions.get(RuleTarget.APP),
+                conditions.get(RuleTarget.ID),
+                conditions.get(RuleTarget.HOST),
+                conditions.get(RuleTarget.ZONE),
                 conditions.keySet().stream()
-                        .filter(name -> name.startsWith(Target.METADATA))
+                        .filter(name -> name.startsWith(RuleTarget.METADATA))
                         .sorted()
-                        .map(name -> name.substring(Target.METADATA.length()) + "=" + conditions.get(name))
+                        .map(name -> name.substring(RuleTarget.METADATA.length()) + "=" + conditions.get(name))
                         .toList(),
                 terms.reason(),
                 terms.by(),
@@ -75,7 +75,7 @@ public record MaintenanceRuleDocument(
             String[] sides = condition.split("=", 2);
             add(words, "--where " + Words.argument(sides[0]) + "=", sides[sides.length - 1]);
         }
-        if (namespace.equals(Target.ALL)) {
+        if (namespace.equals(RuleTarget.ALL)) {
             words.add("--all-namespaces");
         } else if (!namespace.equals(Namespace.PUBLIC.name())) {
             add(words, "--namespace ", namespace);

@@ -3,7 +3,7 @@ package io.rollcall.server.protocol.v1.hosts;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.protocol.v1.document.HostChangeDocument.Step;
+import io.rollcall.server.protocol.v1.document.drains.HostChangeDocument.Step;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.Precondition;
 

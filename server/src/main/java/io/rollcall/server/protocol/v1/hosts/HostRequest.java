@@ -9,7 +9,7 @@ import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.network.Placement;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.drains.LastingDrains.Terms;
-import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.drains.RuleTarget;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +64,7 @@ record HostRequest(
     }
 
     /** Whether the request extends to a lasting drain, and its sender may begin and end that drain. */
-    boolean controls(Target target) {
+    boolean controls(RuleTarget target) {
         return isOperator
                 && target.host().equals(host)
                 && (allNamespaces || target.namespace().equals(namespace.name()))

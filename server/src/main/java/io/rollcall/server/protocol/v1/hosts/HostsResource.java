@@ -16,7 +16,7 @@ import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.v1.document.Documents;
-import io.rollcall.server.protocol.v1.document.HostChangeDocument.Step;
+import io.rollcall.server.protocol.v1.document.drains.HostChangeDocument.Step;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.drains.LastingDrains;
 import jakarta.ws.rs.GET;

@@ -7,12 +7,12 @@ import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.network.IpLiteral;
-import io.rollcall.server.protocol.v1.document.HostChangeDocument;
-import io.rollcall.server.protocol.v1.document.HostChangeDocument.Step;
 import io.rollcall.server.protocol.v1.document.LastingDrainDocument;
+import io.rollcall.server.protocol.v1.document.drains.HostChangeDocument;
+import io.rollcall.server.protocol.v1.document.drains.HostChangeDocument.Step;
 import io.rollcall.server.registry.drains.LastingDrain;
 import io.rollcall.server.registry.drains.LastingDrains;
-import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.drains.RuleTarget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param targets the drains that it begins or ends. If there are any, the request changes no override
  * @param staying the drains that still apply after an undrain
  */
-record LastingPlan(HostRequest request, List<Target> targets, List<LastingDrain> staying, List<String> warnings) {
+record LastingPlan(HostRequest request, List<RuleTarget> targets, List<LastingDrain> staying, List<String> warnings) {
     /** Throws a {@link ProblemException} if the request asks for a lasting drain that it cannot get. */
     static LastingPlan of(HostRequest request, HostSearch found, NodeContext node) {
         LastingDrains.Terms terms = request.terms();
@@ -62,7 +62,7 @@ record LastingPlan(HostRequest request, List<Target> targets, List<LastingDrain>
                     ProblemCode.NOT_ALLOWED,
                     "a lasting drain needs the role operate, because it covers all applications");
         }
-        List<Target> targets = scope(request, node);
+        List<RuleTarget> targets = scope(request, node);
         RulePolicy policy = new RulePolicy(node);
         policy.refusal(request.namespace(), targets).ifPresent(why -> {
             throw new ProblemException(ProblemCode.NO_LASTING_DRAIN, why);
@@ -79,9 +79,9 @@ record LastingPlan(HostRequest request, List<Target> targets, List<LastingDrain>
         return new LastingPlan(request, targets, List.of(), warnings);
     }
 
-    static List<Target> scope(HostRequest request, NodeContext node) {
+    static List<RuleTarget> scope(HostRequest request, NodeContext node) {
         return new RulePolicy(node)
-                .scope(new Target(request.host(), request.namespace().name()), request::controls);
+                .scope(new RuleTarget(request.host(), request.namespace().name()), request::controls);
     }
 
     boolean isEmpty() {
@@ -118,7 +118,7 @@ record LastingPlan(HostRequest request, List<Target> targets, List<LastingDrain>
         return isEmpty()
                 ? null
                 : new HostChangeDocument.Lasting(
-                        targets.stream().map(Target::namespace).toList(),
+                        targets.stream().map(RuleTarget::namespace).toList(),
                         staying.stream()
                                 .limit(Inventory.MAX_LISTED)
                                 .map(drain -> LastingDrainDocument.of(drain, false))

@@ -2,7 +2,7 @@ package io.rollcall.server.protocol.v1.hosts;
 
 import io.rollcall.client.settings.Durations;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.server.cluster.ClusterDrains;
+import io.rollcall.server.cluster.drains.ClusterDrains;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.feature.http.HttpCallers;
 import io.rollcall.server.platform.access.Identity;
@@ -15,7 +15,7 @@ import io.rollcall.server.platform.network.IpLiteral;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.drains.LastingDrain;
 import io.rollcall.server.registry.drains.LastingDrains;
-import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.drains.RuleTarget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,7 @@ public record RulePolicy(NodeContext node) {
     }
 
     /** Whether a caller may begin and end a rule. */
-    public static boolean permits(Caller caller, Target target) {
+    public static boolean permits(Caller caller, RuleTarget target) {
         Identity identity = caller.identity();
         if (identity == null) {
             return true;
@@ -63,9 +63,9 @@ public record RulePolicy(NodeContext node) {
      * @param asked has the namespace of the request
      * @param isControlled whether the request extends to a rule, and its sender may write that
      */
-    public List<Target> scope(Target asked, Predicate<Target> isControlled) {
-        if (isControlled.test(asked.in(Target.ALL))) {
-            return List.of(asked.in(Target.ALL));
+    public List<RuleTarget> scope(RuleTarget asked, Predicate<RuleTarget> isControlled) {
+        if (isControlled.test(asked.in(RuleTarget.ALL))) {
+            return List.of(asked.in(RuleTarget.ALL));
         }
         return Stream.concat(
                         Stream.of(new Namespace(asked.namespace())), node.reader().own().namespaces().keySet().stream())
@@ -77,7 +77,7 @@ public record RulePolicy(NodeContext node) {
     }
 
     /** Explains why a request cannot get the rules of its {@link #scope}. */
-    public Optional<String> refusal(Namespace asked, List<Target> targets) {
+    public Optional<String> refusal(Namespace asked, List<RuleTarget> targets) {
         if (targets.isEmpty()) {
             return Optional.of(asked + " is the copy of a remote; send the request to that registry");
         }
@@ -93,13 +93,15 @@ public record RulePolicy(NodeContext node) {
     }
 
     /** A Eureka server that copies the status of a covered instance would send it back as an override. */
-    private boolean meetsEurekaPeers(List<Target> targets) {
+    private boolean meetsEurekaPeers(List<RuleTarget> targets) {
         return !node.config().get(Keys.EUREKA_PEERS).isEmpty()
                 && targets.stream().anyMatch(target -> target.covers(Namespace.PUBLIC));
     }
 
-    private Stream<String> olderPeers(List<Target> targets) {
-        return targets.stream().allMatch(Target::isWholeHost) ? Stream.empty() : node.drains().olderPeers().stream();
+    private Stream<String> olderPeers(List<RuleTarget> targets) {
+        return targets.stream().allMatch(RuleTarget::isWholeHost)
+                ? Stream.empty()
+                : node.drains().olderPeers().stream();
     }
 
     public List<String> warnings(String host, LastingDrains.Terms terms) {
@@ -132,14 +134,14 @@ public record RulePolicy(NodeContext node) {
                 .toList();
     }
 
-    public static boolean showsAuthor(HttpRequestPacket request, Target target) {
+    public static boolean showsAuthor(HttpRequestPacket request, RuleTarget target) {
         return HttpCallers.operates(
                 request, target.isEverywhere() ? ContextPath.namespace(request) : new Namespace(target.namespace()));
     }
 
     /** Says why present rules may not hold. Each text has a cause, a semicolon, and what to do. */
     public List<String> problems(List<LastingDrain> rules) {
-        List<Target> targets = rules.stream().map(LastingDrain::target).toList();
+        List<RuleTarget> targets = rules.stream().map(LastingDrain::target).toList();
         List<String> problems = new ArrayList<>();
         if (node.drains().isUnsaved()) {
             problems.add("Node " + node.config().get(Keys.NAME)

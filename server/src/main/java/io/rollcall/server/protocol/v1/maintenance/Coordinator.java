@@ -4,12 +4,12 @@ import io.rollcall.client.loop.Loop;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
-import io.rollcall.server.protocol.v1.document.MaintenanceDocument;
+import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument;
 import io.rollcall.server.protocol.v1.hosts.RulePolicy;
 import io.rollcall.server.registry.drains.Baseline;
 import io.rollcall.server.registry.drains.LastingDrain;
 import io.rollcall.server.registry.drains.LastingDrains;
-import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.drains.RuleTarget;
 import io.rollcall.server.registry.watch.DeliveryTracker;
 import java.time.Duration;
 import java.util.Collections;
@@ -41,7 +41,7 @@ final class Coordinator implements Executor {
     final Loop loop;
 
     /** Has entries only for rules, so the limits of the tables bound it. */
-    private final Map<List<Target>, RuleTimers> timers = new HashMap<>();
+    private final Map<List<RuleTarget>, RuleTimers> timers = new HashMap<>();
 
     /** One request. Its methods run on the loop, and throw a {@link ProblemException} to refuse it. */
     interface Operation {
@@ -95,14 +95,14 @@ final class Coordinator implements Executor {
         return CompletableFuture.runAsync(() -> {}, task -> loop.after(pause, task));
     }
 
-    RuleTimers timers(List<Target> targets) {
+    RuleTimers timers(List<RuleTarget> targets) {
         if (!timers.containsKey(targets)) {
             timers.keySet().removeIf(known -> rules.rowsFor(known).stream().allMatch(LastingDrain::isEnd));
         }
         return timers.computeIfAbsent(targets, first -> new RuleTimers());
     }
 
-    List<LastingDrain> active(List<Target> targets) {
+    List<LastingDrain> active(List<RuleTarget> targets) {
         return targets.stream()
                 .flatMap(target -> rules.active().find(target).stream())
                 .toList();
@@ -113,7 +113,7 @@ final class Coordinator implements Executor {
     }
 
     /** Saves the rows of some targets, and sends them once. Completes with the peers that may run without them. */
-    CompletionStage<List<String>> spread(List<Target> targets) {
+    CompletionStage<List<String>> spread(List<RuleTarget> targets) {
         return node.drains().spread(rules.rowsFor(targets), Duration.ZERO).thenApply(spread -> {
             RulePolicy.requireSaved(spread);
             return spread.unconfirmed();

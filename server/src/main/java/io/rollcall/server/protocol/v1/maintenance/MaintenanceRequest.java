@@ -16,7 +16,7 @@ import io.rollcall.server.protocol.v1.hosts.RulePolicy;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.ValueRules;
 import io.rollcall.server.registry.drains.LastingDrains;
-import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.drains.RuleTarget;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.Duration;
 import java.util.Collection;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param expect 0 if no instances are announced
  */
 record MaintenanceRequest(
-        Target selector,
+        RuleTarget selector,
         Caller caller,
         Set<Flag> flags,
         List<String> ignoredNodes,
@@ -58,7 +58,7 @@ record MaintenanceRequest(
     private static final Duration LONGEST_DELAY = Duration.ofHours(1);
     private static final Duration DEFAULT_STABLE = Duration.ofSeconds(10);
     private static final int MOST_CONDITIONS = 10;
-    private static final List<String> FIELDS = List.of(Target.APP, Target.ID, Target.HOST, Target.ZONE);
+    private static final List<String> FIELDS = List.of(RuleTarget.APP, RuleTarget.ID, RuleTarget.HOST, RuleTarget.ZONE);
     private static final List<String> REPEATABLE = List.of("where", "ignore-node");
 
     enum Flag {
@@ -94,8 +94,8 @@ record MaintenanceRequest(
                 .filter(flag -> Parameters.flag(flag.parameter(), query.getFirst(flag.parameter()))
                         .orElse(false))
                 .collect(Collectors.toSet());
-        boolean hasApp = query.containsKey(Target.APP);
-        require(hasApp || !query.containsKey(Target.ID), "an id needs an application");
+        boolean hasApp = query.containsKey(RuleTarget.APP);
+        require(hasApp || !query.containsKey(RuleTarget.ID), "an id needs an application");
         require(hasApp || !query.containsKey("expect"), "--expect needs an application");
         require(
                 !hasApp || !flags.contains(Flag.ALL_NAMESPACES),
@@ -106,7 +106,7 @@ record MaintenanceRequest(
         require(stable == null || !flags.contains(Flag.FORCE), "--force checks no instance; remove --stable");
         boolean awaitsRestart = !flags.contains(Flag.FORCE) && !flags.contains(Flag.NO_RESTART);
         return new MaintenanceRequest(
-                new Target(conditions(query), namespace.name()),
+                new RuleTarget(conditions(query), namespace.name()),
                 caller,
                 flags,
                 query.getOrDefault("ignore-node", List.of()),
@@ -126,7 +126,7 @@ record MaintenanceRequest(
             String name = condition.getKey();
             add(
                     conditions,
-                    name.equals(Target.HOST) || name.equals(Target.ZONE) ? name : Target.METADATA + name,
+                    name.equals(RuleTarget.HOST) || name.equals(RuleTarget.ZONE) ? name : RuleTarget.METADATA + name,
                     condition.getValue());
         }
         require(!conditions.isEmpty(), "select instances with app, host, zone or where in the query of the URL");
@@ -139,13 +139,13 @@ record MaintenanceRequest(
                 !text.isBlank() && Math.max(name.length(), text.length()) <= Inventory.MAX_TEXT,
                 Excerpt.of(name) + " needs a value of 1 to " + Inventory.MAX_TEXT + " characters");
         require(
-                !name.equals(Target.APP) || !text.contains("/"),
+                !name.equals(RuleTarget.APP) || !text.contains("/"),
                 "an application has no slash; name its namespace with --namespace");
         String value =
                 switch (name) {
-                    case Target.APP -> InstanceKey.appName(text);
-                    case Target.HOST -> Placement.normalize(text);
-                    case Target.ZONE -> text.strip().toLowerCase(Locale.ROOT);
+                    case RuleTarget.APP -> InstanceKey.appName(text);
+                    case RuleTarget.HOST -> Placement.normalize(text);
+                    case RuleTarget.ZONE -> text.strip().toLowerCase(Locale.ROOT);
                     default -> text;
                 };
         require(
@@ -189,7 +189,7 @@ record MaintenanceRequest(
     }
 
     /** Whether the request extends to a rule with its conditions. The route checks the rights for {@link #selector}. */
-    boolean controls(Target target) {
+    boolean controls(RuleTarget target) {
         return target.equals(selector) || (has(Flag.ALL_NAMESPACES) && RulePolicy.permits(caller, target));
     }
 

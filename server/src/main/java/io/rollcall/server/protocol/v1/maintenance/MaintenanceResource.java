@@ -18,15 +18,15 @@ import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.route.Scope;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.v1.document.Documents;
-import io.rollcall.server.protocol.v1.document.MaintenanceDocument;
-import io.rollcall.server.protocol.v1.document.MaintenanceDocument.State;
 import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
+import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument;
+import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument.State;
 import io.rollcall.server.protocol.v1.hosts.Inventory;
 import io.rollcall.server.protocol.v1.hosts.RulePolicy;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.drains.Baseline;
 import io.rollcall.server.registry.drains.LastingDrain;
-import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.drains.RuleTarget;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -71,14 +71,14 @@ public final class MaintenanceResource {
         Identity sender = Admission.identity(http.getRequest());
         Predicate<Namespace> mayRead = other -> sender == null || sender.mayRead(other);
         List<LastingDrain> rules = policy.visibleTo(sender);
-        Map<Target, Integer> matches = rules.isEmpty() ? Map.of() : countMatches(mayRead);
+        Map<RuleTarget, Integer> matches = rules.isEmpty() ? Map.of() : countMatches(mayRead);
         List<MaintenanceRuleDocument.Entry> entries = rules.stream()
                 .map(rule -> new MaintenanceRuleDocument.Entry(
                         MaintenanceRuleDocument.of(rule, RulePolicy.showsAuthor(http.getRequest(), rule.target())),
                         matches.getOrDefault(rule.target(), 0),
                         expected(rule, mayRead)))
                 .toList();
-        Target anyHost = new Target("any", namespace.name());
+        RuleTarget anyHost = new RuleTarget("any", namespace.name());
         return Documents.response(new MaintenanceRuleDocument.Listing(
                 entries,
                 policy.problems(rules),
@@ -87,7 +87,7 @@ public final class MaintenanceResource {
                         .orElse(null)));
     }
 
-    private Map<Target, Integer> countMatches(Predicate<Namespace> mayRead) {
+    private Map<RuleTarget, Integer> countMatches(Predicate<Namespace> mayRead) {
         return node.reader().own().namespaces().keySet().stream()
                 .filter(mayRead)
                 .flatMap(new Inventory(node.reader())::instances)

@@ -13,7 +13,7 @@ import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
 import io.rollcall.server.registry.drains.Baseline;
 import io.rollcall.server.registry.drains.LastingDrain;
-import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.drains.RuleTarget;
 import io.rollcall.server.registry.view.ProcessAddress;
 import java.net.InetAddress;
 import java.util.List;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 record Match(LiveInstance shown, long dirty, boolean isHeld, @Nullable String fault, @Nullable String obstacle) {
 
     /** Empty if the instance has gone. */
-    static Optional<Match> of(InstanceKey key, List<Target> targets, NodeContext node) {
+    static Optional<Match> of(InstanceKey key, List<RuleTarget> targets, NodeContext node) {
         LiveInstance shown = node.registry().own(key);
         LiveInstance registered = node.registry().registered(key);
         if (shown == null || registered == null) {

@@ -7,7 +7,7 @@ import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.protocol.v1.document.DocumentCodec;
 import io.rollcall.server.registry.drains.ActiveDrains;
-import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.drains.RuleTarget;
 import io.rollcall.server.registry.health.CheckState;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ record NodeSurvey(NodeContext node) {
             new PeerQuestion<>("maintenance-state", new DocumentCodec<>(Asked.class), new DocumentCodec<>(Said.class));
 
     /** Asks for the activations of some rules, and which entries have passed a health check within a time. */
-    record Asked(List<Target> rules, List<InstanceKey> entries, long withinMillis) {}
+    record Asked(List<RuleTarget> rules, List<InstanceKey> entries, long withinMillis) {}
 
     /**
      * The answer of one node.

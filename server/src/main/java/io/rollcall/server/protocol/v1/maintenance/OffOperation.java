@@ -8,16 +8,16 @@ import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.server.feature.http.Refusals;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.MaintenanceDocument;
-import io.rollcall.server.protocol.v1.document.MaintenanceDocument.State;
-import io.rollcall.server.protocol.v1.document.MaintenanceDocument.Wait;
+import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument;
+import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument.State;
+import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument.Wait;
 import io.rollcall.server.protocol.v1.maintenance.MaintenanceRequest.Flag;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.drains.Baseline;
 import io.rollcall.server.registry.drains.LastingDrain;
-import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.drains.RuleTarget;
 import io.rollcall.server.registry.health.CheckState;
 import java.time.Duration;
 import java.util.HashSet;
@@ -57,7 +57,7 @@ final class OffOperation implements Coordinator.Operation {
     }
 
     /** Includes the rules of namespaces that have lost all their instances. */
-    private List<Target> targets() {
+    private List<RuleTarget> targets() {
         return Stream.concat(
                         coordinator.policy.scope(request.selector(), request::controls).stream(),
                         rows().map(LastingDrain::target))
@@ -67,8 +67,8 @@ final class OffOperation implements Coordinator.Operation {
 
     /** While there are rules, only their instances count. */
     private Selection select() {
-        List<Target> all = targets();
-        List<Target> active =
+        List<RuleTarget> all = targets();
+        List<RuleTarget> active =
                 coordinator.active(all).stream().map(LastingDrain::target).toList();
         return Selection.of(coordinator.node, request, active.isEmpty() ? all : active);
     }

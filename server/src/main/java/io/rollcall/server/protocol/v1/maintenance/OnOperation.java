@@ -3,21 +3,21 @@ package io.rollcall.server.protocol.v1.maintenance;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.replication.replica.LeaseReport;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.cluster.ClusterDrains;
 import io.rollcall.server.cluster.PeerAnswers;
+import io.rollcall.server.cluster.drains.ClusterDrains;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.MaintenanceDocument;
-import io.rollcall.server.protocol.v1.document.MaintenanceDocument.State;
-import io.rollcall.server.protocol.v1.document.MaintenanceDocument.Wait;
 import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
+import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument;
+import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument.State;
+import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument.Wait;
 import io.rollcall.server.protocol.v1.maintenance.MaintenanceRequest.Flag;
 import io.rollcall.server.registry.drains.Baseline;
 import io.rollcall.server.registry.drains.LastingDrain;
 import io.rollcall.server.registry.drains.LastingDrains;
+import io.rollcall.server.registry.drains.RuleTarget;
 import io.rollcall.server.registry.drains.TableFullException;
-import io.rollcall.server.registry.drains.Target;
 import io.rollcall.server.registry.drains.TargetIndex;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class OnOperation implements Coordinator.Operation {
     private final Coordinator coordinator;
     private final MaintenanceRequest request;
     private final boolean isReadOnly;
-    private final List<Target> targets;
+    private final List<RuleTarget> targets;
     private final Duration delay;
 
     private boolean isFirstRound = true;
@@ -61,8 +61,8 @@ final class OnOperation implements Coordinator.Operation {
     }
 
     /** A reader of all namespaces may look at a rule that it could not write. */
-    private static List<Target> watched(Coordinator coordinator, MaintenanceRequest request) {
-        List<Target> everywhere = List.of(request.selector().in(Target.ALL));
+    private static List<RuleTarget> watched(Coordinator coordinator, MaintenanceRequest request) {
+        List<RuleTarget> everywhere = List.of(request.selector().in(RuleTarget.ALL));
         if (!request.has(Flag.ALL_NAMESPACES) || coordinator.active(everywhere).isEmpty()) {
             return coordinator.policy.scope(request.selector(), request::controls);
         }
@@ -118,7 +118,7 @@ final class OnOperation implements Coordinator.Operation {
     }
 
     private void write(Selection selection) {
-        List<Target> absent = targets.stream()
+        List<RuleTarget> absent = targets.stream()
                 .filter(target -> coordinator.rules.active().find(target).isEmpty())
                 .toList();
         Baseline recorded = recorded();
@@ -302,7 +302,7 @@ final class OnOperation implements Coordinator.Operation {
         return request.has(Flag.TAKE_LAST) ? List.of() : selection.lastOf(recorded(), isDoubtful);
     }
 
-    private List<Target> withdrawable(RuleTimers timers) {
+    private List<RuleTarget> withdrawable(RuleTimers timers) {
         return targets.stream()
                 .filter(target -> !isReadOnly
                         && coordinator.rules.active().activation(target).equals(timers.created.get(target)))
@@ -310,7 +310,7 @@ final class OnOperation implements Coordinator.Operation {
     }
 
     private CompletionStage<Progress> withdraw(RuleTimers timers, List<String> lastOf, String outcome) {
-        List<Target> created = withdrawable(timers);
+        List<RuleTarget> created = withdrawable(timers);
         if (created.isEmpty()) {
             throw lastInstance(lastOf, "it stays until rollcall maintenance off --no-restart");
         }

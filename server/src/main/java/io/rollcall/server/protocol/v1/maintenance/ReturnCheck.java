@@ -4,7 +4,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.replica.values.Overlay;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.MaintenanceDocument.Wait;
+import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument.Wait;
 import io.rollcall.server.protocol.v1.maintenance.MaintenanceRequest.Flag;
 import io.rollcall.server.registry.drains.Baseline;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.v1.maintenance;
 
-import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.drains.RuleTarget;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +21,7 @@ final class RuleTimers {
     private final Map<String, List<Long>> activations = new HashMap<>();
 
     /** The activation of each rule that this node has created, until a request succeeds. */
-    final Map<Target, Optional<Long>> created = new HashMap<>();
+    final Map<RuleTarget, Optional<Long>> created = new HashMap<>();
 
     private final Map<Set<String>, Countdown> countdowns = new HashMap<>();
 

@@ -15,7 +15,7 @@ import io.rollcall.server.protocol.v1.hosts.Inventory;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.drains.ActiveDrains;
 import io.rollcall.server.registry.drains.Baseline;
-import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.drains.RuleTarget;
 import io.rollcall.server.registry.drains.TargetIndex;
 import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.read.RegistryReader;
@@ -33,12 +33,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The instances that the rules of a request cover at one moment, and those around them. */
-record Selection(NodeContext node, MaintenanceRequest request, List<Target> targets, List<Match> matches) {
+record Selection(NodeContext node, MaintenanceRequest request, List<RuleTarget> targets, List<Match> matches) {
 
-    static Selection of(NodeContext node, MaintenanceRequest request, List<Target> targets) {
+    static Selection of(NodeContext node, MaintenanceRequest request, List<RuleTarget> targets) {
         TargetIndex index = new TargetIndex(targets);
         Registry registry = node.registry();
-        boolean readsMetadata = !Set.of(Target.APP, Target.ID, Target.HOST)
+        boolean readsMetadata = !Set.of(RuleTarget.APP, RuleTarget.ID, RuleTarget.HOST)
                 .containsAll(request.selector().conditions().keySet());
         // Rules that apply have flagged their instances, which saves reading all other statements in each round.
         ActiveDrains active = registry.lastingDrains().active();
@@ -52,7 +52,7 @@ record Selection(NodeContext node, MaintenanceRequest request, List<Target> targ
         return new Selection(node, request, targets, matches);
     }
 
-    private static Predicate<Namespace> covered(List<Target> targets) {
+    private static Predicate<Namespace> covered(List<RuleTarget> targets) {
         return namespace -> targets.stream().anyMatch(target -> target.covers(namespace));
     }
 
@@ -109,7 +109,7 @@ record Selection(NodeContext node, MaintenanceRequest request, List<Target> targ
 
     /** Returns the instances that the operator probably means too, but that still get calls. */
     List<Progress.Finding> leftOut() {
-        Target selector = request.selector();
+        RuleTarget selector = request.selector();
         TargetIndex anywhere = new TargetIndex(List.of(selector));
         Predicate<LiveInstance> seemsToMatch =
                 each -> anywhere.matchesIn(selector.namespace(), each.key(), each.encoded());
@@ -138,7 +138,7 @@ record Selection(NodeContext node, MaintenanceRequest request, List<Target> targ
                         "seems to run on this host under another name; "
                                 + "one rule for a shared IP address covers all, so use it in place of this one"));
         // A rule for a whole application moves its calls to the joined instances.
-        if (!selector.conditions().keySet().equals(Set.of(Target.APP))) {
+        if (!selector.conditions().keySet().equals(Set.of(RuleTarget.APP))) {
             namespaces(node, request)
                     .filter(isCovered)
                     .flatMap(this::joined)
@@ -150,12 +150,12 @@ record Selection(NodeContext node, MaintenanceRequest request, List<Target> targ
 
     /** Containers on different hosts often share an IP address, so within one application only those without a name count. */
     private Stream<LiveInstance> neighbours(Supplier<Stream<LiveInstance>> instances) {
-        Target selector = request.selector();
+        RuleTarget selector = request.selector();
         Map<String, String> rest = new HashMap<>(selector.conditions());
-        if (rest.remove(Target.HOST) == null) {
+        if (rest.remove(RuleTarget.HOST) == null) {
             return Stream.empty();
         }
-        TargetIndex index = new TargetIndex(List.of(new Target(rest, Target.ALL)));
+        TargetIndex index = new TargetIndex(List.of(new RuleTarget(rest, RuleTarget.ALL)));
         return HostSearch.of(instances, selector.host(), "").neighbours().stream()
                 .filter(each -> index.matches(each.key(), each.encoded()))
                 .filter(each -> selector.application().isEmpty()
@@ -176,8 +176,8 @@ record Selection(NodeContext node, MaintenanceRequest request, List<Target> targ
     /** Warns of metadata keys that the application does not use, because --expect accepts a rule without a match. */
     Stream<String> unknownKeys() {
         return request.selector().conditions().keySet().stream()
-                .filter(name -> request.expect() > 0 && name.startsWith(Target.METADATA))
-                .map(name -> name.substring(Target.METADATA.length()))
+                .filter(name -> request.expect() > 0 && name.startsWith(RuleTarget.METADATA))
+                .map(name -> name.substring(RuleTarget.METADATA.length()))
                 .sorted()
                 .filter(key -> ownInstances(node, request, covered(targets))
                         .noneMatch(each -> each.encoded().instance().metadata().containsKey(key)))
@@ -199,7 +199,7 @@ record Selection(NodeContext node, MaintenanceRequest request, List<Target> targ
     }
 
     private String absence() {
-        Target selector = request.selector();
+        RuleTarget selector = request.selector();
         StoredName app = selector.application().orElse(null);
         if (app != null && node.reader().own().instances(app).isEmpty()) {
             return "the namespace " + selector.namespace() + " has no instance of " + Excerpt.of(app.shown())

@@ -8,7 +8,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.http.reply.ProblemException;
-import io.rollcall.server.protocol.v1.document.MaintenanceDocument;
+import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument;
 import io.rollcall.server.registry.Caller;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;

@@ -10,8 +10,8 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.registry.drains.LastingDrains;
+import io.rollcall.server.registry.drains.RuleTarget;
 import io.rollcall.server.registry.drains.TableFullException;
-import io.rollcall.server.registry.drains.Target;
 import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -238,7 +238,7 @@ class MaintenanceInClusterTest {
         long weekAgo = cluster.time.millis() - Duration.ofDays(7).toMillis();
         cluster.isolate(cluster.member("c"));
         rules.begin(
-                List.of(new Target(Map.of(Target.APP, "ORDERS", Target.ID, "gone"), "public")),
+                List.of(new RuleTarget(Map.of(RuleTarget.APP, "ORDERS", RuleTarget.ID, "gone"), "public")),
                 new LastingDrains.Terms("", null),
                 "",
                 null,

@@ -1,4 +1,4 @@
-package io.rollcall.server.cli.instances;
+package io.rollcall.server.cli.register;
 
 import ch.qos.logback.classic.Level;
 import io.rollcall.client.ClientSettings;
@@ -11,6 +11,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.Subcommand;
+import io.rollcall.server.cli.instances.MetadataOption;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeOptions;

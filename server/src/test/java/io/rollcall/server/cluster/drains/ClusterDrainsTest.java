@@ -1,4 +1,4 @@
-package io.rollcall.server.cluster;
+package io.rollcall.server.cluster.drains;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -18,7 +18,7 @@ import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.drains.LastingDrains;
-import io.rollcall.server.registry.drains.Target;
+import io.rollcall.server.registry.drains.RuleTarget;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
 import java.nio.file.Path;
@@ -80,7 +80,7 @@ class ClusterDrainsTest {
         cluster.note((drains ? "drain " : "undrain ") + host + " at "
                 + at.replica.self().name());
         LastingDrains table = at.registry.lastingDrains();
-        List<Target> target = List.of(new Target(host, "public"));
+        List<RuleTarget> target = List.of(new RuleTarget(host, "public"));
         long now = cluster.time.millis();
         var spread = at.node
                 .drains()

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param conditions the normalized value that each named field must have. An unknown name matches no instance
  * @param namespace a name, or {@link #ALL}
  */
-public record Target(Map<String, String> conditions, String namespace) {
+public record RuleTarget(Map<String, String> conditions, String namespace) {
     public static final String ALL = "*";
 
     public static final String APP = "app";
@@ -26,14 +26,14 @@ public record Target(Map<String, String> conditions, String namespace) {
     /** The prefix of a condition on metadata. */
     public static final String METADATA = "metadata.";
 
-    public Target {
+    public RuleTarget {
         conditions = Map.copyOf(conditions);
         if (conditions.values().stream().anyMatch(String::isBlank)) {
             throw new IllegalArgumentException("a condition has no value");
         }
     }
 
-    public Target(String host, String namespace) {
+    public RuleTarget(String host, String namespace) {
         this(Map.of(HOST, host), namespace);
     }
 
@@ -64,8 +64,8 @@ public record Target(Map<String, String> conditions, String namespace) {
         return isEverywhere() || namespace.equals(other.name());
     }
 
-    public Target in(String otherNamespace) {
-        return new Target(conditions, otherNamespace);
+    public RuleTarget in(String otherNamespace) {
+        return new RuleTarget(conditions, otherNamespace);
     }
 
     /** The names and values of the conditions, in turn. */
@@ -75,14 +75,14 @@ public record Target(Map<String, String> conditions, String namespace) {
     }
 
     /** Throws IllegalArgumentException for a malformed text. */
-    static Target parse(String conditionsText, String namespace) {
+    static RuleTarget parse(String conditionsText, String namespace) {
         Map<String, String> conditions = new HashMap<>();
         EncodedWords.groups(conditionsText, 2).forEach(pair -> conditions.put(pair.get(0), pair.get(1)));
         if (conditions.isEmpty() || (conditions.containsKey(APP) && namespace.equals(ALL))) {
 
             throw new IllegalArgumentException("a rule has no valid selector");
         }
-        return new Target(conditions, namespace);
+        return new RuleTarget(conditions, namespace);
     }
 
     @Override

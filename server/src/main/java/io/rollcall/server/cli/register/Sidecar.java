@@ -1,4 +1,4 @@
-package io.rollcall.server.cli.instances;
+package io.rollcall.server.cli.register;
 
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.HostAndPort;

@@ -6,27 +6,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A path with its encoded query parameters. The methods leave out a parameter that is null or false. */
-record Query(String text) {
-    Query with(String name, @Nullable Object value) {
+record RequestPath(String text) {
+    RequestPath with(String name, @Nullable Object value) {
         return value == null
                 ? this
-                : new Query(text + (text.contains("?") ? "&" : "?") + name + "=" + NodeClient.path(value.toString()));
+                : new RequestPath(
+                        text + (text.contains("?") ? "&" : "?") + name + "=" + NodeClient.path(value.toString()));
     }
 
-    Query withEach(String name, List<String> values) {
-        Query query = this;
+    RequestPath withEach(String name, List<String> values) {
+        RequestPath query = this;
         for (String value : values) {
             query = query.with(name, value);
         }
         return query;
     }
 
-    Query withFlag(String name, boolean isSet) {
+    RequestPath withFlag(String name, boolean isSet) {
         return isSet ? with(name, "true") : this;
     }
 
     /** Rounds up to seconds. */
-    Query withTime(String name, @Nullable Duration time) {
+    RequestPath withTime(String name, @Nullable Duration time) {
         return time == null ? this : with(name, time.plusMillis(999).toSeconds() + "s");
     }
 }

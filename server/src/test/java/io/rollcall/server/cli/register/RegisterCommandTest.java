@@ -1,4 +1,4 @@
-package io.rollcall.server.cli.instances;
+package io.rollcall.server.cli.register;
 
 import static io.rollcall.testkit.Eventually.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package io.rollcall.server.protocol.v1.document;
+package io.rollcall.server.protocol.v1.document.drains;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rollcall.replication.wire.PeerAnswer.Watching;

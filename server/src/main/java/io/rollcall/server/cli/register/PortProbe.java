@@ -1,4 +1,4 @@
-package io.rollcall.server.cli.instances;
+package io.rollcall.server.cli.register;
 
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,6 +1,7 @@
-package io.rollcall.server.protocol.v1.document;
+package io.rollcall.server.protocol.v1.document.drains;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.rollcall.server.protocol.v1.document.SelectionDocument;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

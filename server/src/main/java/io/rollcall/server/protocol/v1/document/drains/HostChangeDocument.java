@@ -1,7 +1,9 @@
-package io.rollcall.server.protocol.v1.document;
+package io.rollcall.server.protocol.v1.document.drains;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.rollcall.server.protocol.v1.document.LastingDrainDocument;
+import io.rollcall.server.protocol.v1.document.SelectionDocument;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

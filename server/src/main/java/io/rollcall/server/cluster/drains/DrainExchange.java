@@ -1,6 +1,11 @@
-package io.rollcall.server.cluster;
+package io.rollcall.server.cluster.drains;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.server.cluster.PeerAnswers;
+import io.rollcall.server.cluster.PeerQuestion;
+import io.rollcall.server.cluster.Peers;
+import io.rollcall.server.cluster.StartSequence;
+import io.rollcall.server.cluster.TextCodec;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.files.UnsavedFiles;

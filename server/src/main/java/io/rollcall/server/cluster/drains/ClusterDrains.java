@@ -1,7 +1,10 @@
-package io.rollcall.server.cluster;
+package io.rollcall.server.cluster.drains;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.replication.peer.ClusterView;
+import io.rollcall.server.cluster.PeerCensus;
+import io.rollcall.server.cluster.Peers;
+import io.rollcall.server.cluster.StartSequence;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.files.UnsavedFiles;

@@ -1,6 +1,7 @@
-package io.rollcall.server.cluster;
+package io.rollcall.server.cluster.drains;
 
 import io.rollcall.replication.peer.ClusterView;
+import io.rollcall.server.cluster.PeerCensus;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Counts each instance of an application once, in the groups and words of the web page. */
-public final class InstanceCounts {
+public final class StateCounts {
     static final String HELD = "held with calls";
     static final String SKIPPED = "held without calls";
     static final String REMEMBERED = "remembered";
@@ -17,14 +17,14 @@ public final class InstanceCounts {
 
     private final Map<String, Integer> groups = new LinkedHashMap<>();
 
-    InstanceCounts(Map<String, Integer> byStatus) {
+    StateCounts(Map<String, Integer> byStatus) {
         Stream.of("up", "down", "starting", "out of service", "unknown", HELD, SKIPPED, REMEMBERED, UNCHECKED)
                 .forEach(group -> groups.put(group, 0));
         byStatus.forEach((status, count) -> add(Words.words(status), count));
     }
 
-    public static InstanceCounts of(List<ListedInstance> instances) {
-        InstanceCounts counts = new InstanceCounts(Map.of());
+    public static StateCounts of(List<ListedInstance> instances) {
+        StateCounts counts = new StateCounts(Map.of());
         instances.forEach(instance -> counts.add(groupOf(instance), 1));
         return counts;
     }
