@@ -43,6 +43,9 @@ final class InstanceModel implements InstanceWriter.Listener {
     /** Since when a remembered instance has a hold from before the restart. */
     private Moment savedHold = Moment.NEVER;
 
+    /** Whether that hold may be an ordinary one, which only a failed connect would turn into a skip without a wait. */
+    private boolean mayKeepEarlierHold;
+
     private Moment nacosUpdateEnds = Moment.LONG_AGO;
     private Moment verdict = Moment.LONG_AGO;
     private boolean hasRenewedFirst;
@@ -121,11 +124,15 @@ final class InstanceModel implements InstanceWriter.Listener {
     }
 
     private Moment held() {
-        return isRemembered() ? savedHold.earlier(notReturned()) : gone;
+        return isRemembered() ? savedHold.earlier(heldAfterStay()) : gone;
     }
 
-    /** From when on a remembered instance is skipped without a wait. No port accepts in these sequences. */
+    /** From when on a remembered instance is skipped without a wait. No node connects in these sequences. */
     Moment notReturned() {
+        return mayKeepEarlierHold ? Moment.NEVER.or(heldAfterStay().first()) : heldAfterStay();
+    }
+
+    private Moment heldAfterStay() {
         return isRemembered() && mayOutlastHome() ? dropped : Moment.NEVER;
     }
 
@@ -386,7 +393,8 @@ final class InstanceModel implements InstanceWriter.Listener {
         areAllStopped = true;
         if (isListed() && !status.isPersistent) {
             Moment stayEnds = unlisted().isAhead(now()) && !mayBeHeld() ? Moment.NEVER : Moment.NEVER.or(now());
-            if (keepsHolds && notReturned().hasPassed(now())) {
+            mayKeepEarlierHold = mayBeHeld() && !notReturned().hasPassed(now());
+            if (keepsHolds && heldAfterStay().hasPassed(now())) {
                 stayEnds = dropped;
             }
             if (keepsHolds && mustBeHeld()) {

@@ -158,8 +158,10 @@ final class Region implements AutoCloseable {
 
     /** The readers index their lists by address, so they would miss a duplicate. */
     private void requireEachProcessOnce(VirtualNode node) {
-        List<String> addresses =
-                node.send("GET /api/v1/applications/ORDERS").json().findValuesAsText("ipAddr");
+        List<String> addresses = node.send("GET /api/v1/applications/ORDERS")
+                .json()
+                .path("instances")
+                .findValuesAsText("ipAddr");
         if (Set.copyOf(addresses).size() < addresses.size()) {
             throw new Mismatch(0, "in second %d, the %s lists %s".formatted(cluster.second(), name, addresses));
         }
