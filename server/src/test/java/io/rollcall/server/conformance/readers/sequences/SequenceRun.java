@@ -171,11 +171,11 @@ final class SequenceRun implements Run {
             address.model.splitBegins();
         }
         address.take(step, node(step));
+        addresses.values().forEach(this::protectIfDead);
+        comparison.noteUsable();
         if (step.verb() == Step.Verb.CHANGE_MODE && wasUnused && !comparison.mayBeUsed(address)) {
             comparison.requireUnused(address);
         }
-        addresses.values().forEach(this::protectIfDead);
-        comparison.noteUsable();
         uncompared.add(address);
     }
 
