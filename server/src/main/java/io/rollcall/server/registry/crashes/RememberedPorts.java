@@ -101,8 +101,7 @@ final class RememberedPorts {
                     held.put(each.row.key(), HoldReason.NOT_RETURNED);
                 }
             } else if (each.triesLeft < TRIES || endsWithin(each.row.key(), lead)) {
-                // The port counts as open until a connect has ended, which is slow under
-                // load.
+                // The port counts as open until a connect has ended, which is slow under load.
                 boolean isPresumed = each.triesLeft == TRIES
                         && holds.reason(each.row.key())
                                 .filter(HoldReason::isConclusive)
@@ -169,7 +168,6 @@ final class RememberedPorts {
         each.isConnecting = listedAt(row) != null
                 && connects.connect(row.target(), row.registrar(), result -> connected(each, result));
         if (!each.isConnecting) {
-
             each.triesLeft = 0;
         }
     }
