@@ -16,6 +16,7 @@ import io.rollcall.client.wire.WritableText;
 import io.rollcall.replication.replica.status.StatusRules;
 import io.rollcall.replication.replica.values.Marks;
 import io.rollcall.replication.replica.values.ValueEdit;
+import io.rollcall.server.registry.DefaultLinks;
 import io.rollcall.server.registry.ReservedMetadata;
 import io.rollcall.server.registry.ValueRules;
 import io.rollcall.server.registry.view.Endpoint;
@@ -75,7 +76,7 @@ public final class InstanceMapping {
         metadata.put(PROTOCOL, "nacos");
         WritableText.requirePairs("metadata", metadata);
         boolean isSecure = Boolean.parseBoolean(metadata.get(SECURE));
-        return new Instance(
+        return DefaultLinks.addTo(new Instance(
                 key(service, from),
                 true,
                 from.ip(),
@@ -89,7 +90,7 @@ public final class InstanceMapping {
                 Links.NONE,
                 new Vips(service.vip(), service.vip()),
                 Labels.NONE,
-                0);
+                0));
     }
 
     /** The key of an instance, without its namespace. */
