@@ -47,7 +47,11 @@ record Remote(
         Set<String> urls = Set.copyOf(urls());
         return kubernetes
                 .map(source -> Objects.hash(
-                        urls, source.namespace(), source.labels(), source.isExternal(), source.nodeHosts()))
+                        urls,
+                        String.join(",", source.namespaces()),
+                        source.labels(),
+                        source.isExternal(),
+                        source.nodeHosts()))
                 .orElseGet(() -> Objects.hash(urls, nacosNamespace, nacosGroups));
     }
 

@@ -3,6 +3,7 @@ package io.rollcall.server.remotes;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.feature.ServerReader;
+import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.remotes.kubernetes.KubernetesSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,9 +25,10 @@ final class RemoteSyntax {
     private static final int MAX_REMOTES = 32;
 
     private static final Pattern ENTRY = Pattern.compile("(?s)([\\w-]+)\\s*(?:=|:(?!//))\\s*(.*)");
-    private static final List<String> KUBERNETES_OPTIONS = List.of("token-file", "label", "addresses", "node-host");
+    private static final List<String> KUBERNETES_OPTIONS =
+            List.of("token-file", "label", "addresses", "node-host", "shared");
     private static final String OPTIONS =
-            "credentials-file|trusted-file|namespace|group|" + String.join("|", KUBERNETES_OPTIONS);
+            "credentials-file|trusted-file|namespaces?|group|" + String.join("|", KUBERNETES_OPTIONS);
     private static final Pattern OPTION = Pattern.compile("(?i)(" + OPTIONS + ")=(.+)");
 
     /** A mapping in a file needs a name for its URLs. */
@@ -75,35 +77,46 @@ final class RemoteSyntax {
         final List<String> urls = new ArrayList<>();
         boolean isKubernetes;
         private final Map<String, List<String>> options = new HashMap<>();
+        private boolean endsWithNamespace;
 
         Words(String text) {
             int number = 0;
-            for (String word : text.split("[\\s,]+", -1)) {
-                if (!word.isEmpty()) {
-                    add(word, ++number);
+            for (String part : text.split(",", -1)) {
+                boolean followsComma = true;
+                for (String word : part.split("\\s+", -1)) {
+                    if (!word.isEmpty()) {
+                        add(word, ++number, followsComma && endsWithNamespace);
+                        followsComma = false;
+                    }
                 }
             }
         }
 
-        private void add(String word, int number) {
+        private void add(String word, int number, boolean mayBeNamespace) {
             Matcher option = OPTION.matcher(word);
             Matcher url = URL.matcher(word);
+            endsWithNamespace = false;
             if (option.matches()) {
-                options.computeIfAbsent(option.group(1).toLowerCase(Locale.ROOT), any -> new ArrayList<>())
-                        .add(option.group(2));
+                addOption(option.group(1).toLowerCase(Locale.ROOT), option.group(2));
             } else if (url.matches()) {
                 urls.add(url.group(1));
             } else if (word.matches("(?i)(kind=)?kubernetes")) {
                 isKubernetes = true;
             } else if (word.matches("(?i)(" + OPTIONS + "|urls?)=")) {
                 throw new IllegalArgumentException(word + " has no value");
+            } else if (mayBeNamespace && !word.contains("=")) {
+                addOption("namespace", word);
             } else {
                 throw new IllegalArgumentException(
                         "word " + number + " is neither an option nor a URL with http:// or https://"
-                                + (isKubernetes
-                                        ? "; repeat label= and node-host= for each value, and use one remote for each namespace"
-                                        : ""));
+                                + (isKubernetes ? "; repeat label=, namespace= and node-host= for each value" : ""));
             }
+        }
+
+        private void addOption(String name, String value) {
+            endsWithNamespace = name.startsWith("namespace");
+            options.computeIfAbsent(endsWithNamespace ? "namespace" : name, any -> new ArrayList<>())
+                    .add(value);
         }
 
         List<String> all(String option) {
@@ -167,12 +180,23 @@ final class RemoteSyntax {
             throw new IllegalArgumentException("addresses= takes pods or external");
         }
         var source = new KubernetesSource(
-                words.one("namespace").orElse(""),
+                words.all("namespace").stream().map(RemoteSyntax::unquoted).toList(),
                 words.all("label"),
                 addresses.equals("external"),
                 words.all("node-host"),
-                token);
+                token,
+                isShared(words));
         return new Remote(name, servers, Optional.empty(), trusted, "", words.all("group"), Optional.of(source));
+    }
+
+    /** People quote a star, and write a list in brackets, also where neither YAML nor a shell removes these. */
+    private static String unquoted(String namespace) {
+        return namespace.replaceAll("^\\[?[\"']?|[\"']?]?$", "");
+    }
+
+    private static boolean isShared(Words words) {
+        return Key.truthValue(words.one("shared").orElse("false"))
+                .orElseThrow(() -> new IllegalArgumentException("shared= takes true or false"));
     }
 
     /** Adds the path that people leave out. */

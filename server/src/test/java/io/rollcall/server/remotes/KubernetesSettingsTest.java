@@ -56,7 +56,7 @@ class KubernetesSettingsTest {
 
         assertThat(read(new Guide("docs/kubernetes-services.md").text("external"))
                         .kubernetes())
-                .contains(new KubernetesSource("shop", List.of(), true, List.of(), Optional.of(token)));
+                .contains(new KubernetesSource(List.of("shop"), List.of(), true, List.of(), Optional.of(token), false));
     }
 
     @Test
@@ -68,9 +68,32 @@ class KubernetesSettingsTest {
                         "kubernetes namespace=shop label=a=b label=c addresses=external node-host=n1 node-host=n2"));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "kubernetes namespace=b namespace=a namespace=b shared=true | a b",
+                "kubernetes namespace=a,b,c Shared=TRUE | a b c",
+                "namespaces=[a, b], kubernetes, shared=on | a b",
+                "{kind: kubernetes, namespace: [a, b], shared: true} | a b",
+                "{kind: kubernetes, namespaces: [a, 007, no], shared: yes} | 007 a no",
+                "{kind: kubernetes, namespaces: 'a,b', shared: 'true'} | a b",
+                "kubernetes namespace=* shared=true | *",
+                "kubernetes namespace='*' shared=true | *",
+                "{kind: kubernetes, namespace: '*', shared: true} | *"
+            })
+    void namespaces_and_sharing_have_several_spellings(String entry, String namespaces) throws IOException {
+        KubernetesSource source =
+                read("remotes:\n  pods: " + entry).kubernetes().orElseThrow();
+
+        assertThat(String.join(" ", source.namespaces())).isEqualTo(namespaces);
+        assertThat(source.isShared()).isTrue();
+    }
+
     @Test
     void a_saved_copy_fits_only_the_same_selection() {
-        assertThat(Stream.of("a", "b", "a label=x", "a addresses=external", "a addresses=external node-host=n"))
+        assertThat(Stream.of(
+                        "a", "b", "a,b", "*", "a label=x", "a addresses=external", "a addresses=external node-host=n"))
                 .map(words -> parse("kubernetes namespace=" + words).sourceHash())
                 .doesNotHaveDuplicates();
     }
@@ -89,10 +112,16 @@ class KubernetesSettingsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "kubernetes | must name one Kubernetes namespace",
-                "kubernetes namespace=Shop | must name one Kubernetes namespace",
-                "kubernetes namespace=a/b | must name one Kubernetes namespace",
-                "kubernetes namespace=a namespace=b | namespace is given twice",
+                "kubernetes | must name a Kubernetes namespace",
+                "kubernetes namespace=Shop | must name a Kubernetes namespace",
+                "kubernetes namespace=a/b | must name a Kubernetes namespace",
+                "kubernetes namespace=team-* | or be * for all",
+                "kubernetes namespace=a namespace=* | remove it or the names",
+                "kubernetes namespace=a shared | word 3 is neither an option",
+                "kubernetes namespace=a, share=true | word 3 is neither an option",
+                "kubernetes namespace=a shared=west | shared= takes true or false",
+                "https://a shared=true | add the word kubernetes",
+                "https://a namespace=a,b | namespace is given twice",
                 "kubernetes namespace=a label=x=1,y=2 | repeat label=",
                 "kubernetes namespace=a label=x:1 | label= takes KEY=VALUE",
                 "kubernetes namespace=a addresses=nodes | takes pods or external",

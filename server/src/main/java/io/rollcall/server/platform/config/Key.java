@@ -77,12 +77,17 @@ public record Key<T>(
     }
 
     public static Key<Boolean> flag(String name, boolean fallback, String meaning) {
-        Function<String, Boolean> reading = text -> switch (text.toLowerCase(Locale.ROOT)) {
-            case "true", "yes", "on" -> true;
-            case "false", "no", "off" -> false;
-            default -> throw new IllegalArgumentException("not a truth value");
-        };
+        Function<String, Boolean> reading =
+                text -> truthValue(text).orElseThrow(() -> new IllegalArgumentException("not a truth value"));
         return new Key<>(name, Boolean.toString(fallback), "true or false", meaning, reading, Kind.SCALAR);
+    }
+
+    public static Optional<Boolean> truthValue(String text) {
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "on" -> Optional.of(true);
+            case "false", "no", "off" -> Optional.of(false);
+            default -> Optional.empty();
+        };
     }
 
     /** A flag whose default, {@code auto}, is empty: other settings then decide. */

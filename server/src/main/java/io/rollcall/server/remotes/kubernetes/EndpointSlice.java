@@ -11,6 +11,7 @@ import java.util.List;
 
 /** The parts of a Kubernetes EndpointSlice that the mapping needs. Only the constructors write the fields. */
 final class EndpointSlice {
+    String namespace = "";
     String service = "";
     String addressType = "";
     List<NamedPort> ports = List.of();
@@ -19,7 +20,7 @@ final class EndpointSlice {
     EndpointSlice(JsonParser json) throws IOException {
         eachField(json, key -> {
             switch (key) {
-                case "metadata" -> field(json, "labels", () -> readLabels(json));
+                case "metadata" -> eachField(json, name -> readMetadata(name, json));
                 case "addressType" -> addressType = Json.text(json);
                 case "ports" -> ports = NamedPort.readTcp(json);
                 case "endpoints" -> endpoints = JsonValues.list(json, Endpoint::new);
@@ -28,8 +29,12 @@ final class EndpointSlice {
         });
     }
 
-    private void readLabels(JsonParser json) throws IOException {
-        field(json, "kubernetes.io/service-name", () -> service = Json.text(json));
+    private void readMetadata(String key, JsonParser json) throws IOException {
+        switch (key) {
+            case "namespace" -> namespace = Json.text(json);
+            case "labels" -> field(json, "kubernetes.io/service-name", () -> service = Json.text(json));
+            default -> {}
+        }
     }
 
     /** One pod, or another address of a Service. A missing text is empty. */

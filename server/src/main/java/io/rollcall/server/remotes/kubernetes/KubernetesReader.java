@@ -26,7 +26,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one namespace of a Kubernetes API server. If any page fails, the whole reading fails, and the next one begins
+ * Reads the namespaces of a Kubernetes API server. If any page fails, the whole reading fails, and the next one begins
  * at the first page.
  *
  * <p>The reader polls, because a quiet watch looks like a dead one. It sends no {@code resourceVersion},
@@ -81,9 +81,14 @@ public final class KubernetesReader {
             throw pause.refusal;
         }
         Optional<String> token = tokenFile.map(TokenFile::newest);
-        // In this order, no slice is newer than its Service. The choice of a renamed port relies on that.
-        List<ListPage> slices = list(url("apis/discovery.k8s.io/v1", "endpointslices"), "EndpointSliceList", token);
-        List<ListPage> services = list(url("api/v1", "services"), "ServiceList", token);
+        List<ListPage> slices = new ArrayList<>();
+        List<ListPage> services = new ArrayList<>();
+        for (String namespace : source.namespaces()) {
+            // In this order, no slice is newer than its Service. The choice of a renamed port relies on that.
+            slices.addAll(
+                    list(url("apis/discovery.k8s.io/v1", namespace, "endpointslices"), "EndpointSliceList", token));
+            services.addAll(list(url("api/v1", namespace, "services"), "ServiceList", token));
+        }
         CRC32C checksum = new CRC32C();
         slices.forEach(page -> page.addItemsTo(checksum));
         services.forEach(page -> page.addItemsTo(checksum));
@@ -96,9 +101,9 @@ public final class KubernetesReader {
     }
 
     /** The selector fits both lists, because slices inherit the labels of their Service. */
-    private String url(String api, String resource) {
-        return base + api + "/namespaces/" + source.namespace() + "/" + resource + "?limit=" + PAGE_SIZE
-                + parameter("labelSelector", String.join(",", source.labels()));
+    private String url(String api, String namespace, String resource) {
+        return base + api + (namespace.equals(KubernetesSource.ALL) ? "" : "/namespaces/" + namespace) + "/" + resource
+                + "?limit=" + PAGE_SIZE + parameter("labelSelector", String.join(",", source.labels()));
     }
 
     private static String parameter(String name, String value) {
@@ -165,7 +170,8 @@ public final class KubernetesReader {
                 "http".equals(base.getScheme()) ? "try https in place of http, and check label=" : "check label=";
             case 401 -> "the token in " + source.tokenFile().orElseThrow() + " is wrong or has expired";
             case 403 ->
-                "the account needs a Role to list services and endpointslices in the namespace " + source.namespace()
+                "the account needs a Role to list services and endpointslices in the namespace "
+                        + String.join(", ", source.namespaces())
                         + ", which the chart's value kubernetesRemote.namespaces grants";
             case 404 -> "use the URL of a Kubernetes API server that has discovery.k8s.io/v1";
             case 410 -> "the list has expired between two pages, so the next reading begins again";

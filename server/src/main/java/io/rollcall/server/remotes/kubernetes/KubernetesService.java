@@ -17,6 +17,7 @@ import java.util.TreeMap;
 final class KubernetesService {
     private static final String METADATA = "rollcall/metadata.";
 
+    String namespace = "";
     String name = "";
     String type = "";
     String firstIpFamily = "IPv4";
@@ -39,6 +40,7 @@ final class KubernetesService {
 
     private void readMetadata(String key, JsonParser json) throws IOException {
         switch (key) {
+            case "namespace" -> namespace = Json.text(json);
             case "name" -> name = Json.text(json);
             case "annotations" -> eachField(json, annotation -> readAnnotation(annotation, json));
             default -> {}

@@ -55,12 +55,13 @@ final class ServiceMapping {
     /** Reports each Service that is left out as an unusable instance, with the Service's name as its id. */
     ServerReader.Content map(List<KubernetesService> services, List<EndpointSlice> slices) {
         Map<String, List<EndpointSlice>> byService =
-                slices.stream().collect(Collectors.groupingBy(slice -> slice.service));
+                slices.stream().collect(Collectors.groupingBy(slice -> nameOf(slice.namespace, slice.service)));
         Map<String, List<Instance>> byApplication = new TreeMap<>();
         List<UnusableInstance> leftOut = new ArrayList<>();
         for (KubernetesService service : services) {
             try {
-                for (Instance instance : instances(service, byService.getOrDefault(service.name, List.of()))) {
+                for (Instance instance : instances(
+                        service, byService.getOrDefault(nameOf(service.namespace, service.name), List.of()))) {
                     byApplication
                             .computeIfAbsent(instance.app(), any -> new ArrayList<>())
                             .add(instance);
@@ -75,6 +76,10 @@ final class ServiceMapping {
         List<Application> applications = new ArrayList<>();
         byApplication.forEach((name, instances) -> applications.add(new Application(name, distinct(instances))));
         return new ServerReader.Content(applications, leftOut, false, 0);
+    }
+
+    private String nameOf(String namespace, String service) {
+        return source.readsSeveralNamespaces() ? namespace + "/" + service : service;
     }
 
     private List<Instance> instances(KubernetesService service, List<EndpointSlice> allSlices) {

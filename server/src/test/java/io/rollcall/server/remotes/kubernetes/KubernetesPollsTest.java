@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class KubernetesPollsTest {
     private static final ServerAddress SERVER = ServerAddress.parse("https://api.example", "");
     private static final KubernetesSource SOURCE =
-            new KubernetesSource("shop", List.of(), false, List.of(), Optional.empty());
+            new KubernetesSource(List.of("shop"), List.of(), false, List.of(), Optional.empty(), false);
 
     private String services = list("ServiceList", "", service("orders", "", "{'port':80}"));
     private String slices = page("", pod(1));

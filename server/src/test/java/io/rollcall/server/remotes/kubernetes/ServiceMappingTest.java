@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ServiceMappingTest {
     private static final String PORT = "{'port':80}";
     private static final KubernetesSource PODS =
-            new KubernetesSource("shop", List.of(), false, List.of(), Optional.empty());
+            new KubernetesSource(List.of("shop"), List.of(), false, List.of(), Optional.empty(), false);
 
     private static ServerReader.Content read(KubernetesSource source, String services, String slices) {
         ServerReader.Http http = request -> () -> new ServerReader.Answer(
@@ -83,8 +83,8 @@ class ServiceMappingTest {
 
     @Test
     void external_addresses_are_load_balancers_or_else_node_ports() throws IOException {
-        var content =
-                recorded(new KubernetesSource("shop", List.of(), true, List.of("n1", "fd02::1"), Optional.empty()));
+        var content = recorded(new KubernetesSource(
+                List.of("shop"), List.of(), true, List.of("n1", "fd02::1"), Optional.empty(), false));
 
         assertThat(lines(content))
                 .isEqualTo(
