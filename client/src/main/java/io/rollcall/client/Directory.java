@@ -149,7 +149,8 @@ public final class Directory {
     }
 
     private static String origin(Instance instance) {
-        return instance.metadata().getOrDefault(Destination.ORIGIN, "");
+        Map<String, String> metadata = instance.metadata();
+        return metadata.getOrDefault(Destination.ORIGIN, metadata.getOrDefault(Destination.KUBERNETES, ""));
     }
 
     /** The changes that lead from an earlier directory of the same client to this one, removals last. */

@@ -42,6 +42,9 @@ public record Destination(
     /** The metadata that names the namespace or remote from which the registry has borrowed the instance. */
     public static final String ORIGIN = "rollcall.origin";
 
+    /** The metadata that names the Kubernetes remote from which a registry has read a pod. */
+    public static final String KUBERNETES = "rollcall.kubernetes";
+
     /** The greatest weight that Nacos can express. Greater ones count as this one. */
     public static final double MAX_WEIGHT = 10_000;
 

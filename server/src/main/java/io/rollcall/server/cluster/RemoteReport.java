@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param note a sentence about what the copy leaves out
  * @param usedBytes the heap that the copy takes
  * @param capacityBytes the heap that the copy may take now; 0 if the node runs an earlier release
+ * @param serviceNotes sentences about single Kubernetes Services
  */
 public record RemoteReport(
         String name,
@@ -28,7 +29,9 @@ public record RemoteReport(
         @Nullable String failure,
         @Nullable String note,
         long usedBytes,
-        long capacityBytes) {
+        long capacityBytes,
+        List<String> serviceNotes) {
+    public static final int MOST_SERVICE_NOTES = 20;
 
     /** How the copy of a remote stays current. */
     public enum State {

@@ -11,6 +11,7 @@ import io.rollcall.server.platform.access.AuditLog;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.access.VipRules;
+import io.rollcall.server.registry.compose.Origin;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Objects;
@@ -33,6 +34,7 @@ public final class Permissions {
     private volatile @Nullable AccessControl access;
 
     private volatile Predicate<InstanceKey> isCopy = key -> false;
+    private volatile Predicate<Namespace> hasPods = namespace -> false;
 
     private final KeepAliveRule keepAlive;
 
@@ -41,7 +43,8 @@ public final class Permissions {
     }
 
     /** Refuses every change of the keys in the namespaces of remotes, whoever asks. */
-    void protectCopies(Predicate<InstanceKey> copies) {
+    void protectCopies(Predicate<InstanceKey> copies, Predicate<Namespace> ofKubernetes) {
+        hasPods = ofKubernetes;
         isCopy = copies;
     }
 
@@ -110,7 +113,9 @@ public final class Permissions {
         Identity identity = caller.identity();
         if (isCopy.test(key)) {
             return "this namespace is a read-only copy of the remote " + Namespace.of(key)
-                    + "; send the request to that registry";
+                    + (hasPods.test(Namespace.of(key))
+                            ? "; each instance " + Origin.POD_ADVICE
+                            : "; send the request to that registry");
         }
         if (caller.isEurekaServer() && !Namespace.of(key).isPublic()) {
             return "Eureka servers replicate only the namespace public";

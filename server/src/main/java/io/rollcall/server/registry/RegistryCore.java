@@ -17,9 +17,11 @@ import io.rollcall.server.registry.crashes.ClientRequests;
 import io.rollcall.server.registry.drains.LastingDrains;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.history.LossLog;
+import io.rollcall.server.registry.history.PodHistory;
 import io.rollcall.server.registry.history.RegistrationSources;
 import io.rollcall.server.registry.history.ReplicaHistory;
 import io.rollcall.server.registry.persistent.PersistentEntries;
+import io.rollcall.server.registry.pods.JoinedPods;
 import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.verdict.OutagePolicy;
 import io.rollcall.server.registry.verdict.Verdicts;
@@ -30,6 +32,7 @@ import io.rollcall.server.registry.watch.WatchSource;
 import io.rollcall.server.registry.watch.receipts.Receipts;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -48,6 +51,7 @@ public record RegistryCore(
         RegistryReader reader,
         WatchSource source,
         WatchHub watches,
+        JoinedPods pods,
         Verdicts verdicts,
         HeapBudget budget) {
 
@@ -104,9 +108,11 @@ public record RegistryCore(
                 DigestKey.drawn(self.incarnation(), env.random),
                 publisher,
                 entries);
-        Verdicts verdicts = new Verdicts(publisher, views, env.wall, OutagePolicy.of(config));
-        ReplicaHistory recorder =
-                new ReplicaHistory(history, sources, new LossLog(env.entryLoop), replica, entries::entry);
+        JoinedPods pods = new JoinedPods(publisher, views, config.fallbacks(), env.wall);
+        Verdicts verdicts = new Verdicts(publisher, views, pods, env.wall, OutagePolicy.of(config));
+        LossLog losses = new LossLog(env.entryLoop);
+        pods.follow(List.of(new PodHistory(history, losses), verdicts.podListener()));
+        ReplicaHistory recorder = new ReplicaHistory(history, sources, losses, replica, entries::entry);
         history.readOverridesFrom(recorder::overrideEvent);
         ClientRequests requests = new ClientRequests(replica, budget, env.nanos);
         replica.onInstanceEvent(recorder, verdicts.follow(), requests);
@@ -140,7 +146,8 @@ public record RegistryCore(
         registry.replicatesToEureka(hasEurekaPeers);
         views.replicatesToEureka(hasEurekaPeers);
         replica.expiry().holdRememberedIn(namespace -> skipsHeld && !(hasEurekaPeers && namespace.isPublic()));
-        registry.permissions().protectCopies(views::isInRemote);
+        registry.permissions().protectCopies(views::isInRemote, namespace -> views.podsIn(namespace)
+                .isPresent());
         WatchSource source = new WatchSource(publisher, reader, replica, entries, mayBeRead);
         CallerTable callers = new CallerTable(env.nanos, budget);
         WatchHub watches = new WatchHub(
@@ -153,7 +160,7 @@ public record RegistryCore(
                 callers,
                 new Receipts(env.random));
         return new RegistryCore(
-                registry, replica, entries, publisher, views, reader, source, watches, verdicts, budget);
+                registry, replica, entries, publisher, views, reader, source, watches, pods, verdicts, budget);
     }
 
     /** Sends a new standing to the watchers. Java clients leave a cut-off node, which must not evict them for that. */

@@ -34,6 +34,7 @@ public enum ReservedMetadata {
             Nacos.HIDDEN,
             "set the weight itself: rollcall set APP ID --weight N"),
     ORIGIN(Origin.KEY, Writer.REGISTRY, Nacos.SHOWN),
+    KUBERNETES(Destination.KUBERNETES, Writer.REGISTRY, Nacos.HIDDEN),
     REPORT(StatusState.REPORTED, Writer.REGISTRY, Nacos.HIDDEN),
     VALUES(EntryValues.MARK, Writer.REGISTRY, Nacos.HIDDEN),
     PROTOCOL(Destination.PROTOCOL, Writer.CLIENT, Nacos.HIDDEN),

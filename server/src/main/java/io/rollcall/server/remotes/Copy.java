@@ -46,6 +46,7 @@ final class Copy {
     private final LongSupplier room;
     private final Supplier<Function<String, Need>> needs;
     private final Consumer<List<InstanceUpdate>> view;
+    private final Consumer<InstanceKey> dropped;
 
     /** All that the client or the view has. */
     private final Map<InstanceKey, Entry> entries = new HashMap<>();
@@ -65,8 +66,17 @@ final class Copy {
 
     private record Entry(long bytes, boolean isShown) {}
 
-    /** @param room the bytes that the copy may take now */
-    Copy(Loop loop, LongSupplier room, Supplier<Function<String, Need>> needs, Consumer<List<InstanceUpdate>> view) {
+    /**
+     * @param room the bytes that the copy may take now
+     * @param dropped removes an instance that the remote may still have
+     */
+    Copy(
+            Loop loop,
+            LongSupplier room,
+            Supplier<Function<String, Need>> needs,
+            Consumer<List<InstanceUpdate>> view,
+            Consumer<InstanceKey> dropped) {
+        this.dropped = dropped;
         this.room = room;
         this.needs = needs;
         this.loop = loop;
@@ -75,7 +85,7 @@ final class Copy {
 
     /** False if the remote has itself borrowed or copied an instance. Two regions would keep such instances alive. */
     static boolean isOriginal(RegisteredInstance listed) {
-        return !Origin.isMarked(listed.instance());
+        return Origin.isOriginal(listed.instance());
     }
 
     long bytes() {
@@ -151,17 +161,15 @@ final class Copy {
             count(entry, 1);
         }
         boolean fits = bytes <= room.getAsLong();
-        for (InstanceKey key : fits ? List.<InstanceKey>of() : narrow()) {
-            if (forget(key)) {
-                gone.add(key);
-            }
+        if (!fits) {
+            drop(narrow());
         }
         // Additions come first, so that an application whose instances are replaced is never empty.
         List<InstanceUpdate> updates = new ArrayList<>();
         listed.stream()
                 .filter(instance -> isOriginal(instance) && entries.containsKey(instance.key()))
                 .forEach(instance -> updates.add(new InstanceUpdate.Shown(instance)));
-        updates.addAll(removals(gone));
+        gone.forEach(key -> updates.add(new InstanceUpdate.Gone(key)));
         view.accept(updates);
         return fits && listed.size() == offered.size();
     }
@@ -223,7 +231,7 @@ final class Copy {
         // A remote that restarts again and again must not keep the same instances listed.
         if (retained.size() > before) {
             release.cancel();
-            release = loop.after(RETENTION, () -> remove(retained));
+            release = loop.after(RETENTION, () -> drop(retained));
         }
     }
 
@@ -231,17 +239,15 @@ final class Copy {
         confirmedNanos = null;
         accepted = null;
         release.cancel();
-        remove(entries.keySet());
+        drop(entries.keySet());
     }
 
-    private void remove(Collection<InstanceKey> keys) {
-        List<InstanceKey> gone = new ArrayList<>();
+    private void drop(Collection<InstanceKey> keys) {
         for (InstanceKey key : keys.stream().sorted().toList()) {
             if (forget(key)) {
-                gone.add(key);
+                dropped.accept(key);
             }
         }
-        view.accept(removals(gone));
     }
 
     /** Returns whether the instance was shown. */
@@ -259,10 +265,6 @@ final class Copy {
     private void count(Entry entry, int sign) {
         bytes += sign * entry.bytes;
         shown += entry.isShown ? sign : 0;
-    }
-
-    private static List<InstanceUpdate> removals(List<InstanceKey> keys) {
-        return keys.stream().<InstanceUpdate>map(InstanceUpdate.Gone::new).toList();
     }
 
     private static long bytesOf(RegisteredInstance listed) {

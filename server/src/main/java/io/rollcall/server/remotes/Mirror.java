@@ -3,6 +3,7 @@ package io.rollcall.server.remotes;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.server.cluster.RemoteReport;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.config.Keys;
@@ -12,6 +13,7 @@ import io.rollcall.server.registry.restart.CopyKeeper;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,13 +57,16 @@ final class Mirror {
     Mirror(NodeContext node, RemoteAccess access, RemoteLink.Limits limits) {
         this.node = node;
         remote = access.remote();
-        namespace = node.core().views().remote(remote.name());
+        namespace = remote.kubernetes()
+                .map(source -> node.core().views().kubernetes(remote.name(), source.isShared()))
+                .orElseGet(() -> node.core().views().remote(remote.name()));
         loop = node.environment().loop("remote-" + remote.name());
         copy = new Copy(
                 loop,
                 limits.heapBytes(),
                 () -> node.core().views().needs(remote.name(), node.verdicts().absent()),
-                updates -> updates.forEach(this::show));
+                updates -> updates.forEach(this::show),
+                namespace::drop);
         link = new RemoteLink(access, limits, node.environment(), loop, copy, namespace);
         peers = new PeerCopies(node, namespace, link, copy, loop);
         keep = limits.keep();
@@ -76,13 +81,21 @@ final class Mirror {
     private void show(InstanceUpdate update) {
         try {
             if (update instanceof InstanceUpdate.Shown shown) {
-                namespace.put(shown.instance());
+                namespace.put(namespace.hasPods() ? withTimes(shown.instance()) : shown.instance());
             } else {
                 namespace.remove(update.key());
             }
         } catch (InvalidInstanceException unusable) {
             log.warn("instance {} of a remote is left out: {}", update.key(), unusable.getMessage());
         }
+    }
+
+    private RegisteredInstance withTimes(RegisteredInstance pod) {
+        return PodTimes.added(
+                pod,
+                namespace.find(pod.key()),
+                copy.age().isPresent(),
+                node.environment().wall().millis());
     }
 
     /** Returns at once. */
@@ -100,12 +113,15 @@ final class Mirror {
     }
 
     private void restore(CopyKeeper kept) {
+        AtomicReference<Duration> restoredAge = new AtomicReference<>();
         kept.restore((instance, age) -> {
             if (age.compareTo(keep) <= 0) {
                 copy.apply(List.of(instance), List.of());
-                copy.confirm(startNanos - age.toNanos());
+                restoredAge.set(age);
             }
         });
+        // Only now, because a pod that is added to a confirmed copy counts as new.
+        Optional.ofNullable(restoredAge.get()).ifPresent(age -> copy.confirm(startNanos - age.toNanos()));
         kept.start(node.reader().changes());
     }
 

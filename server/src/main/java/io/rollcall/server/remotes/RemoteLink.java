@@ -373,7 +373,11 @@ final class RemoteLink implements ObservedTransport.Observer {
                 failure,
                 note.isEmpty() ? null : note,
                 copy.bytes(),
-                limits.heapBytes.getAsLong());
+                limits.heapBytes.getAsLong(),
+                namespace.notes().stream()
+                        .limit(RemoteReport.MOST_SERVICE_NOTES)
+                        .map(each -> each.sentence(namespace.name()))
+                        .toList());
     }
 
     void close() {

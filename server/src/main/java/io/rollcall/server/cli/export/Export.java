@@ -25,11 +25,11 @@ import java.util.Optional;
  */
 record Export(InstanceKey key, ServiceName service, NacosInstance copy, boolean isImported) {
     /**
-     * Whether an instance has registered directly at Rollcall. Exporting an instance that came from another registry
-     * could copy it back and forth.
+     * Whether an instance has registered directly at Rollcall, or is a shared pod. Exporting an instance that came from
+     * another registry could copy it back and forth.
      */
     static boolean isOwn(Instance instance) {
-        return !Origin.isMarked(instance) && !CopyMark.isIn(instance.metadata());
+        return Origin.isOriginal(instance) && !CopyMark.isIn(instance.metadata());
     }
 
     /** Empty if Nacos clients cannot see the instance, because of its name or its address. */

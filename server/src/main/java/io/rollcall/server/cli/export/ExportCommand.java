@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import picocli.CommandLine.Command;
@@ -215,7 +216,7 @@ public final class ExportCommand implements Subcommand {
     private int copyOnce(NodeClient nodes, NacosTarget target, Console console) {
         Listing listing = new ListingReader(nodes.http())
                 .read(nodes.addresses().get(nodes.answering().get()));
-        List<RegisteredInstance> instances = listing.instances().stream()
+        List<RegisteredInstance> instances = Stream.concat(listing.instances().stream(), listing.sharedPods())
                 .filter(listed -> Export.isOwn(listed.instance()) && (follows || Listing.isPersistent(listed)))
                 .toList();
         List<Export> imported = instances.stream()

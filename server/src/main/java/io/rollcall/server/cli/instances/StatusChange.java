@@ -14,6 +14,9 @@ record StatusChange(NodeOptions at, JsonOption json) {
     private static final String UNKNOWN = InstanceStatus.UNKNOWN.name();
 
     int removeOverride(InstanceClient instance, InstanceDocument before, Console console) {
+        instance.refusalOfPod(before).ifPresent(refusal -> {
+            throw refusal;
+        });
         instance.clearOverride(ownStatus(before));
         return report(instance, now -> withoutOverride(instance, now), console);
     }

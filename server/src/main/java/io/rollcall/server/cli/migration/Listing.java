@@ -3,12 +3,15 @@ package io.rollcall.server.cli.migration;
 import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.Registration;
 import io.rollcall.client.wire.UnusableInstance;
 import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.registry.ConsistencyRules;
+import io.rollcall.server.registry.compose.Origin;
 import java.net.URI;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The content of a registry.
@@ -26,6 +29,10 @@ public record Listing(
         return applications.stream()
                 .flatMap(application -> application.instances().stream())
                 .toList();
+    }
+
+    public Stream<RegisteredInstance> sharedPods() {
+        return borrowed.stream().filter(Origin::isOriginal).map(pod -> new RegisteredInstance(pod, Registration.NONE));
     }
 
     boolean isOfNacos() {

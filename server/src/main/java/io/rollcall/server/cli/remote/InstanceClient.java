@@ -1,6 +1,7 @@
 package io.rollcall.server.cli.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.server.cli.console.CommandFailedException;
@@ -10,7 +11,9 @@ import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.why.Borrowed;
 import io.rollcall.server.protocol.v1.why.InstanceFacts;
+import io.rollcall.server.registry.compose.Origin;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,13 @@ public record InstanceClient(NodeClient node, InstanceKey key) {
 
     public boolean isKnown() {
         return node.find("GET", path()).isPresent();
+    }
+
+    /** Explains that no command can change the instance, if it is a pod. */
+    public Optional<CommandFailedException> refusalOfPod(InstanceDocument document) {
+        return document.instance().path("metadata").has(Destination.KUBERNETES)
+                ? Optional.of(CommandFailedException.refused(name() + " " + Origin.POD_ADVICE))
+                : Optional.empty();
     }
 
     public String path() {

@@ -9,6 +9,7 @@ import io.rollcall.server.platform.config.NearNames;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ApplicationDocument;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
+import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.NamespacesDocument;
 import io.rollcall.server.protocol.v1.document.OutageDocument;
@@ -118,6 +119,13 @@ public record KnownNames(NodeClient node) {
 
     /** Explains that an instance is not known, or not even its application. */
     public CommandFailedException unknownInstance(InstanceKey key) {
+        InstanceClient instance = new InstanceClient(node, key);
+        return node.findDetail(instance.path(), InstanceDocument.class)
+                .flatMap(instance::refusalOfPod)
+                .orElseGet(() -> notRegistered(key));
+    }
+
+    private CommandFailedException notRegistered(InstanceKey key) {
         StoredName wanted = StoredName.of(node.namespace(), key.app());
         List<StoredName> found = otherPlaces(key);
         if (!found.isEmpty()) {

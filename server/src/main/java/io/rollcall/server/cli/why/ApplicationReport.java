@@ -65,16 +65,20 @@ record ApplicationReport(
             HistoryDocument history = WhyCommand.history(node, path);
             VerdictDocument verdict =
                     node.findIfServed(path + "/verdict", VerdictDocument.class).orElse(null);
+            OutageDocument outage =
+                    node.findIfServed(path + "/outage", OutageDocument.class).orElse(null);
+            List<String> notes = outage == null ? List.of() : outage.serviceNotes();
             List<String> story = new ArrayList<>();
             story.add(listed.map(Findings::count)
-                    .orElseGet(() -> missing(new KnownNames(node), app, history, verdict != null)));
+                    .orElseGet(() -> notes.isEmpty()
+                            ? missing(new KnownNames(node), app, history, verdict != null)
+                            : "No instance is listed."));
+            notes.forEach(note -> story.add(Words.printable(note)));
             ClusterDocument cluster = node.get("cluster", ClusterDocument.class);
             Optional<String> origin =
                     listed.flatMap(all -> all.stream().findFirst()).flatMap(Borrowed::origin);
             story.addAll(Borrowed.story(node.namespace().stored(app), origin, WhyCommand.ranking(node, app), cluster));
 
-            OutageDocument outage =
-                    node.findIfServed(path + "/outage", OutageDocument.class).orElse(null);
             List<OutageDocument.Lost> lost = outage == null ? List.of() : outage.lost();
             // The history of an application omits crashes, but the report names them among the lost instances.
             if (history == null || lost.isEmpty()) {

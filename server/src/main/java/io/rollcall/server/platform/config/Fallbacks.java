@@ -144,6 +144,14 @@ public final class Fallbacks {
                 .toList();
     }
 
+    /** The namespaces that have a rule without a star. */
+    public Stream<Namespace> namedBorrowers() {
+        return rules.stream()
+                .map(rule -> rule.pattern.text())
+                .filter(Namespace::isName)
+                .map(Namespace::new);
+    }
+
     /** All fallbacks that the rules name, sorted. */
     public List<Namespace> lenders() {
         return List.copyOf(lenders);

@@ -49,8 +49,7 @@ public final class InstanceReport {
         InstanceStatus health = persistent ? registry.health(shown.key()) : null;
         boolean isHeld = holds.contains(shown.key()) || shown.isSkipped();
         // The reader of a borrowed instance may have no rights in its namespace.
-        List<LastingDrain> rules =
-                instance.metadata().containsKey(Origin.KEY) ? List.of() : registry.rulesCovering(shown);
+        List<LastingDrain> rules = Origin.isMarked(instance) ? List.of() : registry.rulesCovering(shown);
         return new ListedInstance(
                 shown.key().id(),
                 shown.status().name(),

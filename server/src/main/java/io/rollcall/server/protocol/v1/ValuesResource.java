@@ -26,6 +26,7 @@ import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.ValueRules;
+import io.rollcall.server.registry.compose.Origin;
 import io.rollcall.server.registry.read.RegistryReader;
 import jakarta.ws.rs.PATCH;
 import jakarta.ws.rs.Path;
@@ -88,8 +89,18 @@ public record ValuesResource(Registry registry, RegistryReader reader) {
                     .thenAccept(outcome -> record(outcome, key, changed));
         }
         return done.thenApply(all -> changed.isEmpty()
-                ? new Problem(ProblemCode.NO_SUCH_INSTANCE, "no instance of '" + name + "' matches").response()
+                ? new Problem(ProblemCode.NO_SUCH_INSTANCE, whyNone(namespace, name, id, matches)).response()
                 : Documents.response(new ValuesDocument(changed)));
+    }
+
+    private String whyNone(Namespace namespace, String app, @Nullable String id, Predicate<LiveInstance> matches) {
+        return reader.list(namespace).instances(app).stream()
+                .filter(each -> id == null || each.key().id().equals(id))
+                .filter(matches)
+                .filter(each -> Origin.isPod(each.encoded().instance().metadata()))
+                .findFirst()
+                .map(pod -> app + " " + pod.key().id() + " " + Origin.POD_ADVICE)
+                .orElse("no instance of '" + app + "' matches");
     }
 
     /** Only a request without parameters means all instances, so that a mistyped selector changes none. */

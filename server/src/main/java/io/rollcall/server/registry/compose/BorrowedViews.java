@@ -4,6 +4,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.registry.drains.RuleTarget;
+import io.rollcall.server.registry.view.ApplicationView;
 import io.rollcall.server.registry.view.Block;
 import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.ViewPublisher;
@@ -15,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The current {@link Layer} of each namespace with fallbacks.
@@ -66,6 +68,11 @@ final class BorrowedViews {
 
     synchronized Ranking explain(Namespace borrower, String application) {
         return update(borrower).explain(application);
+    }
+
+    synchronized @Nullable ApplicationView joined(Namespace borrower, String application) {
+        Join.Result union = update(borrower).union(application);
+        return union == null ? null : union.part().listed();
     }
 
     private Rule rule(Namespace borrower) {

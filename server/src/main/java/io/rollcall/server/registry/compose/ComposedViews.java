@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.compose;
 
+import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
@@ -44,6 +45,7 @@ public final class ComposedViews {
     private final Map<Namespace, RemoteNamespace> remotes = new ConcurrentHashMap<>();
 
     private volatile boolean hasEurekaPeers;
+    private volatile RemoteNamespace.Listener podListener = RemoteNamespace.Listener.NONE;
 
     private ComposedViews(ViewPublisher publisher, Fallbacks fallbacks) {
         this.publisher = publisher;
@@ -154,7 +156,17 @@ public final class ComposedViews {
         return fallbacks.isJoined(source);
     }
 
-    /** Counts the instances that callers get from joined sources, except from remotes that cannot be read. */
+    /** The own and the joined instances that callers get, or would get without a failover. Null without joined ones. */
+    public @Nullable ApplicationView joined(StoredName application) {
+        return borrowed.joined(application.namespace(), application.shown());
+    }
+
+    /** Whether the node cannot read the remote's application at present. */
+    public boolean isStale(StoredName copied) {
+        return borrowed.doubts().stale().contains(copied.namespace());
+    }
+
+    /** Counts the instances that callers get from joined sources, except pods and those of remotes that cannot be read. */
     public Census joinedCensus(StoredName application) {
         List<Namespace> joined = fallbacks.joined(application.namespace());
         return joined.isEmpty()
@@ -162,7 +174,8 @@ public final class ComposedViews {
                 : borrowed.doubts()
                         .censusOfCurrent(
                                 current(application.namespace()).applications().get(application.text()),
-                                joined::contains);
+                                source -> joined.contains(source)
+                                        && podsIn(source).isEmpty());
     }
 
     /** The namespaces whose instances callers of a namespace may get: that namespace, then its fallbacks. */
@@ -184,8 +197,30 @@ public final class ComposedViews {
 
     /** Makes a namespace that of a remote. Further calls return the same object. */
     public RemoteNamespace remote(Namespace namespace) {
+        return remote(namespace, List.of(Origin.KEY), RemoteNamespace.Listener.NONE);
+    }
+
+    /** The same for a Kubernetes remote. Other registries copy its pods only if it is shared. */
+    public RemoteNamespace kubernetes(Namespace namespace, boolean isShared) {
+        return remote(
+                namespace,
+                isShared ? List.of(Destination.KUBERNETES) : List.of(Destination.KUBERNETES, Origin.KEY),
+                podListener);
+    }
+
+    /** Must precede {@link #kubernetes}. */
+    public void onPodChange(RemoteNamespace.Listener listener) {
+        podListener = listener;
+    }
+
+    /** Empty unless the namespace shows the pods of a Kubernetes remote. */
+    public Optional<RemoteNamespace> podsIn(Namespace namespace) {
+        return Optional.ofNullable(remotes.get(namespace)).filter(remote -> remote.hasPods() && !remote.isOccupied());
+    }
+
+    private RemoteNamespace remote(Namespace namespace, List<String> marks, RemoteNamespace.Listener listener) {
         publisher.locked(() -> {
-            RemoteNamespace remote = new RemoteNamespace(namespace, publisher, borrowed);
+            RemoteNamespace remote = new RemoteNamespace(namespace, publisher, borrowed, marks, listener);
             if (remotes.putIfAbsent(namespace, remote) == null) {
                 for (Block block : publisher.own(namespace).blocks(application -> true)) {
                     block.instances().forEach(remote::showRegistered);

@@ -96,9 +96,12 @@ final class Layer {
     }
 
     Ranking explain(String name) {
+        return borrowing(name, state.sources, union(name)).explain();
+    }
+
+    Join.@Nullable Result union(String name) {
         Entry entry = entries.getOrDefault(name, offer == null ? null : offer.entries.get(name));
-        return borrowing(name, state.sources, entry == null ? null : entry.borrowing.joined())
-                .explain();
+        return entry == null ? null : entry.borrowing.joined();
     }
 
     /** Returns a view of the applications that this layer has joined. No other view has all their blocks. */

@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.compose;
 
 import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
@@ -21,6 +22,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A read-only namespace with the copies of another registry's instances. Copies have neither leases nor
@@ -34,11 +37,35 @@ public final class RemoteNamespace {
     private final Namespace namespace;
     private final ViewPublisher publisher;
     private final BorrowedViews borrowed;
+    private final List<String> marks;
+    private final Listener listener;
     private final Map<InstanceKey, LiveInstance> copies = new ConcurrentHashMap<>();
     private final Set<InstanceKey> registered = new HashSet<>();
     private volatile boolean isOccupied;
+    private volatile List<ServiceNote> notes = List.of();
 
-    RemoteNamespace(Namespace namespace, ViewPublisher publisher, BorrowedViews borrowed) {
+    /** Gets each change of a copy after its publication. It runs under the publisher's lock, so it must not read a view. */
+    public interface Listener {
+        Listener NONE = new Listener() {};
+
+        default void listed(@Nullable LiveInstance before, LiveInstance now) {}
+
+        /** The remote no longer has the instance. */
+        default void removed(LiveInstance last) {}
+
+        /** This node has given up the copy, because of its age or size. */
+        default void dropped(LiveInstance last) {}
+    }
+
+    /** @param marks the keys of the {@link Origin} metadata that each copy gets */
+    RemoteNamespace(
+            Namespace namespace,
+            ViewPublisher publisher,
+            BorrowedViews borrowed,
+            List<String> marks,
+            Listener listener) {
+        this.marks = marks;
+        this.listener = listener;
         this.borrowed = borrowed;
         this.namespace = namespace;
         this.publisher = publisher;
@@ -46,6 +73,24 @@ public final class RemoteNamespace {
 
     public Namespace name() {
         return namespace;
+    }
+
+    /** Whether the remote is Kubernetes. */
+    public boolean hasPods() {
+        return marks.contains(Destination.KUBERNETES);
+    }
+
+    public List<ServiceNote> notes() {
+        return notes;
+    }
+
+    public void setNotes(List<ServiceNote> all) {
+        notes = List.copyOf(all);
+    }
+
+    /** Finds a copy by its key at the remote. */
+    public @Nullable LiveInstance find(InstanceKey listed) {
+        return copies.get(stored(listed));
     }
 
     /** A live view by stored key, which includes hidden copies. */
@@ -102,7 +147,7 @@ public final class RemoteNamespace {
      */
     public void put(RegisteredInstance listed) {
         InstanceKey key = stored(listed.key().requireAddressable());
-        var encoded = Origin.marked(listed.instance().withKey(key));
+        var encoded = Origin.marked(listed.instance().withKey(key), marks);
         InstanceKind kind = "false".equals(listed.instance().metadata().get(Endpoint.MODE_MARK))
                 ? InstanceKind.PERSISTENT_COPY
                 : InstanceKind.EPHEMERAL_COPY;
@@ -126,17 +171,28 @@ public final class RemoteNamespace {
             copies.put(key, copy);
             if (!isOccupied) {
                 publisher.announce(copy);
+                listener.listed(before, copy);
             }
         });
     }
 
     /** Removes a copy, given by its key at the remote, without a namespace. */
     public void remove(InstanceKey listed) {
+        remove(listed, listener::removed);
+    }
+
+    /** Like {@link #remove(InstanceKey)}, for an instance that the remote may still have. */
+    public void drop(InstanceKey listed) {
+        remove(listed, listener::dropped);
+    }
+
+    private void remove(InstanceKey listed, Consumer<LiveInstance> report) {
         InstanceKey key = stored(listed);
         publisher.locked(() -> {
             LiveInstance gone = copies.remove(key);
             if (gone != null && !isOccupied) {
                 hide(gone);
+                report.accept(gone);
             }
         });
     }

@@ -99,6 +99,7 @@ public final class LossLog {
     private static String cause(EventType type) {
         return switch (type) {
             case CANCELLED -> "closed connection";
+            case CHANGED -> "pod not ready";
             case CHECKED -> "failed health check";
             case HIDDEN, ORPHANED -> "silent node";
             case DROPPED -> "removal by another node";

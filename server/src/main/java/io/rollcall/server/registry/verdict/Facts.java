@@ -14,17 +14,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The facts that an application's verdict depends on. {@link #verdict} derives the verdict from them.
  *
+ * @param unconfirmed the pods that are UP in a stale copy; the census omits them
  * @param fallback the namespace or remote from which the application is borrowed; null without a failover
  * @param isCutOff whether this node is cut off from most other nodes
  */
 record Facts(
         Census census,
+        int unconfirmed,
         Remaining remaining,
         Past past,
         Expectation expectation,
         @Nullable Namespace fallback,
         boolean isCutOff) {
-    static final Facts RETIRED = new Facts(Census.NONE, Remaining.NONE, Past.NONE, Expectation.RETIRED, null, false);
+    static final Facts RETIRED = new Facts(Census.NONE, 0, Remaining.NONE, Past.NONE, Expectation.RETIRED, null, false);
 
     /**
      * The listed instances of an application without a living one.
@@ -49,6 +51,8 @@ record Facts(
         NONE,
         STOP,
         CRASH,
+        /** This node has dropped its copy of the pods. */
+        DROP,
         /** The application was unavailable for too long to count as stopped. */
         OUTAGE
     }
@@ -77,10 +81,16 @@ record Facts(
                 return Optional.of(VerdictKind.FLAPPING);
             }
             return Optional.of(
-                    census.held() + census.down() + past.expired > 0 ? VerdictKind.DEGRADED : VerdictKind.HEALTHY);
+                    census.held() + census.down() + past.expired + unconfirmed > 0
+                            ? VerdictKind.DEGRADED
+                            : VerdictKind.HEALTHY);
         }
         if (fallback != null) {
             return Optional.of(VerdictKind.FAILED_OVER);
+        }
+        // Callers still get these pods, and the remote has an alert of its own.
+        if (unconfirmed > 0) {
+            return Optional.of(VerdictKind.DEGRADED);
         }
         // A node that is cut off reports no outage, because the instances may be renewing at other nodes.
         return outage().map(kind -> isCutOff ? VerdictKind.DEGRADED : kind)
@@ -91,7 +101,7 @@ record Facts(
         if (expectation == Expectation.OPTIONAL || expectation == Expectation.RETIRED) {
             return Optional.empty();
         }
-        if (expectation == Expectation.REQUIRED || isFailing() || past.loss == Loss.CRASH || past.loss == Loss.OUTAGE) {
+        if (expectation == Expectation.REQUIRED || isFailing() || (past.loss != Loss.NONE && past.loss != Loss.STOP)) {
             return Optional.of(VerdictKind.UNAVAILABLE);
         }
         return past.loss == Loss.STOP ? Optional.of(VerdictKind.STOPPED) : Optional.empty();
@@ -99,12 +109,17 @@ record Facts(
 
     /** Whether a listed instance should be living, and none is. */
     boolean isFailing() {
-        return remaining.hasFailure || (remaining.isStarting && past.isStartOverdue);
+        return unconfirmed == 0 && (remaining.hasFailure || (remaining.isStarting && past.isStartOverdue));
+    }
+
+    int listed() {
+        return census.total() + unconfirmed;
     }
 
     String reason() {
         List<String> parts = new ArrayList<>();
-        parts.add(census.total() == 0 ? "no instance is left" : census.living() + " of " + census.total() + " up");
+        parts.add(listed() == 0 ? "no instance is left" : census.living() + " of " + listed() + " up");
+        count(parts, unconfirmed, "in a stale copy of Kubernetes");
         count(parts, census.down(), "down");
         count(parts, census.held() - census.skipped(), "held with calls");
         count(parts, census.skipped(), "held without calls");
@@ -113,6 +128,8 @@ record Facts(
         count(parts, past.flapping.size(), "flapping");
         if (census.living() == 0 && past.loss == Loss.CRASH) {
             parts.add("the last one expired");
+        } else if (census.living() == 0 && past.loss == Loss.DROP) {
+            parts.add("this node has dropped its copy of the pods");
         } else {
             count(parts, past.expired, "expired lately");
         }

@@ -3,6 +3,7 @@ package io.rollcall.server.registry.verdict;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.registry.pods.JoinedPods;
 import io.rollcall.server.registry.verdict.Facts.Loss;
 import io.rollcall.server.registry.verdict.OutagePolicy.Expectation;
 import java.time.Duration;
@@ -21,8 +22,6 @@ final class Incident {
 
     /** No cancel or drain ends an outage of this length. A normal shutdown reports DOWN for some seconds. */
     private static final Duration LONG_OUTAGE = Duration.ofMinutes(1);
-
-    private static final Duration LONGEST_START = Duration.ofMinutes(3);
 
     /** How long a node keeps announcing an absence to its peers, which can miss messages. */
     private static final Duration ANNOUNCED = Duration.ofMinutes(10);
@@ -49,6 +48,9 @@ final class Incident {
 
     /** The instance whose expiry has set {@link #failedUntil}; empty if the failure has another cause. */
     private String crashedId = "";
+
+    /** Whether that instance is a pod whose copy this node has dropped. */
+    private boolean isDropped;
 
     /** Whether an instance was UP or has failed. Otherwise the application is new, and has not stopped. */
     private boolean hasRun;
@@ -83,9 +85,15 @@ final class Incident {
 
     void crashed(String id, long now) {
         crashedId = id;
+        isDropped = false;
         hasRun = true;
         failedUntil = now + FAILURE_KEPT.toNanos();
         keptUntil = now + ABSENCE_KEPT.toNanos();
+    }
+
+    void droppedPod(String id, long now) {
+        crashed(id, now);
+        isDropped = true;
     }
 
     /** Notes that an instance was cancelled or drained after the last failure. */
@@ -152,7 +160,7 @@ final class Incident {
     void update(Facts facts, Instant wall, long now) {
         judged(facts.verdict().orElse(null), wall);
         failures.forgetOld(now);
-        isListed = facts.census().total() > 0;
+        isListed = facts.listed() > 0;
         hasRun |= facts.remaining().wasUp();
         unavailableAt = start(verdict == VerdictKind.UNAVAILABLE, unavailableAt, now);
         startingAt = start(facts.remaining().isStarting(), startingAt, now);
@@ -239,13 +247,16 @@ final class Incident {
     }
 
     Facts.Past past(long now) {
-        boolean isStartOverdue = startingAt != null && now - startingAt >= LONGEST_START.toNanos();
+        boolean isStartOverdue = startingAt != null && now - startingAt >= JoinedPods.LONGEST_START.toNanos();
         return new Facts.Past(
                 failures.expired(), failures.flapping(), loss(now), isStartOverdue, wasOptional, isRetired());
     }
 
     private Loss loss(long now) {
         if (failedUntil - now > 0) {
+            if (isDropped) {
+                return Loss.DROP;
+            }
             return crashedId.isEmpty() ? Loss.OUTAGE : Loss.CRASH;
         }
         return hasRun && (absentSince == null || keptUntil - now > 0) ? Loss.STOP : Loss.NONE;

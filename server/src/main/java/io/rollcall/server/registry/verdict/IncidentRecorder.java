@@ -12,17 +12,20 @@ import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.values.Marks;
 import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.registry.compose.RemoteNamespace;
 import io.rollcall.server.registry.verdict.InstanceFailures.State;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the changes of instances into their {@link Incidents}. The publisher of the list reports each status, and the
- * replica reports why an instance has left. Both call this class while holding their locks. Renewals cause no call.
+ * replica reports why an instance has left. {@link JoinedPods} reports both for pods. All call this class while
+ * holding their locks. Renewals cause no call.
  */
-final class IncidentRecorder implements InstanceEventListener {
+final class IncidentRecorder implements InstanceEventListener, RemoteNamespace.Listener {
     private static final int TIMESTAMP_DIGITS = 13;
 
     private final Incidents incidents;
@@ -59,6 +62,55 @@ final class IncidentRecorder implements InstanceEventListener {
                 listed(incident, id, instance.status(), now);
             }
         });
+    }
+
+    @Override
+    public void removed(LiveInstance pod) {
+        podLeft(pod, (incident, now) -> {
+            if (!pod.isDrained()) {
+                incident.stoppedCleanly(now);
+            }
+        });
+    }
+
+    @Override
+    public void dropped(LiveInstance pod) {
+        podLeft(pod, (incident, now) -> {
+            if (!pod.isDrained()) {
+                incident.droppedPod(pod.key().id(), now);
+            }
+        });
+    }
+
+    private void podLeft(LiveInstance pod, ObjLongConsumer<Incident> cause) {
+        recordPod(pod, (incident, now) -> {
+            incident.ended(pod.encoded());
+            incident.failures.forget(pod.key().id());
+            cause.accept(incident, now);
+        });
+    }
+
+    private void recordPod(LiveInstance pod, ObjLongConsumer<Incident> change) {
+        if (isRecording.getAsBoolean()) {
+            long now = nanos.getAsLong();
+            incidents.open(StoredName.of(pod.key()), now, incident -> {
+                incident.saw(pod.lease());
+                change.accept(incident, now);
+            });
+        }
+    }
+
+    @Override
+    public void listed(@Nullable LiveInstance before, LiveInstance pod) {
+        if (pod.status() != InstanceStatus.UP || incidents.has(StoredName.of(pod.key()))) {
+            recordPod(pod, (incident, now) -> {
+                if (before != null) {
+                    // A new pod may have taken the name of one that has run.
+                    incident.saw(before.lease());
+                }
+                listed(incident, pod.key().id(), pod.status(), now);
+            });
+        }
     }
 
     private void listed(Incident incident, String id, InstanceStatus status, long now) {

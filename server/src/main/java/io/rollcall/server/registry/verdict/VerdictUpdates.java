@@ -163,7 +163,7 @@ public final class VerdictUpdates {
         }
         long now = nanos.getAsLong();
         for (Absence absence : news.absences()) {
-            if (verdicts.census(verdicts.own(absence.application())).living() == 0) {
+            if (verdicts.ownCensus(absence.application()).living() == 0) {
                 incidents.open(absence.application(), now, incident -> incident.adopt(absence, now));
             }
         }

@@ -7,7 +7,10 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.compose.FailedOver;
+import io.rollcall.server.registry.compose.RemoteNamespace;
 import io.rollcall.server.registry.holds.Census;
+import io.rollcall.server.registry.pods.JoinedPods;
+import io.rollcall.server.registry.pods.Roster;
 import io.rollcall.server.registry.verdict.OutagePolicy.Expectation;
 import io.rollcall.server.registry.view.ApplicationView;
 import io.rollcall.server.registry.view.ViewPublisher;
@@ -43,8 +46,10 @@ public final class Verdicts {
 
     private final ViewPublisher publisher;
     private final ComposedViews views;
+    private final JoinedPods pods;
     private final InstantSource wall;
     private final Incidents incidents;
+    private final IncidentRecorder recorder;
     private final OutagePolicy policy;
 
     /** The required applications that had neither an instance nor an incident at the last review. */
@@ -53,17 +58,24 @@ public final class Verdicts {
     private volatile BooleanSupplier isSynchronized = () -> false;
     private volatile BooleanSupplier isCutOff = () -> false;
 
-    public Verdicts(ViewPublisher publisher, ComposedViews views, InstantSource wall, OutagePolicy policy) {
+    public Verdicts(
+            ViewPublisher publisher, ComposedViews views, JoinedPods pods, InstantSource wall, OutagePolicy policy) {
         this.policy = policy;
         this.publisher = publisher;
         this.views = views;
+        this.pods = pods;
         this.wall = wall;
         incidents = new Incidents(Math.min(publisher.budget().heapBytes() / HEAP_PART, MAX_BYTES));
+        recorder = new IncidentRecorder(incidents, publisher::nanos, this::isReady);
+    }
+
+    /** The listener for {@link JoinedPods#follow}. */
+    public RemoteNamespace.Listener podListener() {
+        return recorder;
     }
 
     /** Follows the list from now on, and returns the listener that the replica must call. */
     public InstanceEventListener follow() {
-        var recorder = new IncidentRecorder(incidents, publisher::nanos, this::isReady);
         publisher.onPublished(recorder::published);
         return recorder;
     }
@@ -97,7 +109,7 @@ public final class Verdicts {
                         facts.census().living(),
                         facts.census().held(),
                         facts.census().skipped(),
-                        facts.census().total(),
+                        facts.listed(),
                         facts.reason(),
                         facts.past().flapping(),
                         facts.fallback()));
@@ -120,7 +132,7 @@ public final class Verdicts {
 
     /**
      * The verdicts of the applications in all namespaces, the worst first. Applications copied from remotes are left
-     * out.
+     * out, except for joined pods.
      */
     public List<ApplicationVerdict> all() {
         return unsorted().sorted(ApplicationVerdict.WORST_FIRST).toList();
@@ -156,7 +168,7 @@ public final class Verdicts {
     /** The applications that have lost their last living instance. */
     public List<StoredName> absent() {
         return remembered().stream()
-                .filter(each -> census(own(each)).living() == 0)
+                .filter(each -> ownCensus(each).living() == 0)
                 .toList();
     }
 
@@ -193,7 +205,7 @@ public final class Verdicts {
     /** Ends the outage of an application at this node, until an instance registers or is living again. */
     public Retirement.Result retire(Retirement retirement) {
         StoredName application = retirement.application();
-        if (census(own(application)).living() > 0) {
+        if (ownCensus(application).living() > 0) {
             return Retirement.Result.RUNNING;
         }
         if (policy.names(application)) {
@@ -221,28 +233,38 @@ public final class Verdicts {
     }
 
     Stream<StoredName> listed() {
-        return publisher.all().entrySet().stream()
+        Stream<StoredName> registered = publisher.all().entrySet().stream()
                 .filter(each -> !views.isRemote(each.getKey()))
                 .flatMap(each -> each.getValue().applications().all().stream())
                 .map(each -> new StoredName(each.name()));
+        return Stream.concat(registered, pods.applications().distinct().filter(each -> !isRegistered(each)));
     }
 
     /**
-     * Whether the application has instances or an incident in its own namespace. This is false for an application that
-     * was always borrowed, for the copy of a remote, and for an unknown or retired name.
+     * Whether the application has instances, pods or an incident in its own namespace. This is false for an application
+     * that was always borrowed, for the copy of a remote, and for an unknown or retired name.
      */
     boolean isOwn(StoredName application) {
         return (incidents.has(application) && !isRetired(application))
-                || (own(application) != null && !views.isRemote(application.namespace()));
+                || isRegistered(application)
+                || pods.isOwner(application);
+    }
+
+    private boolean isRegistered(StoredName application) {
+        return own(application) != null && !views.isRemote(application.namespace());
     }
 
     Facts facts(StoredName application) {
-        boolean isOwn = isOwn(application);
+        Roster roster = pods.hasPods(application) ? pods.roster(application) : null;
+        boolean isOwn = roster != null || isOwn(application);
         ApplicationView view = isOwn ? own(application) : shown(application);
-        Census census = isOwn ? census(view).plus(views.joinedCensus(application)) : census(view);
+        Census census = (roster == null ? census(view) : roster.census(views.holds()))
+                .plus(isOwn ? views.joinedCensus(application) : Census.NONE);
         List<LiveInstance> remaining = census.living() > 0
                 ? List.of()
-                : Stream.concat(instances(view), isOwn ? joined(application) : Stream.empty())
+                : Stream.concat(
+                                roster == null ? instances(view) : roster.instances(),
+                                isOwn ? joined(application) : Stream.empty())
                         .toList();
         Facts.Past past = incidents
                 .read(application, incident -> Optional.of(incident.past(publisher.nanos())))
@@ -262,6 +284,7 @@ public final class Verdicts {
         ApplicationView shown = isOwn && census.living() == 0 ? shown(application) : null;
         return new Facts(
                 census,
+                roster == null ? 0 : roster.unconfirmed(),
                 Facts.Remaining.of(remaining),
                 past,
                 expectation,
@@ -271,14 +294,15 @@ public final class Verdicts {
 
     private Stream<LiveInstance> joined(StoredName application) {
         return instances(shown(application))
-                .filter(each -> views.joins(application.namespace(), Namespace.of(each.key())));
+                .filter(each -> views.joins(application.namespace(), Namespace.of(each.key())))
+                .filter(each -> !pods.isPodSource(application.namespace(), Namespace.of(each.key())));
     }
 
     private static Stream<LiveInstance> instances(@Nullable ApplicationView view) {
         return view == null ? Stream.empty() : view.instances().stream();
     }
 
-    /** Returns the applications with own instances that join one of the given applications. */
+    /** Returns the applications with own instances or pods that join one of the given applications. */
     List<StoredName> joining(Set<StoredName> sources) {
         List<StoredName> joined = sources.stream()
                 .filter(each -> views.isJoined(each.namespace()))
@@ -286,30 +310,34 @@ public final class Verdicts {
         if (joined.isEmpty()) {
             return joined;
         }
-        return publisher.all().entrySet().stream()
-                .flatMap(own -> joined.stream()
-                        .filter(source -> own.getValue().applications().get(source.text()) != null
-                                && views.joins(own.getKey(), source.namespace()))
-                        .map(source -> StoredName.of(own.getKey(), source.shown())))
-                .toList();
+        Stream<StoredName> registered = publisher.all().entrySet().stream().flatMap(own -> joined.stream()
+                .filter(source -> own.getValue().applications().get(source.text()) != null
+                        && views.joins(own.getKey(), source.namespace()))
+                .map(source -> StoredName.of(own.getKey(), source.shown())));
+        return Stream.concat(registered, joined.stream().flatMap(pods::owners)).toList();
     }
 
-    /** Returns the first source with an instance that is UP, or null if that is the application's own namespace. */
-    private static @Nullable Namespace fallback(StoredName application, ApplicationView shown) {
+    /** Returns the first source with an instance that is UP, or null if that source has the application's own instances. */
+    private @Nullable Namespace fallback(StoredName application, ApplicationView shown) {
         return shown.sources().entrySet().stream()
                 .filter(source -> source.getValue().of(InstanceStatus.UP) > 0)
                 .findFirst()
                 .map(source -> Namespace.ofStored(source.getKey()))
-                .filter(source -> !source.equals(application.namespace()))
+                .filter(source ->
+                        !source.equals(application.namespace()) && !pods.isPodSource(application.namespace(), source))
                 .orElse(null);
     }
 
-    Census census(@Nullable ApplicationView view) {
+    /** Counts the registered instances and the pods. Without pods, it visits only the held instances. */
+    Census ownCensus(StoredName application) {
+        return pods.hasPods(application) ? pods.roster(application).census(views.holds()) : census(own(application));
+    }
+
+    private Census census(@Nullable ApplicationView view) {
         return views.holds().census(view);
     }
 
-    @Nullable
-    ApplicationView own(StoredName application) {
+    private @Nullable ApplicationView own(StoredName application) {
         return publisher.own(application.namespace()).applications().get(application.text());
     }
 

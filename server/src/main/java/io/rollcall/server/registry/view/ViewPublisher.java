@@ -20,6 +20,7 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Publishes the changes of instances to the view of their namespace, and to the {@link ChangeFeed}. It also decides how long
@@ -230,6 +231,11 @@ public final class ViewPublisher implements ChangeListener {
 
     public boolean hasInstances(Namespace namespace) {
         return views.hasInstances(namespace);
+    }
+
+    /** The keys of {@link #all}, in any order. Takes no lock. */
+    public Stream<Namespace> namespaces() {
+        return Stream.concat(Stream.of(Namespace.PUBLIC), views.namespaces()).distinct();
     }
 
     /** The {@link #own} views of {@code public} and of all namespaces with instances or recent changes. */

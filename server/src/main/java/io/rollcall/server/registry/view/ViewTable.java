@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * One {@link RegistryView} for each namespace. The next read after a change adds the change to the view, so clients find
@@ -59,6 +60,10 @@ public final class ViewTable {
         }
         RegistryView ready = view.ready();
         return ready == null ? update(view) : ready;
+    }
+
+    Stream<Namespace> namespaces() {
+        return views.keySet().stream();
     }
 
     /** Returns a new map with the current views. */

@@ -13,12 +13,14 @@ import io.rollcall.server.protocol.nacos.NacosPart;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.mapping.NacosJson;
+import io.rollcall.server.remotes.kubernetes.MockApiServer;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TcpProxy;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TestIdentity;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +31,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Exports from one node to the Nacos port of another. */
 class ExportTest {
@@ -125,6 +129,25 @@ class ExportTest {
             export.awaitStatus("{\"instances\":1,\"services\":1,\"copied\":1,");
 
             assertThat(ports("shop&namespaceId=dev")).containsExactly(4);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void only_shared_pods_are_exported(boolean isShared, @TempDir Path folder) throws IOException {
+        try (MockApiServer api = new MockApiServer(folder);
+                LocalNode node = new LocalNode(api.setting() + " shared=" + isShared, "fallback=public=+pods")) {
+            api.setPods(MockApiServer.pod(1));
+            node.time.passUntil(() -> node.get("/eureka/apps/ORDERS").status() == 200);
+            node.register(instance("orders", 1));
+            String plan = CommandRun.of(
+                            "export", "--follow", "--dry-run", "--from", node.url(), "--to", nacosUrl(target))
+                    .out();
+            assertThat(plan.contains("10.1.0.1")).as(plan).isEqualTo(isShared);
+            try (RunningExport export = new RunningExport(node.url(), nacosUrl(target))) {
+                export.awaitStatus(isShared ? "2 copied" : "1 copied");
+                assertThat(ports("orders")).isEqualTo(isShared ? List.of(1, 80) : List.of(1));
+            }
         }
     }
 

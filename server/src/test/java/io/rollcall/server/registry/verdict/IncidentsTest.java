@@ -48,7 +48,7 @@ class IncidentsTest {
         List<Facts.Loss> losses = new ArrayList<>();
         for (long now : List.of(0L, hour - 1, hour, 24 * hour - 1, 24 * hour)) {
             incident.update(
-                    new Facts(Census.NONE, Facts.Remaining.NONE, incident.past(now), expectation, null, false),
+                    new Facts(Census.NONE, 0, Facts.Remaining.NONE, incident.past(now), expectation, null, false),
                     Instant.EPOCH,
                     now);
             losses.add(incident.past(now).loss());

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param story the summary in sentences, without single instances; empty if nothing is lost
  * @param rememberedIn other namespaces and Nacos groups with events under this name; empty while the application has
  *     instances in this namespace
+ * @param serviceNotes sentences about its Kubernetes Services, such as why one is left out
  */
 public record OutageDocument(
         @JsonProperty(required = true) String app,
@@ -28,7 +29,8 @@ public record OutageDocument(
         @Nullable String sharedZone,
         List<String> alsoOnHost,
         List<String> story,
-        List<Place> rememberedIn) {
+        List<Place> rememberedIn,
+        List<String> serviceNotes) {
 
     /**
      * One lost instance.

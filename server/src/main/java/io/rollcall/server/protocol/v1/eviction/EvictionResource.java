@@ -21,6 +21,7 @@ import io.rollcall.server.protocol.v1.document.EvictionDocument.Application;
 import io.rollcall.server.protocol.v1.document.EvictionDocument.SilentNodes;
 import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.holds.Liveness;
+import io.rollcall.server.registry.pods.Roster;
 import io.rollcall.server.registry.read.OwnInstances;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -124,10 +125,12 @@ public record EvictionResource(NodeContext node) {
 
     private Application application(StoredName name, Holds holds) {
         List<LiveInstance> instances = node.reader().own().instances(name);
-        int living = (int) instances.stream()
-                .map(holds::liveness)
-                .filter(Liveness::isLiving)
-                .count();
+        Roster roster = node.core().pods().roster(name);
+        int living = roster.readyPods()
+                + (int) roster.registered().stream()
+                        .map(holds::liveness)
+                        .filter(Liveness::isLiving)
+                        .count();
         return new Application(
                 name.namespace().name(),
                 name.shown(),

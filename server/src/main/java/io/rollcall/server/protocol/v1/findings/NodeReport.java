@@ -21,7 +21,11 @@ public record NodeReport(ClusterDocument cluster, ProtectionDocument protection,
 
     /** Applies all rules, given the names of the nodes that report a stalled disk. */
     public List<Finding> findings(Set<String> stalled) {
-        return Stream.of(NodeRules.of(cluster), HoldRules.of(name(), protection), RaftRules.of(raft, stalled))
+        return Stream.of(
+                        NodeRules.of(cluster),
+                        RemoteRules.ofServices(cluster.remotes()),
+                        HoldRules.of(name(), protection),
+                        RaftRules.of(raft, stalled))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -35,10 +35,23 @@ final class RemoteRules {
             } else if (remote.retained() > 0) {
                 found.add(Finding.note(copy + ". The remote seems to have restarted, so " + remote.retained()
                         + " of them stay for a lease without it."));
-            } else if (remote.note() != null) {
+            } else if (remote.note() != null && remote.serviceNotes().isEmpty()) {
                 found.add(Finding.note(copy + ". " + remote.note()));
             } else {
                 found.add(Finding.ok(ended(copy)));
+            }
+        }
+        return found;
+    }
+
+    /** The page omits these notes, because a Service may be left out on purpose, and its banner would never end. */
+    static List<Finding> ofServices(List<RemoteReport> remotes) {
+        List<Finding> found = new ArrayList<>();
+        for (RemoteReport remote : remotes) {
+            remote.serviceNotes().forEach(note -> found.add(Finding.note(note)));
+            if (remote.serviceNotes().size() >= RemoteReport.MOST_SERVICE_NOTES) {
+                found.add(
+                        Finding.note("Remote " + remote.name() + " may have more such Services.", "rollcall why APP"));
             }
         }
         return found;

@@ -214,7 +214,7 @@ final class HostDrains {
         return taken.stream()
                 .map(StoredName::of)
                 .distinct()
-                .filter(application -> inventory.instances(application).noneMatch(survives))
+                .filter(application -> !node.core().pods().roster(application).hasSurvivor(survives))
                 .toList();
     }
 

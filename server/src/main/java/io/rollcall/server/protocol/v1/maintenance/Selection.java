@@ -13,6 +13,7 @@ import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.protocol.v1.hosts.HostSearch;
 import io.rollcall.server.protocol.v1.hosts.Inventory;
 import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.compose.Origin;
 import io.rollcall.server.registry.drains.ActiveDrains;
 import io.rollcall.server.registry.drains.Baseline;
 import io.rollcall.server.registry.drains.RuleTarget;
@@ -98,8 +99,10 @@ record Selection(NodeContext node, MaintenanceRequest request, List<RuleTarget> 
                 .map(Match::application)
                 .distinct()
                 .filter(application -> reader.joinedCensus(application).living() == 0
-                        && reader.own().instances(application).stream()
-                                .noneMatch(other -> !taken.contains(other.key())
+                        && !node.core()
+                                .pods()
+                                .roster(application)
+                                .hasSurvivor(other -> !taken.contains(other.key())
                                         && reader.holds().liveness(other).isLiving()
                                         && !isDoubtful.test(other)))
                 .limit(Inventory.MAX_LISTED)
@@ -143,7 +146,11 @@ record Selection(NodeContext node, MaintenanceRequest request, List<RuleTarget> 
                     .filter(isCovered)
                     .flatMap(this::joined)
                     .filter(seemsToMatch)
-                    .forEach(each -> add.accept(each, "comes from a joined source; take it out of service there"));
+                    .forEach(each -> add.accept(
+                            each,
+                            Origin.isPod(each.encoded().instance().metadata())
+                                    ? Origin.POD_ADVICE
+                                    : "comes from a joined source; take it out of service there"));
         }
         return found;
     }
@@ -202,6 +209,9 @@ record Selection(NodeContext node, MaintenanceRequest request, List<RuleTarget> 
         RuleTarget selector = request.selector();
         StoredName app = selector.application().orElse(null);
         if (app != null && node.reader().own().instances(app).isEmpty()) {
+            if (node.core().pods().hasPods(app)) {
+                return "each instance of " + Excerpt.of(app.shown()) + " " + Origin.POD_ADVICE;
+            }
             return "the namespace " + selector.namespace() + " has no instance of " + Excerpt.of(app.shown())
                     + NearNames.nearest(app.shown(), node.reader().own().applications(app.namespace()))
                             .map(name -> "; did you mean " + name + "?")

@@ -21,7 +21,7 @@ public final class Borrowed {
 
     /** The namespace or remote that an instance comes from; empty for one that registered here. */
     public static Optional<String> origin(ListedInstance listed) {
-        return Optional.ofNullable(listed.metadata().get(Origin.KEY)).map(Words::printable);
+        return Origin.of(listed.metadata()).map(Words::printable);
     }
 
     /** Finds the failover of an application, given by its stored name. */

@@ -8,6 +8,7 @@ import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.LastingDrainDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
+import io.rollcall.server.registry.compose.Origin;
 import io.rollcall.server.registry.health.CheckState.Standing;
 import java.time.Duration;
 import java.time.Instant;
@@ -97,7 +98,12 @@ public record Diagnosis(String cause, String next) {
                                 : "gets no calls from most clients, because it is " + status);
         Optional<String> origin = Borrowed.origin(facts.listed());
         if (origin.isPresent()) {
-            return new Diagnosis(seen + ". It comes from " + origin.get(), "");
+            return new Diagnosis(
+                    seen + ". It comes from " + origin.get(),
+                    Origin.isPod(facts.listed().metadata())
+                                    && facts.document().status().equals("DOWN")
+                            ? "See in Kubernetes why it is not ready."
+                            : "");
         }
         String remembered = facts.listed().remembered() ? ". It is only " + facts.whyRemembered() : "";
         List<MaintenanceRuleDocument> rules = facts.listed().maintenance();

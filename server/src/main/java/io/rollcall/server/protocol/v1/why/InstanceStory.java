@@ -7,6 +7,7 @@ import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;
 import io.rollcall.server.protocol.v1.findings.HoldRules;
+import io.rollcall.server.registry.compose.Origin;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,6 +34,9 @@ public final class InstanceStory {
         List<String> story = new ArrayList<>();
         String registered = "registered " + facts.registeredWhen(history, now);
         Optional<String> origin = Borrowed.origin(facts.listed());
+        if (Origin.isPod(facts.listed().metadata())) {
+            return List.of("It " + Origin.POD_ADVICE + ".");
+        }
         if (origin.isPresent()) {
             return List.of("It was " + registered + " in " + origin.get() + ", and can be changed only there.");
         }

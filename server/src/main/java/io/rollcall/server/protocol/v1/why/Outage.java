@@ -21,7 +21,12 @@ record Outage(int up, List<LostInstance> lost, @Nullable String host, @Nullable 
     private static final int MOST_LISTED = 50;
     private static final int MOST_NAMED = 5;
 
-    OutageDocument document(String app, String node, Instant now, List<OutageDocument.Place> rememberedIn) {
+    OutageDocument document(
+            String app,
+            String node,
+            Instant now,
+            List<OutageDocument.Place> rememberedIn,
+            Stream<String> serviceNotes) {
         return new OutageDocument(
                 app,
                 node,
@@ -33,7 +38,8 @@ record Outage(int up, List<LostInstance> lost, @Nullable String host, @Nullable 
                 zone,
                 neighbors.stream().limit(MOST_LISTED).toList(),
                 lost.isEmpty() ? List.of() : story(now),
-                rememberedIn);
+                rememberedIn,
+                serviceNotes.limit(MOST_LISTED).toList());
     }
 
     private Optional<Instant> since() {

@@ -48,7 +48,12 @@ public record OutageResource(NodeContext node) {
                         : List.of();
         return Documents.response(new OutageSearch(node, name, now)
                 .run()
-                .document(name.shown(), node.config().get(Keys.NAME), now, elsewhere));
+                .document(
+                        name.shown(),
+                        node.config().get(Keys.NAME),
+                        now,
+                        elsewhere,
+                        node.core().pods().notes(name)));
     }
 
     private List<OutageDocument.Place> rememberedElsewhere(StoredName wanted, @Nullable Identity sender) {

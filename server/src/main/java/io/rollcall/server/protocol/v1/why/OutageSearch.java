@@ -9,7 +9,9 @@ import io.rollcall.server.platform.network.Placement;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.history.InstanceAddress;
 import io.rollcall.server.registry.history.InstanceHistory.EventOf;
+import io.rollcall.server.registry.history.PodHistory;
 import io.rollcall.server.registry.holds.Holds;
+import io.rollcall.server.registry.pods.Roster;
 import io.rollcall.server.registry.read.OwnInstances;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +45,7 @@ final class OutageSearch {
     private final List<EventOf> goneInNamespace;
     private final List<LiveInstance> living = new ArrayList<>();
     private final int joinedLiving;
+    private final Roster roster;
 
     OutageSearch(NodeContext node, StoredName app, Instant now) {
         this.registry = node.registry();
@@ -49,6 +53,7 @@ final class OutageSearch {
         this.holds = node.reader().holds();
         this.app = app;
         this.joinedLiving = node.reader().joinedCensus(app).living();
+        this.roster = node.core().pods().roster(app);
         this.now = now;
         this.goneInNamespace = registry.history().gone(app.namespace());
     }
@@ -80,6 +85,10 @@ final class OutageSearch {
                 neighbors);
     }
 
+    private boolean isServed() {
+        return livingCount() + roster.unconfirmed() > 0;
+    }
+
     private int livingCount() {
         return living.size() + joinedLiving;
     }
@@ -88,7 +97,7 @@ final class OutageSearch {
     private List<LostInstance> lost() {
         List<LostInstance> lost = new ArrayList<>();
         Set<InstanceKey> listed = new HashSet<>();
-        for (LiveInstance each : own.instances(app)) {
+        for (LiveInstance each : roster.instances().toList()) {
             listed.add(each.key());
             if (holds.contains(each.key())) {
                 lost.add(LostInstance.held(each, holds, lastRenewal(each)));
@@ -108,7 +117,7 @@ final class OutageSearch {
                 .thenComparing(each -> each.key().id()));
 
         // Without a living instance, the outage is still going on, so the window ends at the last loss.
-        Instant start = (livingCount() == 0 ? lastLoss(lost) : now).minus(WINDOW);
+        Instant start = (isServed() ? now : lastLoss(lost)).minus(WINDOW);
         lost.removeIf(each -> each.wentBefore(start));
         return withoutDeployments(lost);
     }
@@ -118,12 +127,30 @@ final class OutageSearch {
      * the first failure, and none if all losses were planned.
      */
     private List<LostInstance> withoutDeployments(List<LostInstance> lost) {
-        if (livingCount() > 0) {
+        if (isServed()) {
             return lost.stream().filter(LostInstance::isFailure).toList();
         }
         List<LostInstance> fromFirstFailure =
                 lost.stream().dropWhile(each -> !each.isFailure()).toList();
-        return fromFirstFailure.isEmpty() ? lost : fromFirstFailure;
+        return fromFirstFailure.isEmpty() ? withoutMoves(lost) : fromFirstFailure;
+    }
+
+    /** Drops the instances that left before the last pod stopped, because the pods had replaced them. */
+    private List<LostInstance> withoutMoves(List<LostInstance> planned) {
+        Set<InstanceKey> pods = Stream.concat(
+                        roster.pods().stream().map(LiveInstance::key),
+                        goneInNamespace.stream()
+                                .filter(each -> PodHistory.isRemovalOfPod(each.event()))
+                                .map(EventOf::key))
+                .collect(Collectors.toSet());
+        Instant lastStop = planned.stream()
+                .filter(each -> pods.contains(each.key()))
+                .flatMap(each -> Stream.ofNullable(each.since()))
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.MIN);
+        return planned.stream()
+                .filter(each -> pods.contains(each.key()) || !each.wentBefore(lastStop))
+                .toList();
     }
 
     private Instant lastLoss(List<LostInstance> lost) {

@@ -3,6 +3,7 @@ package io.rollcall.server.protocol.v1.why;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,12 @@ public record PastEvent(
         int times,
         String limit,
         @Nullable String address) {
+    /** Without a write, these events are those of pods. */
+    private static final Set<String> POD_EVENTS = Set.of("REGISTERED", "CHANGED", "CANCELLED");
+
+    /** Two nodes that poll Kubernetes usually see a change within this time. */
+    private static final Duration POLL_SKEW = Duration.ofSeconds(30);
+
     private static PastEvent read(HistoryDocument.Event event) {
         return new PastEvent(
                 Objects.toString(event.id(), ""),
@@ -50,7 +58,7 @@ public record PastEvent(
 
     /**
      * Merges what several nodes remember, in the order of time. Of a write that all of them learned, the node that made it
-     * knows the author and the exact time.
+     * knows the author and the exact time. Each node records a change of a pod itself, and one of these events stays.
      */
     public static List<PastEvent> merged(Stream<? extends @Nullable HistoryDocument> histories) {
         Map<String, PastEvent> events = new LinkedHashMap<>();
@@ -58,6 +66,11 @@ public record PastEvent(
             String node = history.node();
             for (HistoryDocument.Event each : history.events()) {
                 PastEvent event = read(each);
+                if (each.write() == null
+                        && POD_EVENTS.contains(event.event)
+                        && events.values().stream().anyMatch(event::isSameAtOtherNode)) {
+                    continue;
+                }
                 String write = Objects.toString(each.write(), node + " " + events.size());
                 boolean isAuthority = event.by.isPresent() || each.node().equals(node);
                 events.merge(write, event, (known, other) -> isAuthority && known.by.isEmpty() ? other : known);
@@ -66,6 +79,13 @@ public record PastEvent(
         return events.values().stream()
                 .sorted(Comparator.comparing(PastEvent::at))
                 .toList();
+    }
+
+    private boolean isSameAtOtherNode(PastEvent other) {
+        return id.equals(other.id)
+                && says.equals(other.says)
+                && !node.equals(other.node)
+                && Duration.between(at, other.at).abs().compareTo(POLL_SKEW) <= 0;
     }
 
     /** Returns the end of a sentence about the instance, with the author. */

@@ -56,7 +56,7 @@ function fromEureka(sent) {
     mode: all["rollcall.ephemeral"] === "false" ? "persistent" : "ephemeral",
     vip: sent.vipAddress ?? "",
     /** The namespace or remote that it comes from; empty for an own instance. */
-    origin: all["rollcall.origin"] ?? "",
+    origin: all["rollcall.origin"] ?? all["rollcall.kubernetes"] ?? "",
     group: sent.app.includes("@@") ? sent.app.split("@@")[0] : isOfNacos ? "DEFAULT_GROUP" : "",
     cluster: all["nacos.cluster"] ?? (isOfNacos ? "DEFAULT" : ""),
     homePage: sent.homePageUrl ?? "",
