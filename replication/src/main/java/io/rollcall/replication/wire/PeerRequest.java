@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** A request from one node to another. */
@@ -232,14 +234,30 @@ public sealed interface PeerRequest {
     /**
      * Asks whether all watchers have received these writes, and this change of the persistent entries, 0 if none. The
      * sender repeats it with the same number until they have.
+     *
+     * @param applications the stored names of the changed applications; empty for all
      */
-    record DeliveryQuery(long number, Vector upTo, long raft, Namespace namespace) implements PeerRequest {
+    record DeliveryQuery(long number, Vector upTo, long raft, Namespace namespace, Set<String> applications)
+            implements PeerRequest {
+        /** A change of more applications counts as one of all, which keeps the frequent query small. */
+        private static final int MOST_APPLICATIONS = 200;
+
+        public DeliveryQuery {
+            applications = applications.size() > MOST_APPLICATIONS ? Set.of() : Set.copyOf(applications);
+        }
+
         private static DeliveryQuery read(MessageReader in) throws IOException {
             return new DeliveryQuery(
                     in.number("number"),
                     in.vector("vector"),
                     in.natural("raft"),
-                    in.isAtEnd() ? Namespace.PUBLIC : new Namespace(in.name("namespace")));
+                    in.isAtEnd() ? Namespace.PUBLIC : new Namespace(in.name("namespace")),
+                    Set.copyOf(in.added(
+                            more -> more.list(
+                                    "applications",
+                                    MOST_APPLICATIONS,
+                                    each -> each.text("application", WireLimits.STATEMENT_BYTES)),
+                            List.<String>of())));
         }
 
         @Override
@@ -248,6 +266,12 @@ public sealed interface PeerRequest {
             if (!namespace.isPublic() || !out.isForStrictPeer()) {
                 out.text("namespace", namespace.name());
             }
+            out.since(
+                    8,
+                    more -> more.list(
+                            "applications",
+                            new TreeSet<>(applications),
+                            (name, each) -> each.text("application", name)));
         }
     }
 

@@ -23,6 +23,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -203,7 +204,7 @@ public final class MessageGenerator {
             case CLAIM ->
                 new PeerRequest.Claims(some(() -> new PeerRequest.Claims.Claim(key(), Duration.ofNanos(natural()))));
             case INQUIRY -> new PeerRequest.Inquiry(any(NAMES));
-            case TOLD -> new PeerRequest.DeliveryQuery(number(), vector(), natural(), Namespace.PUBLIC);
+            case TOLD -> new PeerRequest.DeliveryQuery(number(), vector(), natural(), Namespace.PUBLIC, Set.of());
         };
     }
 

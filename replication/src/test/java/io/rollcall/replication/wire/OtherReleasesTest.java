@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.dataformat.smile.SmileFactory;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.Vector;
@@ -12,6 +13,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -65,6 +67,17 @@ class OtherReleasesTest {
         PeerRequest pull = new PeerRequest.Pull(Vector.EMPTY, false, null);
         assertThat(tokens(7, pull)).isEqualTo("[ 1 2 a 1 [ rollcall:home-report 0 0 ] false null ]");
         assertThat(tokens(8, pull)).endsWith(" 2 a 1 [ ] false null ]");
+    }
+
+    @Test
+    void only_release_8_gets_the_applications_of_a_drain() throws IOException {
+        PeerRequest query = new PeerRequest.DeliveryQuery(5, Vector.EMPTY, 0, Namespace.PUBLIC, Set.of("PAY", "CART"));
+
+        assertThat(tokens(7, query)).isEqualTo("[ 1 8 a 1 5 [ ] 0 ]");
+        assertThat(tokens(8, query)).endsWith(" 8 a 1 5 [ ] 0 public [ CART PAY ] ]");
+        assertThat(PeerCodec.decodeRequest(PeerRequest.Kind.TOLD, PeerCodec.encode(A, query))
+                        .message())
+                .isEqualTo(query);
     }
 
     @Test

@@ -99,6 +99,11 @@ public final class Registry {
         return unverified != null ? unverified : route(admitted, caller);
     }
 
+    /** Checks only the caller's rights, for a change that a protocol applies after it has answered. */
+    public Optional<Outcome> refusal(Change change, Caller caller) {
+        return Optional.ofNullable(permissions.refusal(caller, change, this::registered));
+    }
+
     private Outcome route(Change change, Caller caller) {
         if (change instanceof Change.Register register) {
             return register(register, caller);

@@ -78,6 +78,8 @@ class QuestionTextsTest {
         assertThat(answerOfSent("held-anywhere")).isEmpty();
         assertThat(answer("held-at <98.1.")).isEmpty();
         assertThat(answer("nacos-connections")).isEqualTo("0");
+        assertThat(answer("nacos-hand-over 10.0.0.1:80 DEV/ORDERS")).isEqualTo("0");
+        assertThat(answer("nacos-reconnecting")).isEqualTo("STARTING");
         for (String unknown : List.of("", "later-question 1", "history-of {", "callers-of")) {
             assertThat(answer(unknown)).as(unknown).isEmpty();
         }

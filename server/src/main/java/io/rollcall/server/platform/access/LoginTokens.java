@@ -53,6 +53,10 @@ public final class LoginTokens {
             this.prefix = prefix;
             this.life = life;
         }
+
+        public Duration life() {
+            return life;
+        }
     }
 
     private static final String ALGORITHM = "HmacSHA256";

@@ -102,7 +102,7 @@ public final class NacosPart implements Feature.Part {
         Logins logins = new Logins(config, access);
         hub = new PushHub(config, listings, memory, node.core().watches(), node::mayBeRead, pushLoop);
 
-        leases = new ConnectionLeases(naming, memory, leaseLoop);
+        leases = new ConnectionLeases(naming, memory, node::peers, leaseLoop);
         sessions = new GrpcSessions(
                 config,
                 leases,
@@ -157,11 +157,13 @@ public final class NacosPart implements Feature.Part {
             leases.changed(key);
         });
         node.deliveries().include(hub);
+        leases.start();
         InetAddress bind = InetAddress.getByName(node.config().get(Keys.BIND));
         udp.start(bind, network);
         listen(bind, network);
 
         every(pushLoop, Duration.ofSeconds(1), hub::tick);
+        every(pushLoop, Duration.ofSeconds(1), hub.absent().start(node.peers().questions()));
         every(leaseLoop, GrpcSessions.TICK, sessions::tick);
         every(
                 leaseLoop,

@@ -40,6 +40,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -152,7 +153,7 @@ public record NativeInstanceResource(
         return apply(change, asked).thenCompose(outcome -> {
             long seq = outcome instanceof Outcome.Committed committed ? committed.seq() : 0;
             return outcome.isSuccess()
-                    ? drains.begin(asked.namespace(), seq, atMost)
+                    ? drains.begin(asked.namespace(), Set.of(key.app()), seq, atMost)
                             .thenApply(DrainDocument::of)
                             .thenApply(Documents::response)
                     : CompletableFuture.completedFuture(response(outcome));

@@ -74,7 +74,18 @@ public final class ClientRequests implements InstanceEventListener {
         if (instance.renewed(source, connection, now)) {
             changed(instance);
         }
-        if (connection != null && now - lastRenewalAt > PRECISION_NANOS) {
+        if (connection != null && !connection.isRenewedByNode()) {
+            heardAt(now);
+        }
+    }
+
+    /** Notes a message of a client that sends no renewals. Like a renewal, it shows that clients reach this node. */
+    public void heardClient() {
+        heardAt(now());
+    }
+
+    private void heardAt(long now) {
+        if (now - lastRenewalAt > PRECISION_NANOS) {
             lastRenewalAt = now;
         }
     }

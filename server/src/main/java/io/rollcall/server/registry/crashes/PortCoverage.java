@@ -22,7 +22,7 @@ public enum PortCoverage {
     /** It has {@code rollcall.check=none} or a long lease. */
     EXEMPT,
 
-    /** No client of Eureka's routes or of the native API keeps it alive at this node, or the heap is nearly full. */
+    /** No client with crash detection keeps it alive at this node, or the heap is nearly full. */
     UNTRACKED;
 
     public String label() {

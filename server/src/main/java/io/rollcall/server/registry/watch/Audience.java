@@ -2,6 +2,7 @@ package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.wire.Namespace;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The watchers, or the subscribers of a protocol that pushes changes by itself. A drain waits for them. Thread-safe. */
@@ -47,6 +48,8 @@ public interface Audience {
     /**
      * Tracks the delivery of all currently visible changes to the subscribers of a namespace. Tracking ends when all
      * subscribers have the changes, or after {@code atMost}.
+     *
+     * @param applications the stored names of the changed applications; empty for all. Other subscribers need not count
      */
-    Progress deliver(Namespace namespace, Duration atMost);
+    Progress deliver(Namespace namespace, Set<String> applications, Duration atMost);
 }

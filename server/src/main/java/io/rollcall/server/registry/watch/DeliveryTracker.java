@@ -3,6 +3,7 @@ package io.rollcall.server.registry.watch;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.wire.PeerAnswer.Watching;
 import io.rollcall.replication.wire.PeerRequest.DeliveryQuery;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +21,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,19 +116,32 @@ public final class DeliveryTracker {
     /**
      * Completes once all watchers of a namespace have received everything that this node has written so far, or after {@code atMost}.
      *
+     * @param applications the stored names of the changed applications; empty for all
      * @param raft log position of the change to a persistent entry that has to be delivered too; 0 if none
      */
-    public CompletableFuture<Report> begin(Namespace namespace, long raft, Duration atMost) {
-        return begin(namespace, raft, atMost, List.of());
+    public CompletableFuture<Report> begin(Namespace namespace, Set<String> applications, long raft, Duration atMost) {
+        return begin(namespace, applications, raft, atMost, List.of());
     }
 
     /** The same without waiting for some nodes. */
-    public CompletableFuture<Report> begin(Namespace namespace, long raft, Duration atMost, List<String> ignored) {
-        DeliveryQuery query = new DeliveryQuery(numbers.incrementAndGet(), source.ownWrites(), raft, namespace);
+    public CompletableFuture<Report> begin(
+            Namespace namespace, Set<String> applications, long raft, Duration atMost, List<String> ignored) {
+        DeliveryQuery query =
+                new DeliveryQuery(numbers.incrementAndGet(), source.ownWrites(), raft, namespace, applications);
         CompletableFuture<Report> report = new CompletableFuture<>();
         long until = loop.nanos() + atMost.toNanos();
         loop.execute(() -> afterOwnCheck(query, () -> ask(query, until, ignored, report)));
         return report;
+    }
+
+    /**
+     * Returns the applications for {@link #begin} after a drain of these instances. In a namespace with fallbacks, all
+     * count, because a rule for a host also hides borrowed instances.
+     */
+    public Set<String> applicationsOfHost(Namespace namespace, Stream<InstanceKey> drained) {
+        return source.reader().origins(namespace).size() > 1
+                ? Set.of()
+                : drained.filter(namespace::contains).map(InstanceKey::app).collect(Collectors.toSet());
     }
 
     /** Runs the task once this node's check has ended, or after one interval. A single node then needs only one query. */
@@ -202,9 +219,9 @@ public final class DeliveryTracker {
         audiences.add(audience);
     }
 
-    private Check deliver(Namespace namespace) {
+    private Check deliver(DeliveryQuery query) {
         return new Check(audiences.stream()
-                .map(audience -> audience.deliver(namespace, CHECK_TIMEOUT))
+                .map(audience -> audience.deliver(query.namespace(), query.applications(), CHECK_TIMEOUT))
                 .toList());
     }
 
@@ -228,7 +245,7 @@ public final class DeliveryTracker {
     /** Returns the check for a query, and starts it if necessary; null while this node lacks the change. */
     private @Nullable Check check(DeliveryQuery query) {
         return source.mayBeRead() && source.includes(query.upTo(), query.raft())
-                ? checks.get(query.number(), unused -> deliver(query.namespace()))
+                ? checks.get(query.number(), unused -> deliver(query))
                 : checks.getIfPresent(query.number());
     }
 }

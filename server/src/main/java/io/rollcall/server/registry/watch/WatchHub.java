@@ -339,7 +339,7 @@ public final class WatchHub implements Audience {
     }
 
     @Override
-    public Progress deliver(Namespace namespace, Duration within) {
+    public Progress deliver(Namespace namespace, Set<String> applications, Duration within) {
         Progress result = new Progress(watchers());
         long until = loop.nanos() + within.toNanos();
         loop.execute(() -> {

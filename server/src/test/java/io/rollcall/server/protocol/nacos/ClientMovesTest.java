@@ -66,7 +66,7 @@ class ClientMovesTest {
     }
 
     @Test
-    void a_node_passes_its_oldest_connections_to_the_peers_that_serve_nacos(@TempDir Path folder) {
+    void a_node_passes_its_oldest_java_connections_to_the_peers_that_serve_nacos(@TempDir Path folder) {
         VirtualCluster cluster = new VirtualCluster(folder, 3);
         cluster.member("a").set("nacos.port=0");
         cluster.member("b").set("nacos.port=0");
@@ -74,10 +74,13 @@ class ClientMovesTest {
         try (cluster;
                 NacosNode a = new NacosNode(cluster.node("a"));
                 NacosNode b = new NacosNode(cluster.node("b"))) {
-            GrpcClient oldest = a.connect();
+            GrpcClient python = a.connect(GrpcClient.PYTHON);
+            GrpcClient go = a.connect(GrpcClient.GO);
+            GrpcClient oldest = a.connect(GrpcClient.JAVA);
             a.pass(5, oldest);
             GrpcClient[] all = Stream.concat(
-                            Stream.of(oldest), Stream.generate(a::connect).limit(5))
+                            Stream.of(oldest, python, go),
+                            Stream.generate(() -> a.connect(GrpcClient.JAVA)).limit(3))
                     .toArray(GrpcClient[]::new);
 
             for (int round = 0; round < 100 && oldest.unread().isEmpty(); round++) {

@@ -31,6 +31,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A light Nacos client with one connection. It does nothing by itself, not even acknowledge a push. */
 public final class GrpcClient implements AutoCloseable {
+    public static final String JAVA = "Nacos-Java-Client:v3.0.3";
+    public static final String GO = "Nacos-Go-Client:v2.3.5";
+    public static final String PYTHON = "Nacos-Python-Client:v3.2.0";
+
     /** Completes when the node has ended the stream or the connection; with the reason, or with the empty text. */
     public final CompletableFuture<String> ended = new CompletableFuture<>();
 

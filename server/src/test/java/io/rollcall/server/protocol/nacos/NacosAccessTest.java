@@ -173,6 +173,25 @@ class NacosAccessTest {
     }
 
     @Test
+    void python_keeps_its_token_for_most_of_its_life_unless_a_restart_can_end_it() {
+        try (NacosNode single = new NacosNode("access.file=" + access.path());
+                NacosNode open = new NacosNode(clusterSecret)) {
+            String login = "/auth/users/login?username=shop&password=" + AccessList.secret("shop");
+            assertThat(Stream.of(node, single, open)
+                            .map(at -> at.send("POST", login, "", "User-Agent", "Python/3.11 aiohttp/3.13.2")
+                                    .json()
+                                    .path("tokenTtl")
+                                    .asInt()))
+                    .containsExactly(3_540, 4, 60);
+        }
+    }
+
+    @Test
+    void the_refusal_of_a_request_without_a_login_names_the_first_java_client_that_sends_one() {
+        assertThat(node.get("/ns/service/list").expect(403).text()).contains("version 1.2");
+    }
+
+    @Test
     void the_role_limits_applications_and_namespaces() {
         GrpcClient shop = connect("shop");
         shop.register("shop-cart", 1, "");

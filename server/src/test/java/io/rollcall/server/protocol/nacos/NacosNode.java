@@ -51,6 +51,10 @@ final class NacosNode implements HttpTarget, AutoCloseable {
         return open().setUp();
     }
 
+    GrpcClient connect(String clientVersion) {
+        return open().setUp(clientVersion);
+    }
+
     /** Closes connections, and waits until the node has noticed. */
     void disconnect(List<GrpcClient> leaving) {
         int left = connections() - leaving.size();

@@ -48,6 +48,20 @@ class NacosRestartTest {
     }
 
     @Test
+    void a_python_client_whose_subscription_was_refused_gets_the_first_instance_and_no_empty_list() {
+        start("false").close();
+        try (NacosNode node = start("false")) {
+            GrpcClient client = node.connect(GrpcClient.PYTHON);
+            assertRefused(client.ask("SubscribeServiceRequest", "pay", ""), 300, "proxies.restart-grace");
+            node.pass(10, client);
+            assertThat(client.unread()).isEmpty();
+
+            node.connect().register("pay", 1, "");
+            assertThat(ports(client.nextPush())).containsExactly(1);
+        }
+    }
+
+    @Test
     void without_a_list_unknown_services_get_an_error_until_the_grace_is_over() {
         start("false").close();
         try (NacosNode node = start("false")) {

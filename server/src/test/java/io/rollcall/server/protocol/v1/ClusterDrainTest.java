@@ -8,6 +8,7 @@ import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.protocol.v1.document.drains.DrainDocument;
 import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
@@ -27,7 +28,7 @@ class ClusterDrainTest {
     private CompletableFuture<DrainDocument> drain() {
         CompletableFuture<DrainDocument> answer = cluster.node("a")
                 .drains
-                .begin(Namespace.PUBLIC, 0, ofSeconds(10))
+                .begin(Namespace.PUBLIC, Set.of(), 0, ofSeconds(10))
                 .thenApply(DrainDocument::of);
         cluster.passSecond();
         return answer;

@@ -14,6 +14,7 @@ import io.rollcall.server.protocol.v1.document.drains.DrainDocument;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +29,7 @@ class EarlierClientsTest {
     Path folder = Path.of(".");
 
     private static long drainWaitMillis(LocalNode node) {
-        var report = node.drains.begin(Namespace.PUBLIC, 0, ofSeconds(1));
+        var report = node.drains.begin(Namespace.PUBLIC, Set.of(), 0, ofSeconds(1));
         node.time.passUntil(report::isDone);
         return DrainDocument.of(report.join()).slowestPollMillis();
     }

@@ -7,6 +7,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.registry.watch.Audience.Delivery;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ class ConfirmationTest {
     private final ScriptedConnection watcher = rig.confirmingStream(WatchFilter.ALL);
 
     private Audience.Progress drain() {
-        Audience.Progress progress = rig.hub.deliver(Namespace.PUBLIC, ofSeconds(60));
+        Audience.Progress progress = rig.hub.deliver(Namespace.PUBLIC, Set.of(), ofSeconds(60));
         rig.settle();
         return progress;
     }

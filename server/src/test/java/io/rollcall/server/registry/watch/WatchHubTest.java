@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
@@ -154,7 +155,7 @@ class WatchHubTest {
         rig.settle();
         rig.register("SHOP", "shop-1");
 
-        Audience.Progress delivery = rig.hub.deliver(Namespace.PUBLIC, Duration.ofSeconds(10));
+        Audience.Progress delivery = rig.hub.deliver(Namespace.PUBLIC, Set.of(), Duration.ofSeconds(10));
         rig.settle();
 
         assertThat(delivery.latest()).isEqualTo(new Audience.Delivery(1, 0, 0));
@@ -187,7 +188,7 @@ class WatchHubTest {
         ScriptedConnection slow = rig.settledStream();
         slow.drained = false;
 
-        Audience.Progress delivery = rig.hub.deliver(Namespace.PUBLIC, Duration.ofSeconds(10));
+        Audience.Progress delivery = rig.hub.deliver(Namespace.PUBLIC, Set.of(), Duration.ofSeconds(10));
         rig.pass(Duration.ofSeconds(9));
 
         assertThat(delivery.complete).isNotDone();

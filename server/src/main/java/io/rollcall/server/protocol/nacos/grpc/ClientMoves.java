@@ -23,8 +23,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Asks clients of a running node to move: all of them while the node refuses lists, all of them once when it falls
  * behind, and some if it has more connections than its peers. A client then connects to the next address of its list.
- * The Go and Python clients ignore the request, so this class closes their connections. A Java client stays only if
- * it cannot connect anywhere, as without DNS, so closing its connection would lose its instances. Thread-safe.
+ * The Go and Python clients ignore the request, so this class closes their connections, but never for balance.
+ * A Java client stays only if it cannot connect anywhere, as without DNS, so closing its connection would lose its
+ * instances. Thread-safe.
  */
 public final class ClientMoves {
     private static final Logger log = LoggerFactory.getLogger(ClientMoves.class);
@@ -101,7 +102,7 @@ public final class ClientMoves {
 
     private void ask(GrpcSession session) {
         session.askToMove();
-        if (!session.obeysMoves) {
+        if (!session.obeysMoves()) {
             asked.add(new Asked(session, ticks.get()));
         }
     }
@@ -147,11 +148,13 @@ public final class ClientMoves {
     private void shed(PeerAnswers<Integer> connections) {
         List<Integer> others = List.copyOf(connections.byNode().values());
         List<GrpcSession> staying = sessions.staying();
-        int moves = balance.moves(staying.size(), others);
+        List<GrpcSession> movable =
+                staying.stream().filter(GrpcSession::obeysMoves).toList();
+        int moves = Math.min(movable.size(), balance.moves(staying.size(), others));
         if (moves > 0) {
             log.info("asking {} of {} Nacos clients to move, because the peers have {}", moves, staying.size(), others);
         }
         // A client that returns has the newest connection, so all others are asked before it is asked again.
-        staying.subList(0, moves).forEach(this::ask);
+        movable.subList(0, moves).forEach(this::ask);
     }
 }

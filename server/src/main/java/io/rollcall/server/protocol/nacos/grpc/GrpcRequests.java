@@ -11,6 +11,7 @@ import io.rollcall.server.protocol.nacos.config.NoConfig;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.mapping.NacosJson;
+import io.rollcall.server.protocol.nacos.naming.ClientKind;
 import io.rollcall.server.protocol.nacos.naming.Logins;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
 import io.rollcall.server.protocol.nacos.naming.NacosException.Code;
@@ -195,6 +196,7 @@ public final class GrpcRequests {
             if (!instance.ephemeral()) {
                 return logged(() -> naming.register(service, instance, sender.caller), Messages.REGISTERED);
             }
+            session.subscriber.clientRepeats();
             session.instances.replace(service, List.of(instance), sender.caller);
             return completedFuture(Messages.REGISTERED);
         }
@@ -229,15 +231,26 @@ public final class GrpcRequests {
         if (!instances.stream().allMatch(NacosInstance::ephemeral)) {
             throw new NacosException(Code.INVALID, "a batch takes only ephemeral instances");
         }
+        session.subscriber.clientRepeats();
         session.instances.replace(service(request), instances, sender.caller);
         return completedFuture(Messages.BATCH_REGISTERED);
     }
 
     private CompletableFuture<byte[]> subscribe(GrpcSession session, Fields request, Sender sender) {
-        ServiceQuery query = new ServiceQuery(service(request), request.text("clusters"), false, false);
+        ServiceQuery query =
+                new ServiceQuery(service(request), request.text("clusters"), false, false).by(session.kind);
         naming.requireRightToRead(sender.caller, query.service().namespace());
         if (request.flag("subscribe", true)) {
-            listings.requireKnown(query.service());
+            session.subscriber.clientRepeats();
+            try {
+                listings.requireKnown(query.service());
+            } catch (NacosException restarted) {
+                if (session.kind.has(ClientKind.Trait.RARELY_RETRIES)) {
+                    // The first instance of the service then causes a push.
+                    session.subscriber.poll(query, ServiceQuery.claim(sender.app));
+                }
+                throw restarted;
+            }
             return completedFuture(
                     Messages.subscribed(session.subscriber.subscribe(query, ServiceQuery.claim(sender.app))));
         }
@@ -246,8 +259,9 @@ public final class GrpcRequests {
     }
 
     private CompletableFuture<byte[]> query(GrpcSession session, Fields request, Sender sender) {
-        ServiceQuery query =
-                new ServiceQuery(service(request), request.text("cluster"), request.flag("healthyOnly", false), false);
+        ServiceQuery query = new ServiceQuery(
+                        service(request), request.text("cluster"), request.flag("healthyOnly", false), false)
+                .by(session.kind);
         naming.requireRightToRead(sender.caller, query.service().namespace());
         listings.requireKnown(query.service());
         callers.read(query.interest(session.address(), sender.caller.identity()).by(ServiceQuery.claim(sender.app)));

@@ -11,6 +11,7 @@ import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.http.connections.ClientCertificates;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.protocol.nacos.lease.ConnectionInstances;
+import io.rollcall.server.protocol.nacos.naming.ClientKind;
 import io.rollcall.server.protocol.nacos.naming.Logins;
 import io.rollcall.server.protocol.nacos.naming.ServiceListing;
 import io.rollcall.server.protocol.nacos.naming.ServiceQuery;
@@ -86,8 +87,8 @@ final class GrpcSession implements PushChannel {
     /** Whether the last request relied on a missing or invalid certificate. */
     volatile boolean needsNewCertificate;
 
-    /** Whether the client obeys a request to move. The Go client acknowledges the request, but ignores it. */
-    volatile boolean obeysMoves;
+    /** Known from the set-up on. */
+    volatile ClientKind kind = ClientKind.OTHER;
 
     private volatile boolean wasAskedToMove;
 
@@ -149,7 +150,7 @@ final class GrpcSession implements PushChannel {
     /** Notes a message, which proves that the client is alive and still uses this connection. */
     void heard() {
         silentTicks.set(0);
-        instances.restore();
+        instances.heard();
     }
 
     synchronized void setUp(ServerCall<?, byte[]> call) {
@@ -193,13 +194,17 @@ final class GrpcSession implements PushChannel {
         disconnect();
     }
 
+    boolean obeysMoves() {
+        return kind.has(ClientKind.Trait.OBEYS_MOVES);
+    }
+
     boolean isMoving() {
         return movingTicks.get() > 0;
     }
 
     /** Whether the client tries its addresses until one accepts it. It keeps this connection until then. */
     boolean seeksAnotherNode() {
-        return obeysMoves && wasAskedToMove;
+        return obeysMoves() && wasAskedToMove;
     }
 
     /** Completes on the thread of the connection, after a real time. */

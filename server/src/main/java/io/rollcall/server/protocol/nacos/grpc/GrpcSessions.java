@@ -244,6 +244,9 @@ public final class GrpcSessions {
             // listed meanwhile.
             session.askToMove();
         }
+        if (silent > QUIET_TICKS) {
+            session.instances.markQuiet();
+        }
         if (silent > SILENT_TICKS) {
             // The client may be alive behind a failed link, so self-preservation must see its leases end.
             session.instances.abandon();

@@ -5,6 +5,7 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
+import io.rollcall.server.protocol.nacos.naming.ClientKind;
 import java.io.InputStream;
 
 /** Reads the stream of a connection: the set-up, and then acknowledgements. The connection ends with its stream. */
@@ -53,7 +54,12 @@ final class StreamCall extends ServerCall.Listener<InputStream> {
             }
         } else if (payload.type().equals("ConnectionSetupRequest") && !session.isSetUp()) {
             Fields setup = Fields.parse(payload.body());
-            session.obeysMoves = setup.text("clientVersion").startsWith("Nacos-Java-Client");
+            session.kind = ClientKind.of(setup.text("clientVersion"));
+            session.instances.setClient(session.kind);
+            if (session.kind.has(ClientKind.Trait.REPEATS_LATE)
+                    && !"config".equals(setup.pairs("labels").get("module"))) {
+                session.subscriber.expectLateSubscriptions();
+            }
             sessions.setUp(session, call);
             // Clients without a table of abilities do not know the acknowledgement.
             if (setup.has("abilityTable")) {

@@ -9,6 +9,7 @@ import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.mapping.NacosJson;
+import io.rollcall.server.protocol.nacos.naming.ClientKind;
 import io.rollcall.server.protocol.nacos.naming.Logins;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
 import io.rollcall.server.protocol.nacos.naming.NacosException.Code;
@@ -41,8 +42,9 @@ public record InstanceListResource(NamingCalls calls, ServiceListings listings, 
     @RoutePolicy(role = Role.ANYONE, pool = WorkerPool.READS, needsSync = true)
     public CompletionStage<Response> instances(@Context Request request) {
         Logins.Origin origin = HttpRequests.origin(request);
+        ClientKind client = ClientKind.ofPoll(request.getHeader("User-Agent"));
         return calls.read(request, call -> {
-            ServiceQuery query = query(call, call.fields().text("clusters"));
+            ServiceQuery query = query(call, call.fields().text("clusters")).by(client);
             int udpPort = call.fields().integer("udpPort", 0);
             if (udpPort > Port.GREATEST) {
                 throw new NacosException(Code.INVALID, "udpPort " + udpPort + " is above " + Port.GREATEST);

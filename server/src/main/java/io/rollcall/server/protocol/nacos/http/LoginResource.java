@@ -4,6 +4,7 @@ import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
+import io.rollcall.server.protocol.nacos.naming.ClientKind;
 import io.rollcall.server.protocol.nacos.naming.Logins;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -21,10 +22,12 @@ public record LoginResource(Logins logins) {
     public CompletionStage<Response> login(@Context Request request, byte[] body) {
         return HttpRequests.answer(() -> {
             Fields fields = HttpRequests.parameters(request, body);
+            ClientKind client = ClientKind.ofLogin(request.getHeader("User-Agent"));
             return logins.issue(HttpRequests.origin(request), fields.text("username"), fields.text("password"))
                     .thenApply(token -> HttpRequests.json(json -> {
                         json.writeStringField("accessToken", token);
-                        json.writeNumberField("tokenTtl", logins.loginInterval().toSeconds());
+                        json.writeNumberField(
+                                "tokenTtl", logins.loginInterval(client, token).toSeconds());
                     }));
         });
     }

@@ -4,9 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.server.platform.network.ClientConnection;
 import io.rollcall.server.protocol.nacos.mapping.CopyMark;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
+import io.rollcall.server.protocol.nacos.naming.ClientKind;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
 import io.rollcall.server.protocol.nacos.naming.Naming;
 import io.rollcall.server.protocol.nacos.naming.Service;
@@ -28,12 +29,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The connection takes back an instance that was removed or replaced, for example by an old request that a paused node
  * has processed. It first asks its client for a message, because the client may have left without this node noticing.
+ * If the client answers, it may share the instance with another process. The instance then ends with the last of them.
  */
 public final class ConnectionInstances {
     private static final Logger log = LoggerFactory.getLogger(ConnectionInstances.class);
-
-    /** Long enough for a client to notice that its node is gone, and to move. */
-    private static final LeaseTerms LEASE = new LeaseTerms(10, 30);
 
     private final ConnectionLeases leases;
 
@@ -47,7 +46,16 @@ public final class ConnectionInstances {
     private final Set<InstanceKey> contested = new HashSet<>(2);
 
     private Runnable askForMessage = () -> {};
-    private boolean hasEnded;
+    private volatile ClientKind client = ClientKind.OTHER;
+
+    /** Null if the node removes the instances too soon for crash detection to help. */
+    private @Nullable ClientConnection watched;
+
+    /** Whether the client has sent a message after another registration had replaced one of its own. */
+    private volatile boolean isShared;
+
+    private boolean isQuiet;
+    private volatile boolean hasEnded;
 
     /** @param tolerated the version of another registration that may stay; its own if there is none */
     private record Owned(Instance versioned, Caller caller, long tolerated) {}
@@ -61,17 +69,30 @@ public final class ConnectionInstances {
         askForMessage = action;
     }
 
+    /** Must precede the first registration. */
+    public synchronized void setClient(ClientKind kind) {
+        client = kind;
+        watched = kind.reconnectTime().compareTo(ConnectionLeases.FAULT_WINDOW) > 0
+                ? ClientConnection.renewedByNode()
+                : null;
+    }
+
     /**
      * Makes these the connection's only instances of a service. A wrong instance changes nothing. If the registry
      * refuses one, those before it stay registered.
      */
-    public synchronized void replace(Service service, List<NacosInstance> wanted, Caller caller) {
+    public void replace(Service service, List<NacosInstance> wanted, Caller caller) {
+        registerAll(service, wanted, caller).forEach(unwanted -> cancel(unwanted, caller));
+    }
+
+    /** Returns the connection's other instances of the service. */
+    private synchronized List<InstanceKey> registerAll(Service service, List<NacosInstance> wanted, Caller caller) {
         if (hasEnded) {
             throw new NacosException(NacosException.Code.NO_SETUP, "this connection has ended");
         }
         Map<InstanceKey, Instance> next = new LinkedHashMap<>();
         for (NacosInstance each : wanted) {
-            Instance instance = Naming.stored(service, each).withLease(LEASE);
+            Instance instance = Naming.stored(service, each).withLease(client.lease());
             next.put(instance.key(), instance);
         }
         if (next.size() > 1) {
@@ -79,15 +100,12 @@ public final class ConnectionInstances {
             leases.naming.requireRightToChange(caller, service);
             next.values().forEach(instance -> leases.naming.requireAllowedAddress(instance, caller));
         }
-        List<Owned> before = List.copyOf(
-                services.getOrDefault(service.stored().text(), Map.of()).values());
+
         // New instances come first, so that subscribers never see an empty service in between.
-        next.values().forEach(instance -> register(instance, caller));
-        for (Owned owned : before) {
-            if (!next.containsKey(owned.versioned().key())) {
-                cancel(owned, caller);
-            }
-        }
+        next.values().forEach(instance -> register(instance, caller.withConnection(watched)));
+        return services.getOrDefault(service.stored().text(), Map.of()).keySet().stream()
+                .filter(key -> !next.containsKey(key))
+                .toList();
     }
 
     private void register(Instance instance, Caller caller) {
@@ -121,17 +139,30 @@ public final class ConnectionInstances {
 
     /**
      * Cancels this connection's instance at an address, preferably that of the named cluster. Returns false if the
-     * connection has none there.
+     * instance is not this connection's.
      */
-    public synchronized boolean deregister(Service service, NacosInstance named, Caller caller) {
+    public boolean deregister(Service service, NacosInstance named, Caller caller) {
         Owned owned = hasEnded ? null : find(service, named);
         if (owned != null) {
-            cancel(owned, caller);
+            cancel(owned.versioned().key(), caller);
+            return true;
         }
-        return owned != null;
+        InstanceKey key = Naming.key(service, named);
+        if (!client.has(ClientKind.Trait.REPEATS_LATE)
+                || leases.naming.ephemeralVersion(key).orElse(0) == 0) {
+            return false;
+        }
+        // The client may be a worker that has not repeated its registration yet.
+        leases.naming.requireRightToCancel(key, caller);
+        leases.shared.handOver(key, true, others -> {
+            if (others != SharedInstances.Others.SOME) {
+                attempt(key, () -> leases.naming.cancelEphemeral(key, caller));
+            }
+        });
+        return true;
     }
 
-    private @Nullable Owned find(Service service, NacosInstance named) {
+    private synchronized @Nullable Owned find(Service service, NacosInstance named) {
         Owned exact = owned(Naming.key(service, named));
         return exact != null
                 ? exact
@@ -142,9 +173,37 @@ public final class ConnectionInstances {
                         .orElse(null);
     }
 
-    private void cancel(Owned owned, Caller caller) {
+    /** The client does not wait for the peers, because a silent one would make its request fail. */
+    private void cancel(InstanceKey key, Caller caller) {
+        synchronized (this) {
+            Owned owned = hasEnded ? null : owned(key);
+            if (owned == null) {
+                return;
+            }
+            if (isCopy(owned) || !(isShared || leases.hasOtherOwner(key, this))) {
+                leases.naming.cancelVersion(owned.versioned(), caller);
+                drop(owned);
+                return;
+            }
+            leases.naming.requireRightToCancel(key, caller);
+            drop(owned);
+        }
+        long listed = leases.naming.ephemeralVersion(key).orElse(0);
+        leases.shared.handOver(
+                key,
+                isShared,
+                others -> attempt(key, () -> {
+                    if (others == SharedInstances.Others.NONE) {
+                        leases.naming.cancelEphemeral(key, caller);
+                    } else if (others == SharedInstances.Others.UNKNOWN) {
+                        // This keeps the drain, and a node that still renews the instance brings it back.
+                        leases.naming.disconnect(key, listed, caller);
+                    }
+                }));
+    }
+
+    private void drop(Owned owned) {
         InstanceKey key = owned.versioned().key();
-        leases.naming.cancelVersion(owned.versioned(), caller);
         services.computeIfPresent(key.app(), (app, all) -> {
             all.remove(key);
             return all.isEmpty() ? null : all;
@@ -187,6 +246,31 @@ public final class ConnectionInstances {
         return services.isEmpty();
     }
 
+    boolean isOpen() {
+        return !hasEnded;
+    }
+
+    boolean isShared() {
+        return isShared;
+    }
+
+    /** Notes that the client has sent nothing for a while, so it may have left this connection. */
+    public synchronized void markQuiet() {
+        isQuiet = true;
+    }
+
+    /** Returns whether this connection keeps an instance that another one has given up. It then registers it again. */
+    synchronized boolean takeOver(InstanceKey key) {
+        Owned owned = hasEnded || (isQuiet && !isShared) ? null : owned(key);
+        if (owned == null || isCopy(owned)) {
+            return false;
+        }
+        if (isReplaced(owned) && lost.add(key)) {
+            askForMessage.run();
+        }
+        return true;
+    }
+
     /** Whether the current thread is changing the registry for this connection. */
     boolean isWriter() {
         return Thread.holdsLock(this);
@@ -211,20 +295,32 @@ public final class ConnectionInstances {
     private boolean isDisplaced(Owned owned) {
         long own = owned.versioned().lastDirtyTimestamp();
         long listed = leases.naming.ephemeralVersion(owned.versioned().key()).orElse(own);
-        // A copy from `rollcall export` gives way to any other registration of its address.
-        return listed != own
-                && listed != owned.tolerated()
-                && (listed == 0 || !CopyMark.isIn(owned.versioned().metadata()));
+        return listed != own && listed != owned.tolerated() && (listed == 0 || !isCopy(owned));
+    }
+
+    private boolean isReplaced(Owned owned) {
+        long listed = leases.naming.ephemeralVersion(owned.versioned().key()).orElse(0);
+        return listed != 0 && listed != owned.versioned().lastDirtyTimestamp();
+    }
+
+    /** A copy from {@code rollcall export} gives way to any other registration of its address. */
+    private static boolean isCopy(Owned owned) {
+        return CopyMark.isIn(owned.versioned().metadata());
     }
 
     /**
      * Registers lost instances again. Call it only for a new message of the client: a client that has left this
      * connection may have deregistered them at another node.
      */
-    public synchronized void restore() {
+    public synchronized void heard() {
+        isQuiet = false;
+        if (watched != null) {
+            leases.naming.registry().requests().heardClient();
+        }
         if (!lost.isEmpty() && !hasEnded) {
             forEach(owned -> {
                 if (lost.remove(owned.versioned().key())) {
+                    isShared |= isReplaced(owned);
                     contested.add(owned.versioned().key());
                     register(owned.versioned().withLastDirtyTimestamp(0), owned.caller());
                 }
@@ -235,7 +331,10 @@ public final class ConnectionInstances {
     /** The connection has closed. Its instances are removed unless the client registers them again soon. */
     public synchronized void close() {
         if (end()) {
-            leases.closed(this);
+            if (watched != null) {
+                watched.closedByClient();
+            }
+            leases.closed(this, client.reconnectTime());
         }
     }
 
@@ -265,18 +364,30 @@ public final class ConnectionInstances {
         return wasHolder;
     }
 
-    synchronized void removeAll() {
-        forEach(owned -> {
-            Caller client = owned.caller();
-            leases.naming.disconnect(
-                    owned.versioned(),
-                    new Caller(
-                            client.origin(),
-                            client.identity(),
-                            client.address(),
-                            "a Nacos connection that ended",
-                            client.request()));
-        });
+    /** Lets the other workers register the instances again, so that {@link #removeAll} leaves no gap. */
+    void handOverAll() {
+        all().forEach(owned -> leases.shared.handOver(owned.versioned().key(), true, others -> {}));
+    }
+
+    void removeAll() {
+        for (Owned owned : all()) {
+            InstanceKey key = owned.versioned().key();
+            Caller last = owned.caller();
+            Caller ended = new Caller(
+                    last.origin(), last.identity(), last.address(), "a Nacos connection that ended", last.request());
+            if (leases.handOver(key) == 0) {
+                attempt(
+                        key,
+                        () -> leases.naming.disconnect(key, owned.versioned().lastDirtyTimestamp(), ended));
+            }
+        }
+        forget();
+    }
+
+    private synchronized List<Owned> all() {
+        return services.values().stream()
+                .flatMap(service -> service.values().stream())
+                .toList();
     }
 
     synchronized void forget() {
@@ -287,19 +398,20 @@ public final class ConnectionInstances {
         services.clear();
     }
 
-    /** No client waits for these actions. After a refusal, the next renewal tries again, or the lease ends. */
     private void forEach(Consumer<Owned> action) {
         for (Map<InstanceKey, Owned> service : services.values()) {
             for (Owned owned : service.values()) {
-                try {
-                    action.accept(owned);
-                } catch (NacosException refused) {
-                    log.debug(
-                            "the registry refused a change of {}: {}",
-                            owned.versioned().key(),
-                            refused.getMessage());
-                }
+                attempt(owned.versioned().key(), () -> action.accept(owned));
             }
+        }
+    }
+
+    /** No client waits for this change. After a refusal, the next renewal tries again, or the lease ends. */
+    private static void attempt(InstanceKey key, Runnable change) {
+        try {
+            change.run();
+        } catch (NacosException refused) {
+            log.debug("the registry refused a change of {}: {}", key, refused.getMessage());
         }
     }
 

@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.nacos.lease;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.server.cluster.Peers;
 import io.rollcall.server.protocol.nacos.naming.ClientMemory;
 import io.rollcall.server.protocol.nacos.naming.Naming;
 import java.time.Duration;
@@ -11,13 +12,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Tells connections of the changes of their instances, and decides what happens to those of ended connections. Thread-safe.
  *
- * <p>A client that moves closes its old connection first, and repeats its registrations up to 3 s later. The node
+ * <p>A client that moves closes its old connection first, and repeats its registrations some seconds later. The node
  * therefore waits before it removes, and then removes only instances without a newer registration. If many connections end
  * together, the network or a proxy has probably failed. Their leases then run out instead, so that self-preservation
  * can hold them.
@@ -25,7 +27,8 @@ import org.slf4j.LoggerFactory;
 public final class ConnectionLeases {
     private static final Logger log = LoggerFactory.getLogger(ConnectionLeases.class);
 
-    public static final Duration RECONNECT_TIME = Duration.ofSeconds(5);
+    /** Connections that end within this time have ended together. No client has less time to reconnect. */
+    static final Duration FAULT_WINDOW = Duration.ofSeconds(5);
 
     /** A fault is more than this number, and more than this part, of the connections with instances. */
     private static final int FAULT_CONNECTIONS = 5;
@@ -34,6 +37,7 @@ public final class ConnectionLeases {
 
     final Naming naming;
     final ClientMemory memory;
+    final SharedInstances shared;
     private final Loop loop;
 
     /** Open connections that have instances. */
@@ -53,10 +57,16 @@ public final class ConnectionLeases {
     private long decided;
     private long lastOfFault;
 
-    public ConnectionLeases(Naming naming, ClientMemory memory, Loop loop) {
+    public ConnectionLeases(Naming naming, ClientMemory memory, Supplier<Peers> peers, Loop loop) {
         this.naming = naming;
         this.memory = memory;
         this.loop = loop;
+        shared = new SharedInstances(peers, loop, this::handOver);
+    }
+
+    /** Begins to answer the peers. */
+    public void start() {
+        shared.start();
     }
 
     public ConnectionInstances open() {
@@ -76,6 +86,20 @@ public final class ConnectionLeases {
             all.remove(connection);
             return all.isEmpty() ? null : all;
         });
+    }
+
+    /** Whether another open connection of this node has registered an instance. Takes no lock. */
+    boolean hasOtherOwner(InstanceKey key, ConnectionInstances own) {
+        return followers.getOrDefault(key, Set.of()).stream().anyMatch(other -> other != own && other.isOpen());
+    }
+
+    /** Passes an instance on to the open connections of this node that have it, and returns their number. */
+    int handOver(InstanceKey key) {
+        int owners = 0;
+        for (ConnectionInstances connection : followers.getOrDefault(key, Set.of())) {
+            owners += connection.takeOver(key) ? 1 : 0;
+        }
+        return owners;
     }
 
     /** Notes a change. It runs on the thread of the writer, and under its locks. */
@@ -101,7 +125,7 @@ public final class ConnectionLeases {
         return false;
     }
 
-    synchronized void closed(ConnectionInstances instances) {
+    synchronized void closed(ConnectionInstances instances, Duration reconnectTime) {
         long number = ++ended;
         long recent = ended - decided;
         if (recent > FAULT_CONNECTIONS && recent * 100 > (holders.get() + recent) * FAULT_PERCENT) {
@@ -109,17 +133,20 @@ public final class ConnectionLeases {
                 log.warn(
                         "many Nacos connections ended within {} s, probably by a network fault. Their instances stay"
                                 + " until their leases end",
-                        RECONNECT_TIME.toSeconds());
+                        FAULT_WINDOW.toSeconds());
             }
             lastOfFault = number;
         }
-        loop.after(RECONNECT_TIME, () -> {
+        if (instances.isShared()) {
+            loop.execute(instances::handOverAll);
+        }
+        loop.after(FAULT_WINDOW, () -> {
             if (isPartOfFault(number)) {
                 spared.increment();
+                instances.forget();
             } else {
-                instances.removeAll();
+                loop.after(reconnectTime.minus(FAULT_WINDOW), instances::removeAll);
             }
-            instances.forget();
         });
     }
 

@@ -56,10 +56,15 @@ public final class Logins {
     }
 
     /**
-     * The interval at which clients must log in. A refusal makes none log in sooner, so a token that ends early locks
-     * them out for up to this time.
+     * The time after which a client must log in again. A refusal makes none log in sooner, so a token that ends early
+     * locks its client out for up to this time. That happens when a restart replaces the signing key, or when an
+     * anonymous client begins to need a login.
      */
-    public Duration loginInterval() {
+    public Duration loginInterval(ClientKind client, String token) {
+        if (client.has(ClientKind.Trait.LOGS_IN_ON_DEMAND) && hasClusterSecret && !token.equals(ANONYMOUS)) {
+            // Each login can block this client. The margin allows for differences between the clocks of the nodes.
+            return LoginTokens.Use.NACOS.life().minus(LOGIN_INTERVAL);
+        }
         return access == null || hasClusterSecret || hasTls ? LOGIN_INTERVAL : SHORT_LOGIN_INTERVAL;
     }
 
@@ -130,7 +135,9 @@ public final class Logins {
 
     private static String explain(Verdict.Refused why) {
         return switch (why) {
-            case NOTHING_SENT -> "this registry needs a login: set username and password in the client";
+            case NOTHING_SENT ->
+                "this registry needs a login: set username and password in the client;"
+                        + " Java's nacos-client sends them only from version 1.2 on";
             case UNKNOWN -> "the name and password are not known here, or the token has expired";
             case TOO_MANY_WRONG ->
                 "too many wrong passwords for this name came from your address; try again in a minute";

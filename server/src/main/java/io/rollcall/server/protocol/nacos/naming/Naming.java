@@ -57,6 +57,11 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
         }
     }
 
+    public void requireRightToCancel(InstanceKey key, Caller caller) {
+        registry.refusal(new Change.Cancel(key, Mode.EPHEMERAL, Precondition.NONE), caller)
+                .ifPresent(Naming::require);
+    }
+
     /** Refuses an ephemeral instance that {@code addresses.allow} does not permit. */
     public void requireAllowedAddress(Instance instance, Caller caller) {
         registry.addresses().refusal(instance, caller).ifPresent(Naming::require);
@@ -161,8 +166,12 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
     }
 
     /** Removes an instance whose connection has closed, unless another registration has replaced it. */
-    public void disconnect(Instance versioned, Caller caller) {
-        require(registry.apply(new Change.Disconnect(versioned.key(), versioned.lastDirtyTimestamp()), caller));
+    public void disconnect(InstanceKey key, long version, Caller caller) {
+        require(registry.apply(new Change.Disconnect(key, version), caller));
+    }
+
+    public void cancelEphemeral(InstanceKey key, Caller caller) {
+        require(apply(new Change.Cancel(key, Mode.EPHEMERAL, Precondition.NONE), caller));
     }
 
     /** Cancels an ephemeral instance, unless another registration has replaced it. */

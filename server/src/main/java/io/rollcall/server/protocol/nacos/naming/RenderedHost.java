@@ -7,6 +7,7 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.mapping.NacosJson;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 
 /**
  * One element of {@code hosts}, rendered once for all queries. The name of the service is filled in later, because each
@@ -58,6 +59,29 @@ final class RenderedHost {
         digest = ByteBuffer.wrap(Sha256.newDigest().digest(json)).getLong();
         firstName = find(0);
         secondName = find(firstName + 1);
+    }
+
+    private RenderedHost(RenderedHost healthy) {
+        id = healthy.id;
+        address = healthy.address;
+        cluster = healthy.cluster;
+        isUp = false;
+        isEnabled = healthy.isEnabled;
+        contentHash = healthy.contentHash;
+        status = healthy.status;
+        isDrained = healthy.isDrained;
+        isEphemeral = healthy.isEphemeral;
+        json = new String(healthy.json, StandardCharsets.UTF_8)
+                .replaceFirst("\"healthy\":true", "\"healthy\":false")
+                .getBytes(StandardCharsets.UTF_8);
+        digest = ~healthy.digest;
+        firstName = find(0);
+        secondName = find(firstName + 1);
+    }
+
+    /** Returns this host with {@code healthy=false}, for listeners that ignore {@code enabled}. */
+    RenderedHost unhealthy() {
+        return isUp ? new RenderedHost(this) : this;
     }
 
     private int find(int from) {

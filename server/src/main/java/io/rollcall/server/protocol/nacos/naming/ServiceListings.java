@@ -109,9 +109,17 @@ public final class ServiceListings {
                 .map(String::strip)
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toSet());
-        Collection<RenderedHost> selected = hosts.select(host -> isShown.test(host)
-                && (clusters.isEmpty() || clusters.contains(host.cluster))
-                && (!query.healthyOnly() || host.isUp));
+        Predicate<RenderedHost> isInClusters = host -> clusters.isEmpty() || clusters.contains(host.cluster);
+        Collection<RenderedHost> selected = hosts.select(
+                host -> isShown.test(host) && isInClusters.test(host) && (!query.healthyOnly() || host.isUp));
+        if (selected.isEmpty() && query.avoidsEmpty() && !query.healthyOnly()) {
+            // One disabled host makes the client replace its last list.
+            selected = hosts.all().stream()
+                    .filter(isInClusters)
+                    .limit(1)
+                    .map(RenderedHost::unhealthy)
+                    .toList();
+        }
         long uncached = hosts.bytes() > mapped.capacity() ? hosts.bytes() : 0;
         return new ServiceListing(query, new ServiceListing.Content(selected, uncached), now, budget);
     }

@@ -12,14 +12,25 @@ import org.jspecify.annotations.Nullable;
  *
  * @param clusters separated by commas; empty for all
  * @param groupInName whether the answer names the service {@code GROUP@@name}, as HTTP clients expect
+ * @param avoidsEmpty whether the client would discard an empty list
  */
-public record ServiceQuery(Service service, String clusters, boolean healthyOnly, boolean groupInName) {
+public record ServiceQuery(
+        Service service, String clusters, boolean healthyOnly, boolean groupInName, boolean avoidsEmpty) {
     private static final int LONGEST_CLUSTERS = 1_000;
 
     public ServiceQuery {
         if (clusters.length() > LONGEST_CLUSTERS) {
             throw new NacosException(Code.INVALID, "clusters has more than " + LONGEST_CLUSTERS + " characters");
         }
+    }
+
+    public ServiceQuery(Service service, String clusters, boolean healthyOnly, boolean groupInName) {
+        this(service, clusters, healthyOnly, groupInName, false);
+    }
+
+    public ServiceQuery by(ClientKind client) {
+        return new ServiceQuery(
+                service, clusters, healthyOnly, groupInName, client.has(ClientKind.Trait.DISCARDS_EMPTY_LISTS));
     }
 
     /** Reads the header or parameter {@code app}. Java clients send "unknown" unless {@code project.name} is set. */

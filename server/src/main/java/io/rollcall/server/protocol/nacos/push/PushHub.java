@@ -11,7 +11,8 @@ import io.rollcall.server.registry.watch.Audience;
 import io.rollcall.server.registry.watch.CallerTable;
 import io.rollcall.server.registry.watch.WatchHub;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +37,7 @@ public final class PushHub implements Audience {
     final BooleanSupplier mayBeRead;
     final PushQueue queue;
     final UnreadPushes unread;
+    private final AbsentSubscribers absent;
     private final Loop loop;
     private final WatchHub watches;
     private final long lagTicks;
@@ -64,6 +67,7 @@ public final class PushHub implements Audience {
         this.listings = listings;
         this.memory = memory;
         this.loop = loop;
+        absent = new AbsentSubscribers(memory, mayBeRead);
         queue = new PushQueue(loop);
         unread = new UnreadPushes(memory.budget());
         watches.callers().include(this::subscriptionsOf);
@@ -86,6 +90,10 @@ public final class PushHub implements Audience {
         });
     }
 
+    public AbsentSubscribers absent() {
+        return absent;
+    }
+
     public Subscriber subscriber(PushChannel channel) {
         return new Subscriber(this, channel);
     }
@@ -98,7 +106,7 @@ public final class PushHub implements Audience {
     }
 
     /** The stored names whose changes concern a subscription. */
-    private List<String> sources(ServiceSubscription subscription) {
+    List<String> sources(ServiceSubscription subscription) {
         String application = subscription.query.service().name().vip();
         return listings.origins(subscription.namespace()).stream()
                 .map(origin -> origin.stored(application))
@@ -179,25 +187,61 @@ public final class PushHub implements Audience {
     }
 
     @Override
-    public Progress deliver(Namespace namespace, Duration atMost) {
-        Progress result = new Progress(watchers());
+    public Progress deliver(Namespace namespace, Set<String> applications, Duration atMost) {
+        Predicate<String> isChanged = applications.isEmpty()
+                ? application -> Namespace.ofStored(application).equals(namespace)
+                : applications::contains;
+        Progress result = new Progress(watchers() + (absent.mayFollow(isChanged) ? 1 : 0));
         long until = loop.nanos() + atMost.toNanos();
         loop.execute(() -> {
             queue.waiting(namespace).stream().filter(PassOn.class::isInstance).forEach(Runnable::run);
-            Set<Subscriber> open = new HashSet<>(subscribers);
-            open.removeIf(subscriber ->
-                    !subscriber.follows(followed -> listings.origins(followed).contains(namespace)));
-            check(open, open.size(), until, result);
+            new Check(isChanged, until, result).run();
         });
         return result;
     }
 
-    private void check(Set<Subscriber> behind, int all, long until, Progress result) {
-        behind.removeIf(Subscriber::isCurrent);
-        int confirmed = all - behind.size();
-        result.update(new Delivery(confirmed, confirmed, behind.size()));
-        if (!behind.isEmpty() && loop.nanos() < until) {
-            loop.after(Duration.ofMillis(20), () -> check(behind, all, until, result));
+    /** Checks repeatedly whether the subscribers of some applications have their changes. Confined to the loop. */
+    private final class Check implements Runnable {
+        private final Predicate<String> applications;
+        private final long until;
+        private final Progress result;
+        private final Map<Subscriber, List<ServiceSubscription>> behind = new HashMap<>();
+        private int all;
+        private boolean wasAnyAbsent;
+
+        Check(Predicate<String> applications, long until, Progress result) {
+            this.applications = applications;
+            this.until = until;
+            this.result = result;
+            findSubscribers();
+        }
+
+        private void findSubscribers() {
+            behind.clear();
+            index.forEach((application, ofApplication) -> {
+                if (applications.test(application)) {
+                    ofApplication.forEach(each -> behind.computeIfAbsent(each.subscriber, first -> new ArrayList<>(1))
+                            .add(each));
+                }
+            });
+            all = behind.size();
+        }
+
+        @Override
+        public void run() {
+            // In this order, a subscriber that leaves meanwhile counts as behind or as absent.
+            behind.entrySet().removeIf(each -> each.getKey().isCurrent(each.getValue()));
+            boolean isAnyAbsent = absent.mayFollow(applications);
+            if (wasAnyAbsent && !isAnyAbsent) {
+                findSubscribers();
+            }
+            wasAnyAbsent = isAnyAbsent;
+            int confirmed = all - behind.size();
+            int awaited = behind.size() + (isAnyAbsent ? 1 : 0);
+            result.update(new Delivery(confirmed, confirmed, awaited));
+            if (awaited > 0 && loop.nanos() < until) {
+                loop.after(Duration.ofMillis(20), this);
+            }
         }
     }
 

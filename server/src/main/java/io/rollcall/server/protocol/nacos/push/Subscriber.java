@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.nacos.push;
 
-import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.memory.NoRoomException;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
@@ -14,7 +13,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +42,7 @@ public final class Subscriber {
     private long ticks;
     private long lastPushId;
     private boolean isClosed;
+    private volatile boolean repeatsLate;
 
     Subscriber(PushHub hub, PushChannel channel) {
         this.hub = hub;
@@ -58,6 +57,21 @@ public final class Subscriber {
     @Nullable
     Identity identity() {
         return channel.identity();
+    }
+
+    /** Notes that the client may have subscriptions of an earlier connection, which it repeats only on a timer. */
+    public synchronized void expectLateSubscriptions() {
+        if (!isClosed) {
+            repeatsLate = true;
+            hub.absent().connected(this);
+        }
+    }
+
+    /** Notes a registration or a subscription. The client is then new, or its timer has run. */
+    public void clientRepeats() {
+        if (repeatsLate) {
+            hub.absent().repeats(this);
+        }
     }
 
     /**
@@ -260,13 +274,10 @@ public final class Subscriber {
         askForTurn();
     }
 
-    synchronized boolean follows(Predicate<Namespace> wanted) {
-        return subscriptions.values().stream().anyMatch(each -> wanted.test(each.namespace()));
-    }
-
-    /** Whether the client has acknowledged every change that the hub has passed on. */
-    synchronized boolean isCurrent() {
-        return unacknowledged.isEmpty() && subscriptions.values().stream().noneMatch(each -> each.isDue);
+    /** Whether the client has acknowledged every change of these subscriptions that the hub has passed on. */
+    synchronized boolean isCurrent(List<ServiceSubscription> some) {
+        return some.stream()
+                .noneMatch(each -> subscriptions.get(each.query) == each && (each.isDue || each.pushId != 0));
     }
 
     public synchronized boolean isClosed() {
@@ -275,6 +286,14 @@ public final class Subscriber {
 
     public synchronized void close() {
         isClosed = true;
+        if (repeatsLate) {
+            hub.absent()
+                    .left(
+                            this,
+                            subscriptions.values().stream()
+                                    .flatMap(each -> hub.sources(each).stream())
+                                    .toList());
+        }
         List.copyOf(subscriptions.keySet()).forEach(this::unsubscribe);
     }
 }

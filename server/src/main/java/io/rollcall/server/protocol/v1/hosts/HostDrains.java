@@ -265,7 +265,12 @@ final class HostDrains {
                                 .map(result -> Namespace.of(result.item.key())))
                 .distinct()
                 .map(namespace -> deliveries
-                        .begin(namespace, seq, wait)
+                        .begin(
+                                namespace,
+                                deliveries.applicationsOfHost(
+                                        namespace, results.stream().map(result -> result.item.key())),
+                                seq,
+                                wait)
                         .thenAccept(
                                 report -> reports.put(namespace.name(), DrainDocument.of(report.without(unconfirmed)))))
                 .toList();

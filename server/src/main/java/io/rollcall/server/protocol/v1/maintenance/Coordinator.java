@@ -127,6 +127,7 @@ final class Coordinator implements Executor {
                 .map(namespace -> node.deliveries()
                         .begin(
                                 namespace,
+                                selection.applications(namespace),
                                 0,
                                 LONGEST_DELIVERY,
                                 selection.request().ignoredNodes())

@@ -230,7 +230,12 @@ final class OffOperation implements Coordinator.Operation {
         return lastSeq.thenCompose(seq -> coordinator
                         .node
                         .deliveries()
-                        .begin(request.namespace(), seq, Coordinator.ROUND, request.ignoredNodes()))
+                        .begin(
+                                request.namespace(),
+                                selection.applications(request.namespace()),
+                                seq,
+                                Coordinator.ROUND,
+                                request.ignoredNodes()))
                 .thenComposeAsync(
                         report -> {
                             List<String> behind = request.awaited(

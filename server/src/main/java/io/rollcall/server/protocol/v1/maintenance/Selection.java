@@ -78,6 +78,14 @@ record Selection(NodeContext node, MaintenanceRequest request, List<RuleTarget> 
                 .distinct();
     }
 
+    /** The stored names of the applications whose subscribers must get the change; empty for all. */
+    Set<String> applications(Namespace namespace) {
+        return request.selector()
+                .application()
+                .map(named -> Set.of(named.text()))
+                .orElseGet(() -> node.deliveries().applicationsOfHost(namespace, keys().stream()));
+    }
+
     private Set<InstanceKey> keys() {
         return matches.stream().map(Match::key).collect(Collectors.toSet());
     }

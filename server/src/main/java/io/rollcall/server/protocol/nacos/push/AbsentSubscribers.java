@@ -1,0 +1,154 @@
+package io.rollcall.server.protocol.nacos.push;
+
+import io.rollcall.server.cluster.PeerAnswers;
+import io.rollcall.server.cluster.PeerQuestion;
+import io.rollcall.server.cluster.PeerQuestions;
+import io.rollcall.server.cluster.TextCodec;
+import io.rollcall.server.protocol.nacos.naming.ClientKind;
+import io.rollcall.server.protocol.nacos.naming.ClientMemory;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Tracks the Python subscribers that are between two connections, because a drain must wait for them. Thread-safe. Times
+ * are counted in ticks of one second.
+ *
+ * <p>The old node knows the services of such a client, but not whether it still runs. The new node sees a connection
+ * without requests, but not its services. No id links the two, so any such connection may belong to any client that has left.
+ */
+public final class AbsentSubscribers {
+    private static final PeerQuestion<PeerQuestion.None, State> QUESTION =
+            PeerQuestion.withoutParameters("nacos-reconnecting", TextCodec.ofNames(State.class));
+
+    private static final long RETURN_TICKS = ClientKind.PYTHON.reconnectTime().toSeconds();
+
+    /**
+     * The time for a running client to connect again. Before 3.2, it waits for its next health check, usually up to 5 s.
+     * A drain waits 10 s by default, and must not fail because a client has exited.
+     */
+    private static final int CONNECT_TICKS = 9;
+
+    /** A client repeats all its requests within this time after the first. */
+    private static final int REPEAT_TICKS = 2;
+
+    /** What a node tells its peers. */
+    private enum State {
+        SETTLED,
+        /** It has a connection whose client may still repeat its subscriptions. */
+        RECONNECTING,
+        /** It has just begun to serve lists, or serves none. It cannot report the subscribers that have left it. */
+        STARTING
+    }
+
+    private final ClientMemory memory;
+    private final BooleanSupplier mayBeRead;
+
+    /** When each application last lost a subscriber, by its stored name. */
+    private final Map<String, Long> leftAt = new HashMap<>();
+
+    /** The new connections, and until when each may lack its subscriptions. */
+    private final Map<Subscriber, Long> reconnecting = new HashMap<>();
+
+    /** When a subscriber last left whose applications did not fit into the heap budget. */
+    private long unrecordedAt = -RETURN_TICKS;
+
+    private long ticks;
+    private long unreadableAt;
+    private boolean isAsking;
+
+    // Both are true until the peers have answered.
+    private boolean mayReconnectAtPeer = true;
+    private boolean mayPeerHaveForgotten = true;
+
+    AbsentSubscribers(ClientMemory memory, BooleanSupplier mayBeRead) {
+        this.memory = memory;
+        this.mayBeRead = mayBeRead;
+    }
+
+    /** Begins to answer the peers. Returns a task that must run once a second. */
+    public Runnable start(PeerQuestions questions) {
+        questions.answer(QUESTION, none -> Optional.of(state()));
+        return () -> {
+            if (tick(mayBeRead.getAsBoolean())) {
+                questions.ask(QUESTION, PeerQuestion.None.NONE, Runnable::run, this::answered);
+            }
+        };
+    }
+
+    /** Returns whether to ask the peers. */
+    private synchronized boolean tick(boolean isReadable) {
+        ticks++;
+        if (!isReadable) {
+            unreadableAt = ticks;
+        }
+        reconnecting.values().removeIf(until -> until <= ticks);
+        for (String application : List.copyOf(leftAt.keySet())) {
+            if (leftAt.remove(application, ticks - RETURN_TICKS)) {
+                memory.giveBack(bytes(application));
+            }
+        }
+        if (leftAt.isEmpty() && reconnecting.isEmpty()) {
+            mayReconnectAtPeer = true;
+            mayPeerHaveForgotten = true;
+            return false;
+        }
+        boolean asks = !isAsking;
+        isAsking = true;
+        return asks;
+    }
+
+    private synchronized void answered(PeerAnswers<State> answers) {
+        isAsking = false;
+        // A starting peer makes each drain wait for its own new connections. Release 7 does not.
+        mayReconnectAtPeer = answers.byNode().containsValue(State.RECONNECTING)
+                || !answers.withoutAnswer().isEmpty();
+        mayPeerHaveForgotten = answers.byNode().containsValue(State.STARTING)
+                || !answers.missing().isEmpty();
+    }
+
+    private synchronized State state() {
+        if (ticks - unreadableAt < RETURN_TICKS) {
+            return State.STARTING;
+        }
+        return reconnecting.isEmpty() ? State.SETTLED : State.RECONNECTING;
+    }
+
+    synchronized void connected(Subscriber subscriber) {
+        reconnecting.put(subscriber, ticks + RETURN_TICKS);
+    }
+
+    synchronized void repeats(Subscriber subscriber) {
+        reconnecting.computeIfPresent(subscriber, (same, until) -> Math.min(until, ticks + REPEAT_TICKS));
+    }
+
+    /** @param applications the stored names whose changes the subscriber has followed */
+    synchronized void left(Subscriber subscriber, List<String> applications) {
+        reconnecting.remove(subscriber);
+        for (String application : applications) {
+            if (leftAt.containsKey(application) || memory.tryTake(bytes(application))) {
+                leftAt.put(application, ticks);
+            } else {
+                unrecordedAt = ticks;
+            }
+        }
+    }
+
+    /** Whether a running client may follow one of these applications, and have no subscription now. */
+    synchronized boolean mayFollow(Predicate<String> applications) {
+        if (!reconnecting.isEmpty() && (mayPeerHaveForgotten || state() == State.STARTING)) {
+            return true;
+        }
+        long since = ticks - (mayReconnectAtPeer || !reconnecting.isEmpty() ? RETURN_TICKS : CONNECT_TICKS);
+        return unrecordedAt > since
+                || leftAt.entrySet().stream()
+                        .anyMatch(left -> left.getValue() > since && applications.test(left.getKey()));
+    }
+
+    private static long bytes(String application) {
+        return 120 + 2L * application.length();
+    }
+}
