@@ -295,6 +295,20 @@ groups:
           summary: "{{ $labels.instance }} has no current copy of remote {{ $labels.remote }}"
           runbook: docs/runbook.md#a-remote-cannot-be-read
 
+      - alert: RollcallJoinedCopyExpires
+        # A node that gets the copy from a peer has a low age. A node without any copy has no age.
+        expr: |-
+          count by (job, namespace, remote) (
+            registry_remote_up{job=~".*rollcall.*"} == 0
+            and registry_remote_joined_keep_seconds{job=~".*rollcall.*"}
+            unless registry_remote_age_seconds{job=~".*rollcall.*"}
+              < clamp_max(registry_remote_joined_keep_seconds{job=~".*rollcall.*"} / 4, 240))
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.job }} cannot read the joined remote {{ $labels.remote }}, and drops its instances after remotes-keep"
+          runbook: docs/runbook.md#a-joined-copy-expires
+
       - alert: RollcallRemoteNearlyTooLarge
         expr: >-
           registry_remote_heap_used_bytes{job=~".*rollcall.*"}

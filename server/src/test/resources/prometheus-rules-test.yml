@@ -318,6 +318,49 @@ tests:
               summary: a:8761 has no current copy of remote west
               runbook: docs/runbook.md#a-remote-cannot-be-read
 
+  - name: only a joined remote that no node can read is critical
+    interval: 1m
+    input_series:
+      - { series: 'registry_remote_up{job="rollcall", instance="a", remote="pods"}', values: '0x9' }
+      - { series: 'registry_remote_age_seconds{job="rollcall", instance="a", remote="pods"}', values: '0+60x9' }
+      - { series: 'registry_remote_joined_keep_seconds{job="rollcall", instance="a", remote="pods"}', values: '86400x9' }
+      - { series: 'registry_remote_up{job="rollcall", instance="b", remote="pods"}', values: '0x9' }
+      - { series: 'registry_remote_age_seconds{job="rollcall", instance="b", remote="pods"}', values: '0+60x9' }
+      - { series: 'registry_remote_joined_keep_seconds{job="rollcall", instance="b", remote="pods"}', values: '86400x9' }
+      - { series: 'registry_remote_up{job="rollcall", instance="a", remote="from-peer"}', values: '0x9' }
+      - { series: 'registry_remote_age_seconds{job="rollcall", instance="a", remote="from-peer"}', values: '5x9' }
+      - { series: 'registry_remote_joined_keep_seconds{job="rollcall", instance="a", remote="from-peer"}', values: '86400x9' }
+      - { series: 'registry_remote_up{job="rollcall", instance="a", remote="not-joined"}', values: '0x9' }
+      - { series: 'registry_remote_age_seconds{job="rollcall", instance="a", remote="not-joined"}', values: '0+60x9' }
+    alert_rule_test:
+      - { eval_time: 4m, alertname: RollcallJoinedCopyExpires, exp_alerts: [] }
+      - eval_time: 5m
+        alertname: RollcallJoinedCopyExpires
+        exp_alerts: &expires
+          - exp_labels: { severity: critical, job: rollcall, remote: pods }
+            exp_annotations:
+              summary: rollcall cannot read the joined remote pods, and drops its instances after remotes-keep
+              runbook: docs/runbook.md#a-joined-copy-expires
+
+  - name: a short remotes-keep raises the alert sooner
+    interval: 1m
+    input_series:
+      - { series: 'registry_remote_up{job="rollcall", instance="a", remote="pods"}', values: '0x9' }
+      - { series: 'registry_remote_age_seconds{job="rollcall", instance="a", remote="pods"}', values: '0+60x9' }
+      - { series: 'registry_remote_joined_keep_seconds{job="rollcall", instance="a", remote="pods"}', values: '240x9' }
+    alert_rule_test:
+      - { eval_time: 1m, alertname: RollcallJoinedCopyExpires, exp_alerts: [] }
+      - { eval_time: 2m, alertname: RollcallJoinedCopyExpires, exp_alerts: *expires }
+
+  - name: a joined remote was never read
+    interval: 1m
+    input_series:
+      - { series: 'registry_remote_up{job="rollcall", instance="a", remote="pods"}', values: '0x9' }
+      - { series: 'registry_remote_joined_keep_seconds{job="rollcall", instance="a", remote="pods"}', values: '900x9' }
+    alert_rule_test:
+      - { eval_time: 0m, alertname: RollcallJoinedCopyExpires, exp_alerts: [] }
+      - { eval_time: 1m, alertname: RollcallJoinedCopyExpires, exp_alerts: *expires }
+
   - name: an application has crashed
     interval: 1m
     input_series:

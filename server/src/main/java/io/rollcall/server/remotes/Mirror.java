@@ -1,6 +1,7 @@
 package io.rollcall.server.remotes;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
@@ -8,8 +9,10 @@ import io.rollcall.server.cluster.RemoteReport;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.registry.compose.PodTrust;
 import io.rollcall.server.registry.compose.RemoteNamespace;
 import io.rollcall.server.registry.restart.CopyKeeper;
+import io.rollcall.server.remotes.kubernetes.UnreadPods;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +32,9 @@ final class Mirror {
     /** The longest time for which a starting node answers no read because of a fallback. */
     static final Duration START_WAIT = Duration.ofSeconds(5);
 
+    /** Once a poll is this late, the pods overrule no registration, because their addresses may be reused. */
+    private static final Duration SLOW_READING = Duration.ofSeconds(30);
+
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final Duration START_TICK = Duration.ofMillis(100);
 
@@ -37,8 +43,10 @@ final class Mirror {
     private final RemoteNamespace namespace;
     private final Loop loop;
     private final Copy copy;
+    private final UnreadPods unread;
     private final RemoteLink link;
     private final PeerCopies peers;
+    private final Duration poll;
     private final Duration keep;
     private final Duration grace;
     private final boolean isFallback;
@@ -66,9 +74,11 @@ final class Mirror {
                 limits.heapBytes(),
                 () -> node.core().views().needs(remote.name(), node.verdicts().absent()),
                 updates -> updates.forEach(this::show),
-                namespace::drop);
-        link = new RemoteLink(access, limits, node.environment(), loop, copy, namespace);
+                this::drop);
+        unread = new UnreadPods(namespace, node.environment().wall(), limits.keep(), copy::age);
+        link = new RemoteLink(access, limits, node.environment(), loop, copy, namespace, unread);
         peers = new PeerCopies(node, namespace, link, copy, loop);
+        poll = limits.poll();
         keep = limits.keep();
         grace = node.config().get(Keys.RESTART_GRACE);
         isFallback = node.config().get(Keys.FALLBACK).lends(remote.name());
@@ -79,15 +89,24 @@ final class Mirror {
     }
 
     private void show(InstanceUpdate update) {
+
         try {
             if (update instanceof InstanceUpdate.Shown shown) {
                 namespace.put(namespace.hasPods() ? withTimes(shown.instance()) : shown.instance());
+            } else if (unread.hasExpired(update.key())) {
+                namespace.drop(update.key());
             } else {
                 namespace.remove(update.key());
             }
+            unread.track(update);
         } catch (InvalidInstanceException unusable) {
             log.warn("instance {} of a remote is left out: {}", update.key(), unusable.getMessage());
         }
+    }
+
+    private void drop(InstanceKey key) {
+        namespace.drop(key);
+        unread.track(new InstanceUpdate.Gone(key));
     }
 
     private RegisteredInstance withTimes(RegisteredInstance pod) {
@@ -102,7 +121,13 @@ final class Mirror {
     void start() {
         if (isFallback && node.grace().keepsList()) {
             file = new CopyKeeper(
-                    node.config(), node.environment(), node.unsavedFiles(), namespace, remote.sourceHash(), copy::age);
+                    node.config(),
+                    node.environment(),
+                    node.unsavedFiles(),
+                    namespace,
+                    remote.sourceHash(),
+                    keep,
+                    copy::age);
         }
         loop.execute(() -> {
             startNanos = loop.nanos();
@@ -113,12 +138,12 @@ final class Mirror {
     }
 
     private void restore(CopyKeeper kept) {
+        namespace.setStale(true);
+        updatePodTrust();
         AtomicReference<Duration> restoredAge = new AtomicReference<>();
         kept.restore((instance, age) -> {
-            if (age.compareTo(keep) <= 0) {
-                copy.apply(List.of(instance), List.of());
-                restoredAge.set(age);
-            }
+            copy.apply(List.of(instance), List.of());
+            restoredAge.set(age);
         });
         // Only now, because a pod that is added to a confirmed copy counts as new.
         Optional.ofNullable(restoredAge.get()).ifPresent(age -> copy.confirm(startNanos - age.toNanos()));
@@ -143,10 +168,22 @@ final class Mirror {
             link.forget();
         }
         namespace.setStale(copy.shown() > 0 && !link.isCurrent() && !peers.isCurrent());
+        updatePodTrust();
         isUnknown = isFallback && link.isNew() && copy.age().isEmpty() && running.compareTo(grace) < 0;
         boolean hasTriedRemote = !link.isNew() || running.compareTo(START_WAIT) >= 0;
         if (link.isReading() || peers.hasTaken() || (peers.hasAsked() && hasTriedRemote)) {
             isAwaited = false;
+        }
+    }
+
+    /** A copy can be current without being fresh: it may be restored and not yet replaced, or wait for a slow reading. */
+    private void updatePodTrust() {
+        if (remote.kind() == Remote.Kind.KUBERNETES) {
+            boolean isFresh = (link.readNanos() != null || peers.hasTaken())
+                    && copy.age()
+                            .filter(age -> age.compareTo(poll.plus(SLOW_READING)) <= 0)
+                            .isPresent();
+            namespace.setPodTrust(new PodTrust(isFresh, unread.applicationsOlderThan(poll.plus(RemoteLink.PATIENCE))));
         }
     }
 

@@ -77,6 +77,7 @@ final class PolledTransport implements RegistryTransport {
             Environment environment,
             long maxBytes,
             Consumer<String> notes,
+            KubernetesPolls.Receiver pods,
             FailureListener failures) {
         this.access = access;
         this.http = http;
@@ -92,7 +93,8 @@ final class PolledTransport implements RegistryTransport {
                         server -> new KubernetesReader(
                                 server.base(), source, access.token(), this::start, environment::nanos, maxBytes),
                         environment::nanos,
-                        notes))
+                        notes,
+                        pods))
                 .orElse(null);
     }
 

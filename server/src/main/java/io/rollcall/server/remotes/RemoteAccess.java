@@ -21,6 +21,7 @@ import io.rollcall.server.platform.config.CredentialsFile;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ReceivedProblem;
+import io.rollcall.server.remotes.kubernetes.KubernetesPolls;
 import io.rollcall.server.remotes.kubernetes.KubernetesSource;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -118,7 +119,12 @@ record RemoteAccess(
      * @param listener gets the cause of a failed request before the reply is delivered. Called on any thread
      */
     RegistryTransport transport(
-            Environment environment, Loop loop, long maxBytes, Consumer<String> notes, Consumer<HttpFailure> listener) {
+            Environment environment,
+            Loop loop,
+            long maxBytes,
+            Consumer<String> notes,
+            KubernetesPolls.Receiver pods,
+            Consumer<HttpFailure> listener) {
         FailureListener failures = new Remedies(listener);
         Executor requests = environment.threadPerTask("remote-" + remote.name() + "-request");
         BlockingHttp http = environment.http(
@@ -127,7 +133,7 @@ record RemoteAccess(
         trusted.ifPresent(file -> file.watch(loop, environment.threads("remote-" + remote.name() + "-io", 1)));
         if (remote.kind() != Remote.Kind.EUREKA) {
             Executor reading = environment.threads("remote-" + remote.name() + "-reader", 1);
-            return new PolledTransport(this, http, requests, reading, environment, maxBytes, notes, failures);
+            return new PolledTransport(this, http, requests, reading, environment, maxBytes, notes, pods, failures);
         }
         return new HttpTransport(
                 http,

@@ -11,6 +11,7 @@ import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.files.PrivateFile;
+import io.rollcall.server.remotes.kubernetes.KubernetesPolls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -54,17 +55,23 @@ record RemoteCheck(List<Remote> remotes, ServerReader.Factory nacos) {
     }
 
     private static List<CompletableFuture<Finding>> ask(RemoteAccess access, Environment environment) {
-        // One thread reads the servers in turn, and sets the note before each reply.
+        // One thread reads the servers in turn, and sets these values before each reply.
         AtomicReference<String> note = new AtomicReference<>("");
+        AtomicReference<String> unread = new AtomicReference<>("");
+        KubernetesPolls.Receiver pods = reading -> {
+            unread.set(reading.failure().orElse(""));
+            return reading.applications();
+        };
         RegistryTransport transport = access.transport(
-                environment, environment.loop("remote"), environment.heapBytes() / 8, note::set, failure -> {});
+                environment, environment.loop("remote"), environment.heapBytes() / 8, note::set, pods, failure -> {});
         List<CompletableFuture<Finding>> found = new ArrayList<>();
         for (ServerAddress server : access.servers()) {
             CompletableFuture<Finding> finding = new CompletableFuture<>();
-            transport.send(
-                    server,
-                    new RegistryRequest.FetchAll(),
-                    reply -> finding.complete(judge(access, server, reply, String.valueOf(note.get()))));
+            transport.send(server, new RegistryRequest.FetchAll(), reply -> {
+                String failure = String.valueOf(unread.getAndSet(""));
+                RegistryReply result = failure.isEmpty() ? reply : new RegistryReply.Unreachable(failure);
+                finding.complete(judge(access, server, result, String.valueOf(note.get())));
+            });
             found.add(finding);
         }
         return found;

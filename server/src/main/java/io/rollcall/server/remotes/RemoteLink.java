@@ -12,12 +12,15 @@ import io.rollcall.client.ServerAddress;
 import io.rollcall.client.internal.http.HttpFailure;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.server.cluster.RemoteReport;
 import io.rollcall.server.cluster.RemoteReport.State;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.registry.compose.RemoteNamespace;
+import io.rollcall.server.remotes.kubernetes.UnreadPods;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,6 +63,7 @@ final class RemoteLink implements ObservedTransport.Observer {
     private final Copy copy;
 
     private final RemoteNamespace namespace;
+    private final UnreadPods unread;
 
     /** Why each server failed last, by URL, until the remote is read again. */
     private final Map<String, String> failures = new ConcurrentSkipListMap<>();
@@ -104,7 +108,9 @@ final class RemoteLink implements ObservedTransport.Observer {
             Environment environment,
             Loop loop,
             Copy copy,
-            RemoteNamespace namespace) {
+            RemoteNamespace namespace,
+            UnreadPods unread) {
+        this.unread = unread;
         this.namespace = namespace;
         this.access = access;
         this.limits = limits;
@@ -115,7 +121,7 @@ final class RemoteLink implements ObservedTransport.Observer {
 
     void start() {
         RegistryTransport http =
-                access.transport(environment, loop, maxListBytes(), text -> note = text, this::noteCause);
+                access.transport(environment, loop, maxListBytes(), text -> note = text, unread, this::noteCause);
         transport = new ObservedTransport(environment.remoteTransport(http), loop, this);
         connect();
     }
@@ -185,7 +191,10 @@ final class RemoteLink implements ObservedTransport.Observer {
                     .collect(Collectors.partitioningBy(
                             change -> change.action() == ActionType.DELETED,
                             Collectors.mapping(RegistryChange::instance, Collectors.toList())));
-            List<RegisteredInstance> listed = byRemoval.getOrDefault(false, List.of());
+            // UP comes first, so that an instance that takes over from another leaves no gap.
+            List<RegisteredInstance> listed = byRemoval.getOrDefault(false, List.of()).stream()
+                    .sorted(Comparator.comparing(each -> each.instance().status() != InstanceStatus.UP))
+                    .toList();
             boolean fits = differs
                     ? copy.replaceAll(listed)
                     : copy.apply(
@@ -286,9 +295,9 @@ final class RemoteLink implements ObservedTransport.Observer {
         return readNanos() == null && lostNanos == null;
     }
 
-    /** Whether the remote answers this node. One that has only outgrown the heap does, so its failovers go on. */
+    /** Whether the remote answers this node. One that has only outgrown the heap does, so its failovers go on. Kubernetes is an exception, because pod addresses are soon outdated. */
     boolean isCurrent() {
-        return isTooLong || (readNanos() != null && !isLost());
+        return isTooLong ? access.remote().kind() != Remote.Kind.KUBERNETES : readNanos() != null && !isLost();
     }
 
     /** One poll can fail at each server. */
@@ -353,6 +362,7 @@ final class RemoteLink implements ObservedTransport.Observer {
             state = isHidden || copy.shown() == 0 ? State.MISSING : State.STALE;
         } else if (current != null && !isUnreadable(current)) {
             state = current.isWatching() ? State.WATCHED : State.POLLED;
+            failure = unread.failure();
         } else if (current == null || failures.isEmpty()) {
             state = State.NEW;
         } else {
@@ -369,7 +379,11 @@ final class RemoteLink implements ObservedTransport.Observer {
                 state.name(),
                 isHidden ? 0 : copy.shown(),
                 copy.retained(),
-                read == null ? null : Duration.ofNanos(loop.nanos() - read).toMillis(),
+                read == null
+                        ? null
+                        : Math.max(
+                                unread.ageMillis(),
+                                Duration.ofNanos(loop.nanos() - read).toMillis()),
                 failure,
                 note.isEmpty() ? null : note,
                 copy.bytes(),

@@ -1,10 +1,12 @@
 package io.rollcall.server.remotes;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cluster.ClusterReport;
 import io.rollcall.server.cluster.RemoteReport;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.feature.ServerReader;
+import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricPage;
@@ -81,6 +83,8 @@ record Remotes(NodeContext node, List<Mirror> mirrors) implements Feature.Part {
         Metric used = page.gauge("registry_remote_heap_used_bytes", "Heap that the copy of a remote takes", "remote");
         Metric capacity = page.gauge(
                 "registry_remote_heap_capacity_bytes", "Heap that the copy of a remote may take now", "remote");
+        Metric keep = page.gauge(
+                "registry_remote_joined_keep_seconds", "Age at which the copy of a joined remote is dropped", "remote");
         for (RemoteReport remote : reports()) {
             Long read = remote.readMillisAgo();
             up.add(
@@ -89,6 +93,9 @@ record Remotes(NodeContext node, List<Mirror> mirrors) implements Feature.Part {
             instances.add(remote.instances(), remote.name());
             used.add(remote.usedBytes(), remote.name());
             capacity.add(remote.capacityBytes(), remote.name());
+            if (node.config().get(Keys.FALLBACK).isJoined(new Namespace(remote.name()))) {
+                keep.add(node.config().get(RemotesFeature.KEEP).toSeconds(), remote.name());
+            }
             if (read != null) {
                 age.add(read / 1_000.0, remote.name());
             }

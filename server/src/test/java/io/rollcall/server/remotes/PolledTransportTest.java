@@ -10,6 +10,7 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.PatientEnvironment;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.protocol.nacos.servers.NacosReader;
+import io.rollcall.server.remotes.kubernetes.MappedServices;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Gzip;
 import io.rollcall.testkit.JdkServer;
@@ -34,7 +35,13 @@ class PolledTransportTest {
             Remote remote = RemoteSyntax.parse("pods=kubernetes namespace=shop http://127.0.0.1:" + server.port())
                     .get(0);
             RegistryTransport transport = RemoteAccess.open(remote, NacosReader::new)
-                    .transport(environment, environment.loop("remote"), 10_000, note -> {}, failure -> {});
+                    .transport(
+                            environment,
+                            environment.loop("remote"),
+                            10_000,
+                            note -> {},
+                            MappedServices::applications,
+                            failure -> {});
             List<RegistryReply> replies = new CopyOnWriteArrayList<>();
             for (int i = 0; i < 2; i++) {
                 transport.send(remote.servers().get(0), new RegistryRequest.FetchAll(), replies::add);

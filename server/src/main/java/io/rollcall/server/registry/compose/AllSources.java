@@ -8,7 +8,9 @@ import io.rollcall.server.registry.compose.Borrowing.Choice;
 import io.rollcall.server.registry.view.ApplicationView;
 import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.RegistryView.Part;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param joined how many views at the start of {@code lent} are joined
  * @param exceptions patterns of the applications that are never borrowed
+ * @param filtered the applications that the readiness of their pods changes
  */
 record AllSources(
         RegistryView own,
@@ -32,7 +35,37 @@ record AllSources(
         int joined,
         Doubts doubts,
         List<String> exceptions,
-        HostRules hostRules) {
+        HostRules hostRules,
+        Map<String, ReadinessFilter> filtered) {
+
+    AllSources(
+            RegistryView own,
+            List<RegistryView> lent,
+            int joined,
+            Doubts doubts,
+            List<String> exceptions,
+            HostRules hostRules) {
+        this(own, lent, joined, doubts, exceptions, hostRules, Map.of());
+    }
+
+    /** Applies the {@link ReadinessFilter} to the changed applications, and keeps its earlier results for the others. */
+    AllSources withReadiness(AllSources before, Set<String> changed) {
+        if (doubts.pods().isEmpty()) {
+            return this;
+        }
+        Map<String, ReadinessFilter> next = new HashMap<>(before.filtered);
+        for (String name : changed) {
+            next.compute(
+                    name, (same, earlier) -> joins(name) ? ReadinessFilter.apply(ownAndJoined(name), doubts) : null);
+        }
+        return new AllSources(own, lent, joined, doubts, exceptions, hostRules, next);
+    }
+
+    /** See {@link ReadinessFilter#effects}. */
+    Set<ReadinessFilter.Effect> effectsOfReadiness(String name) {
+        ReadinessFilter filter = filtered.get(name);
+        return filter == null ? Set.of() : filter.effects();
+    }
     /**
      * Returns the sorted names of the applications whose instances, deltas or {@link Doubts} have changed in any
      * source.
@@ -41,7 +74,7 @@ record AllSources(
         Set<String> names = own.partsChangedSince(before.own);
         for (int i = 0; i < lent.size(); i++) {
             names.addAll(lent.get(i).partsChangedSince(before.lent.get(i)));
-            if (!doubts.stale().equals(before.doubts.stale()) || (i >= joined && !hostRules.equals(before.hostRules))) {
+            if (!doubts.agreesOnRemotes(before.doubts) || (i >= joined && !hostRules.equals(before.hostRules))) {
                 names.addAll(lent.get(i).applications().names());
             }
         }
@@ -50,7 +83,12 @@ record AllSources(
     }
 
     Optional<Source> own(String name) {
-        return Optional.ofNullable(own.applications().get(name)).map(doubts::source);
+        ReadinessFilter filter = filtered.get(name);
+        return Optional.ofNullable(
+                        filter == null
+                                ? own.applications().get(name)
+                                : filter.parts().get(Duplicates.OWN).listed())
+                .map(doubts::source);
     }
 
     /** Whether there is a fallback that is not joined. */
@@ -67,6 +105,10 @@ record AllSources(
     }
 
     List<Part> ownAndJoined(String name) {
+        ReadinessFilter filter = filtered.get(name);
+        if (filter != null) {
+            return filter.parts();
+        }
         return Stream.concat(Stream.of(own), lent.subList(0, joined).stream())
                 .map(view -> view.part(name))
                 .toList();
@@ -84,11 +126,7 @@ record AllSources(
     }
 
     private List<Source> fallbacks(String name) {
-        return sources(lent.subList(joined, lent.size()), name);
-    }
-
-    private List<Source> sources(List<RegistryView> views, String name) {
-        return views.stream()
+        return lent.subList(joined, lent.size()).stream()
                 .flatMap(view -> Stream.ofNullable(view.applications().get(name)))
                 .map(doubts::source)
                 .toList();
@@ -104,7 +142,10 @@ record AllSources(
         if (!joins(name)) {
             return Set.of();
         }
-        return sources(lent.subList(0, joined), name).stream()
+        return ownAndJoined(name).stream()
+                .skip(1)
+                .flatMap(part -> Stream.ofNullable(part.listed()))
+                .map(doubts::source)
                 .filter(source -> !source.isStale() && source.hasLiving())
                 .flatMap(source -> Stream.concat(Stream.of(name), source.aliasesOfLiving()))
                 .collect(Collectors.toSet());

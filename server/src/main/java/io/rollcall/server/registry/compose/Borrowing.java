@@ -38,17 +38,23 @@ record Borrowing(
      *
      * @param source names the source whose deltas callers get; empty if they get no instance
      * @param leftOut the ids that the chosen fallback has in addition
+     * @param filtered see {@link ReadinessFilter#effects}
      */
-    record Choice(Rank rank, String source, @Nullable ApplicationView shown, Set<String> leftOut) {
+    record Choice(
+            Rank rank,
+            String source,
+            @Nullable ApplicationView shown,
+            Set<String> leftOut,
+            Set<ReadinessFilter.Effect> filtered) {
         static final Choice NOTHING = new Choice(Rank.NONE, null, Set.of());
 
         Choice(Rank rank, @Nullable ApplicationView shown, Set<String> leftOut) {
-            this(rank, shown == null ? "" : shown.name(), shown, leftOut);
+            this(rank, shown == null ? "" : shown.name(), shown, leftOut, Set.of());
         }
 
         /** Whether callers of the other choice need more than the changes of one source to get this one. */
         boolean isSwitchFrom(Choice other) {
-            return !source.equals(other.source) || !leftOut.equals(other.leftOut);
+            return !source.equals(other.source) || !leftOut.equals(other.leftOut) || !filtered.equals(other.filtered);
         }
 
         @Nullable
@@ -71,7 +77,7 @@ record Borrowing(
 
     private Choice first() {
         if (joined != null && joined.part().listed() != null) {
-            return new Choice(joined.rank(), joined.source(), joined.part().listed(), Set.of());
+            return new Choice(joined.rank(), joined.source(), joined.part().listed(), Set.of(), joined.filtered());
         }
         return own == null ? Choice.NOTHING : new Choice(own.ownRank(), own.application(), Set.of());
     }

@@ -103,7 +103,7 @@ public final class ComposedViews {
     public boolean updateHolds(
             Map<StoredName, HoldEvidence> evidence, Skipping when, Map<StoredName, Map<String, SkipWait>> inherited) {
         boolean hasChanged = skipping.update(evidence, when, inherited, this::isReplaced);
-        borrowed.doubt(before -> new Doubts(holds(), before.stale()));
+        borrowed.doubt(before -> before.withHolds(holds()));
         return hasChanged;
     }
 
@@ -163,7 +163,7 @@ public final class ComposedViews {
 
     /** Whether the node cannot read the remote's application at present. */
     public boolean isStale(StoredName copied) {
-        return borrowed.doubts().stale().contains(copied.namespace());
+        return borrowed.doubts().isStale(copied);
     }
 
     /** Counts the instances that callers get from joined sources, except pods and those of remotes that cannot be read. */

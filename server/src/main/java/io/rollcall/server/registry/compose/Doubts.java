@@ -5,7 +5,9 @@ import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.holds.Census;
 import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.view.ApplicationView;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -13,24 +15,50 @@ import org.jspecify.annotations.Nullable;
 /**
  * The facts that make a source less reliable and so lower its {@link Rank}. The views do not contain them. Immutable.
  * @param stale the remotes that cannot be read
+ * @param pods has an entry for each Kubernetes remote
  */
-record Doubts(Holds holds, Set<Namespace> stale) {
-    static final Doubts NONE = new Doubts(Holds.NONE, Set.of());
+record Doubts(Holds holds, Set<Namespace> stale, Map<Namespace, PodTrust> pods) {
+    static final Doubts NONE = new Doubts(Holds.NONE, Set.of(), Map.of());
+
+    Doubts withHolds(Holds next) {
+        return new Doubts(next, stale, pods);
+    }
+
+    Doubts withPods(Namespace remote, @Nullable PodTrust trust) {
+        Map<Namespace, PodTrust> next = new HashMap<>(pods);
+        next.compute(remote, (name, before) -> trust);
+        return new Doubts(holds, stale, Map.copyOf(next));
+    }
 
     Doubts withStale(Namespace remote, boolean isStale) {
         Set<Namespace> next = new HashSet<>(stale);
         boolean isChange = isStale ? next.add(remote) : next.remove(remote);
-        return isChange ? new Doubts(holds, Set.copyOf(next)) : this;
+        return isChange ? new Doubts(holds, Set.copyOf(next), pods) : this;
     }
 
     /** Counts the instances that an application has from the wanted sources, except from remotes that cannot be read. */
     Census censusOfCurrent(@Nullable ApplicationView application, Predicate<Namespace> wanted) {
-        return holds.census(
-                application, source -> wanted.test(source.namespace()) && !stale.contains(source.namespace()));
+        return holds.census(application, source -> wanted.test(source.namespace()) && !isStale(source));
     }
 
     Source source(ApplicationView application) {
         StoredName name = new StoredName(application.name());
-        return new Source(application, holds.of(name), !stale.isEmpty() && stale.contains(name.namespace()));
+        return new Source(application, holds.of(name), isStale(name));
+    }
+
+    boolean isStale(StoredName application) {
+        PodTrust trust = trustIn(application);
+        return (!stale.isEmpty() && stale.contains(application.namespace()))
+                || (trust != null && trust.unread().contains(application.shown()));
+    }
+
+    /** Returns null unless the application belongs to a Kubernetes remote. */
+    @Nullable
+    PodTrust trustIn(StoredName application) {
+        return pods.isEmpty() ? null : pods.get(application.namespace());
+    }
+
+    boolean agreesOnRemotes(Doubts other) {
+        return stale.equals(other.stale) && pods.equals(other.pods);
     }
 }

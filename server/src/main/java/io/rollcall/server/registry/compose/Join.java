@@ -4,6 +4,7 @@ import io.rollcall.server.registry.view.RegistryView.Part;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Ranks the own and the joined instances of one application as a single source. Not thread-safe. */
@@ -32,8 +33,9 @@ final class Join {
      * What callers get unless another fallback has a better rank.
      *
      * @param source stays the same while the deltas of {@code part} are complete
+     * @param filtered see {@link ReadinessFilter#effects}
      */
-    record Result(Rank rank, String source, Part part) {}
+    record Result(Rank rank, String source, Part part, Set<ReadinessFilter.Effect> filtered) {}
 
     Result update(String name, AllSources sources, long nanos, long oldestNanos) {
         List<Part> parts = sources.ownAndJoined(name);
@@ -55,7 +57,11 @@ final class Join {
             if (own == null || (copiesLive && (withOwn == null || tryHiding(copies, nanos)))) {
                 withOwn = null;
                 hideAtNanos = null;
-                return new Result(copiesLive ? Rank.OWN : rankOfDoubtful(copies), ONLY_COPIES, copies);
+                return new Result(
+                        copiesLive ? Rank.OWN : rankOfDoubtful(copies),
+                        ONLY_COPIES,
+                        copies,
+                        sources.effectsOfReadiness(name));
             }
         }
         hideAtNanos = copiesLive ? hideAtNanos : null;
@@ -65,7 +71,8 @@ final class Join {
         return new Result(
                 copiesLive ? Rank.OWN : rank,
                 Objects.requireNonNull(own).application().name(),
-                all);
+                all,
+                sources.effectsOfReadiness(name));
     }
 
     /**

@@ -131,10 +131,11 @@ final class Layer {
      *
      * @param oldestNanos switches of the source before this time are dropped from the deltas
      */
-    void step(AllSources sources, long nanos, long oldestNanos, Listener listener) {
+    void step(AllSources unfiltered, long nanos, long oldestNanos, Listener listener) {
         State before = state;
         RegistryView below = offer == null ? RegistryView.EMPTY : offer.state.view;
-        Set<String> names = sources.changedSince(before.sources);
+        Set<String> names = unfiltered.changedSince(before.sources);
+        AllSources sources = unfiltered.withReadiness(before.sources, names);
         if (sources.canFailOver()) {
             List.copyOf(names).forEach(name -> updateAliases(name, before.sources, sources, names));
         }
@@ -189,8 +190,7 @@ final class Layer {
      */
     private Optional<Part> choose(String name, AllSources sources, long nanos, long oldestNanos, Listener listener) {
         Borrowing borrowing = borrowing(name, sources, null);
-        boolean isConcerned = borrowing.own() != null
-                || sources.own().recent().gone().get(name) != null
+        boolean isConcerned = !sources.own().part(name).isEmpty()
                 || (offer == null && sources.joins(name))
                 || (!sources.hostRules().areShared()
                         && !borrowing.inMaintenance().isEmpty())

@@ -134,6 +134,11 @@ public final class RemoteNamespace {
         borrowed.doubt(before -> before.withStale(namespace, isStale && !isOccupied));
     }
 
+    /** Only for a Kubernetes remote. */
+    public void setPodTrust(PodTrust trust) {
+        borrowed.doubt(before -> before.withPods(namespace, isOccupied ? null : trust));
+    }
+
     /** Whether instances of this cluster use the namespace, so that the copies are hidden. */
     public boolean isOccupied() {
         return isOccupied;

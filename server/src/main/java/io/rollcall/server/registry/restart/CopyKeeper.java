@@ -60,6 +60,7 @@ public final class CopyKeeper {
 
     /**
      * @param sourceHash of the remote's settings. It takes the place of the port, so that another registry never inherits the file
+     * @param keep an older file is ignored
      * @param age of the copy; empty while there is none
      */
     public CopyKeeper(
@@ -68,6 +69,7 @@ public final class CopyKeeper {
             UnsavedFiles unsaved,
             RemoteNamespace remote,
             int sourceHash,
+            Duration keep,
             Supplier<Optional<Duration>> age) {
         String kind = "copy-" + remote.name();
         InstantSource wall = environment.wall();
@@ -75,9 +77,9 @@ public final class CopyKeeper {
 
         this.loop = environment.loop(kind);
         this.source = new ListFile.Address(sourceHash, false);
-        this.lastRun = new ListFile(config, kind, wall);
+        this.lastRun = new ListFile(config, kind, wall, keep);
         this.file = new ListFile(
-                config, kind, () -> age.get().map(wall.instant()::minus).orElse(Instant.EPOCH));
+                config, kind, () -> age.get().map(wall.instant()::minus).orElse(Instant.EPOCH), keep);
         this.saver = unsaved.track(
                 UnsavedFiles.Severity.NOTE,
                 "write " + file.path(),
@@ -92,7 +94,7 @@ public final class CopyKeeper {
         } catch (NoSuchFileException none) {
             log.debug("the last run has left no copy of remote {}", remote.name());
         } catch (UnusableListException unusable) {
-            log.info("this node ignores {}: it is damaged, older than an hour, or from other URLs", file.path());
+            log.info("this node ignores {}: it is damaged, older than remotes-keep, or from other URLs", file.path());
         } catch (IOException failed) {
             log.warn("this node ignores {}, because it cannot be read ({})", file.path(), failed.toString());
         }

@@ -42,6 +42,7 @@ public final class ListFile {
     private final Path incomplete;
 
     private final InstantSource wall;
+    private final Duration maxAge;
 
     /** Of the entries that this process has written. */
     private final Checksum checksum = new CRC32C();
@@ -60,14 +61,15 @@ public final class ListFile {
     }
 
     public ListFile(Config config, InstantSource wall) {
-        this(config, "list", wall);
+        this(config, "list", wall, LONGEST_DOWNTIME);
     }
 
     /** @param kind the end of the file's name */
-    ListFile(Config config, String kind, InstantSource wall) {
+    ListFile(Config config, String kind, InstantSource wall, Duration maxAge) {
         this.path = config.nodeFile(kind);
         this.incomplete = config.nodeFile(kind + ".incomplete");
         this.wall = wall;
+        this.maxAge = maxAge;
     }
 
     public Path path() {
@@ -109,11 +111,12 @@ public final class ListFile {
                     "the node served " + header.address() + " then, and serves " + address + " now");
         }
         Duration down = Duration.ofMillis(wall.millis() - header.aliveAtMillis());
-        if (down.abs().compareTo(LONGEST_DOWNTIME) > 0) {
+        if (down.abs().compareTo(down.isNegative() ? LONGEST_DOWNTIME : maxAge) > 0) {
             throw new UnusableListException(
                     down.isNegative()
                             ? "the clock is " + down.negated().toMinutes() + " minutes behind the time of the file"
-                            : "the node was down for " + down.toMinutes() + " minutes, which is more than an hour");
+                            : "the node was down for " + down.toMinutes() + " minutes, which is more than "
+                                    + (maxAge.equals(LONGEST_DOWNTIME) ? "an hour" : maxAge.toMinutes()));
         }
     }
 

@@ -4,7 +4,6 @@ import static io.rollcall.server.remotes.kubernetes.JsonValues.eachField;
 import static io.rollcall.server.remotes.kubernetes.JsonValues.field;
 
 import com.fasterxml.jackson.core.JsonParser;
-import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Json;
 import java.io.IOException;
 import java.util.List;
@@ -43,6 +42,7 @@ final class EndpointSlice {
         String pod = "";
         String zone = "";
         private boolean isReady = true;
+        private boolean isServing = true;
         private boolean isTerminating;
 
         private Endpoint(JsonParser json) throws IOException {
@@ -60,17 +60,18 @@ final class EndpointSlice {
         /** With {@code publishNotReadyAddresses}, {@code ready} is true even for a failing or terminating pod. */
         private void readCondition(String condition, JsonParser json) throws IOException {
             switch (condition) {
-                case "ready", "serving" -> isReady &= !Json.text(json).equals("false");
+                case "ready" -> isReady = !Json.text(json).equals("false");
+                case "serving" -> isServing = !Json.text(json).equals("false");
                 case "terminating" -> isTerminating = Json.text(json).equals("true");
                 default -> {}
             }
         }
 
-        InstanceStatus status() {
+        PodState state() {
             if (isTerminating) {
-                return InstanceStatus.OUT_OF_SERVICE;
+                return isServing ? PodState.TERMINATING : PodState.STOPPED;
             }
-            return isReady ? InstanceStatus.UP : InstanceStatus.DOWN;
+            return isReady && isServing ? PodState.READY : PodState.NOT_READY;
         }
     }
 }

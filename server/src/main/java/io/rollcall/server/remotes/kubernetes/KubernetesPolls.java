@@ -3,6 +3,7 @@ package io.rollcall.server.remotes.kubernetes;
 import io.rollcall.client.RegistryReply;
 import io.rollcall.client.RegistryRequest;
 import io.rollcall.client.ServerAddress;
+import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.StatusCounts;
 import io.rollcall.server.feature.ServerReader;
@@ -27,6 +28,7 @@ public final class KubernetesPolls {
     private final Function<ServerAddress, KubernetesReader> newReader;
     private final LongSupplier nanos;
     private final Consumer<String> notes;
+    private final Receiver receiver;
     private final Map<ServerAddress, KubernetesReader> readers = new HashMap<>();
 
     /** Describes the last full list that the client got, from any server. */
@@ -39,11 +41,27 @@ public final class KubernetesPolls {
 
     private long changedNanos;
 
+    /** Gets each parsed reading before the client does, on the reader's thread. */
+    @FunctionalInterface
+    public interface Receiver {
+        /** Returns the applications to list. */
+        List<Application> complete(MappedServices reading);
+
+        /** Whether {@link #complete} would now return less for the same reading. */
+        default boolean hasExpiredPods() {
+            return false;
+        }
+    }
+
     public KubernetesPolls(
-            Function<ServerAddress, KubernetesReader> newReader, LongSupplier nanos, Consumer<String> notes) {
+            Function<ServerAddress, KubernetesReader> newReader,
+            LongSupplier nanos,
+            Consumer<String> notes,
+            Receiver receiver) {
         this.newReader = newReader;
         this.nanos = nanos;
         this.notes = notes;
+        this.receiver = receiver;
     }
 
     /** Answers a request for a delta or for the full list. Blocks. */
@@ -62,7 +80,7 @@ public final class KubernetesPolls {
     }
 
     private RegistryReply delta(KubernetesReader.Reading reading) {
-        if (reading.checksum() == listedChecksum) {
+        if (reading.checksum() == listedChecksum && !receiver.hasExpiredPods()) {
             return new RegistryReply.Listed(new Applications("1", listedHashCode, List.of()));
         }
         changed = reading;
@@ -71,9 +89,9 @@ public final class KubernetesPolls {
     }
 
     private RegistryReply fullList(KubernetesReader.Reading reading) {
-        ServerReader.Content content = reading.content().get();
-        notes.accept(KubernetesReader.note(content));
-        Applications all = new Applications("1", "", content.applications());
+        MappedServices content = reading.content().get();
+        notes.accept(content.summary());
+        Applications all = new Applications("1", "", receiver.complete(content));
         listedChecksum = reading.checksum();
         listedHashCode = StatusCounts.of(
                         all.instances().map(each -> each.instance().status()))

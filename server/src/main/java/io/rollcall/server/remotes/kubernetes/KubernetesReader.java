@@ -5,40 +5,43 @@ import io.rollcall.client.tls.TokenFile;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Json;
 import io.rollcall.client.wire.MalformedDocumentException;
-import io.rollcall.client.wire.UnusableInstance;
 import io.rollcall.server.feature.ServerReader.Answer;
-import io.rollcall.server.feature.ServerReader.Content;
 import io.rollcall.server.feature.ServerReader.Http;
 import io.rollcall.server.feature.ServerReader.RefusedException;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the namespaces of a Kubernetes API server. If any page fails, the whole reading fails, and the next one begins
- * at the first page.
+ * Reads the namespaces of a Kubernetes API server. If a page fails, the whole reading fails, and the next one begins
+ * at the first page. Only a refusal that may concern a single namespace leaves the others usable.
  *
  * <p>The reader polls, because a quiet watch looks like a dead one. It sends no {@code resourceVersion},
  * because the server could then answer from an outdated cache.
  */
 public final class KubernetesReader {
-    private static final int PAGE_SIZE = 500;
 
     /** A wrong {@code Retry-After} must not outlast the copy. */
     private static final int MAX_PAUSE_SECONDS = 60;
 
-    private static final int MAX_REASONS = 8;
+    /** With a round trip of 200 ms, 50 namespaces then take under 3 s. */
+    private static final int PARALLEL_REQUESTS = 8;
+
+    /** A namespace gives 403 if it is deleted or lacks its Role, and 500 if a stored object cannot be decoded. */
+    private static final Set<Integer> REFUSALS_OF_NAMESPACE = Set.of(403, 500);
 
     private final URI base;
     private final KubernetesSource source;
@@ -72,8 +75,8 @@ public final class KubernetesReader {
         this.maxBytes = maxBytes;
     }
 
-    /** Both lists, with a checksum of their items. {@code content} parses and maps them. */
-    record Reading(long checksum, Supplier<Content> content) {}
+    /** All lists, with a checksum of their items. {@code content} parses and maps them. */
+    record Reading(long checksum, Supplier<MappedServices> content) {}
 
     /** Blocks. Throws {@link RefusedException} or {@link MalformedDocumentException}. */
     Reading read() {
@@ -81,71 +84,85 @@ public final class KubernetesReader {
             throw pause.refusal;
         }
         Optional<String> token = tokenFile.map(TokenFile::newest);
+        List<NamespaceLists> all = source.namespaces().stream()
+                .map(name -> new NamespaceLists(name, source.labels()))
+                .toList();
+        SortedMap<String, String> unread = fetch(all, token);
         List<ListPage> slices = new ArrayList<>();
         List<ListPage> services = new ArrayList<>();
-        for (String namespace : source.namespaces()) {
-            // In this order, no slice is newer than its Service. The choice of a renamed port relies on that.
-            slices.addAll(
-                    list(url("apis/discovery.k8s.io/v1", namespace, "endpointslices"), "EndpointSliceList", token));
-            services.addAll(list(url("api/v1", namespace, "services"), "ServiceList", token));
+        for (NamespaceLists lists : all) {
+            if (lists.isComplete()) {
+                slices.addAll(lists.slices);
+                services.addAll(lists.services);
+            }
         }
         CRC32C checksum = new CRC32C();
         slices.forEach(page -> page.addItemsTo(checksum));
         services.forEach(page -> page.addItemsTo(checksum));
+        checksum.update(unread.toString().getBytes(StandardCharsets.UTF_8));
         return new Reading(checksum.getValue(), () -> new ServiceMapping(source, maxBytes)
-                .map(items(services, KubernetesService::new), items(slices, EndpointSlice::new)));
+                .map(items(services, KubernetesService::new), items(slices, EndpointSlice::new), unread));
+    }
+
+    private record OpenRequest(NamespaceLists lists, Supplier<Answer> answer) {}
+
+    /** Fills the lists, and returns the refusals by namespace. Throws if no namespace can be read. */
+    private SortedMap<String, String> fetch(List<NamespaceLists> all, Optional<String> token) {
+        SortedMap<String, String> unread = new TreeMap<>();
+        Deque<NamespaceLists> waiting = new ArrayDeque<>(all);
+        Deque<OpenRequest> open = new ArrayDeque<>();
+        while (!waiting.isEmpty() || !open.isEmpty()) {
+            while (!waiting.isEmpty() && open.size() < PARALLEL_REQUESTS) {
+                open.add(start(waiting.remove(), token));
+            }
+            OpenRequest oldest = open.remove();
+            NamespaceLists lists = oldest.lists;
+            Answer answer = oldest.answer.get();
+            if (answer.status() == 200) {
+                lists.add(answer.body());
+                if (!lists.isComplete()) {
+                    waiting.addFirst(lists);
+                }
+            } else {
+                RefusedException refusal = refusal(answer, lists.namespace, token);
+                unread.put(lists.namespace, String.valueOf(refusal.getMessage()));
+                if (unread.size() == all.size() || !REFUSALS_OF_NAMESPACE.contains(answer.status())) {
+                    pauseIfAsked(answer, refusal);
+                    throw refusal;
+                }
+            }
+        }
+        return unread;
     }
 
     private static <T> List<T> items(List<ListPage> pages, Json.Reading<T> item) {
         return pages.stream().flatMap(page -> page.items(item).stream()).toList();
     }
 
-    /** The selector fits both lists, because slices inherit the labels of their Service. */
-    private String url(String api, String namespace, String resource) {
-        return base + api + (namespace.equals(KubernetesSource.ALL) ? "" : "/namespaces/" + namespace) + "/" + resource
-                + "?limit=" + PAGE_SIZE + parameter("labelSelector", String.join(",", source.labels()));
-    }
-
-    private static String parameter(String name, String value) {
-        return value.isEmpty() ? "" : "&" + name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
-    }
-
-    private List<ListPage> list(String url, String kind, Optional<String> token) {
-        List<ListPage> pages = new ArrayList<>();
-        String next = "";
-        do {
-            ListPage page = new ListPage(get(url + parameter("continue", next), token), kind);
-            if (!next.isEmpty() && next.equals(page.next())) {
-                throw new MalformedDocumentException("it repeats a page of its " + kind);
-            }
-            pages.add(page);
-            next = page.next();
-        } while (!next.isEmpty());
-        return pages;
-    }
-
-    private byte[] get(String url, Optional<String> token) {
-        OutgoingRequest request = OutgoingRequest.of("GET", url)
+    private OpenRequest start(NamespaceLists lists, Optional<String> token) {
+        OutgoingRequest request = OutgoingRequest.of("GET", base + lists.nextPath())
                 .with(Map.of("Accept", "application/json", "Accept-Encoding", "gzip"))
                 .with(token.map(text -> Map.of("Authorization", "Bearer " + text))
                         .orElse(Map.of()));
-        Answer answer = http.start(request).get();
-        if (answer.status() == 200) {
-            return answer.body();
-        }
+        return new OpenRequest(lists, http.start(request));
+    }
+
+    private RefusedException refusal(Answer answer, String namespace, Optional<String> token) {
         String message = message(answer.body());
         String shown =
                 Excerpt.of(token.map(text -> message.replace(text, "***")).orElse(message), 400);
-        var refusal = new RefusedException(
+        return new RefusedException(
                 answer.status(),
                 "it answers " + answer.status() + (shown.isEmpty() ? "" : " (" + shown + ")") + "; "
-                        + remedy(answer.status()));
+                        + remedy(answer.status(), namespace));
+    }
+
+    private void pauseIfAsked(Answer answer, RefusedException refusal) {
         String retryAfter = answer.headers().getOrDefault("Retry-After", "");
         if (retryAfter.matches("[0-9]{1,18}")) {
             long seconds = Math.min(MAX_PAUSE_SECONDS, Long.parseLong(retryAfter));
             pause = new Pause(refusal, nanos.getAsLong() + TimeUnit.SECONDS.toNanos(seconds));
         }
-        throw refusal;
     }
 
     /** Returns the message of a Kubernetes Status, or an empty text for any other body. */
@@ -161,7 +178,7 @@ public final class KubernetesReader {
         }
     }
 
-    private String remedy(int status) {
+    private String remedy(int status, String namespace) {
         if ((status == 401 || status == 403) && source.tokenFile().isEmpty()) {
             return "add token-file= with the token of a service account";
         }
@@ -170,8 +187,10 @@ public final class KubernetesReader {
                 "http".equals(base.getScheme()) ? "try https in place of http, and check label=" : "check label=";
             case 401 -> "the token in " + source.tokenFile().orElseThrow() + " is wrong or has expired";
             case 403 ->
-                "the account needs a Role to list services and endpointslices in the namespace "
-                        + String.join(", ", source.namespaces())
+                (namespace.equals(KubernetesSource.ALL)
+                                ? "the account needs a ClusterRole to list services and endpointslices"
+                                : "the account needs a Role to list services and endpointslices in the namespace "
+                                        + namespace)
                         + ", which the chart's value kubernetesRemote.namespaces grants";
             case 404 -> "use the URL of a Kubernetes API server that has discovery.k8s.io/v1";
             case 410 -> "the list has expired between two pages, so the next reading begins again";
@@ -179,23 +198,5 @@ public final class KubernetesReader {
             default ->
                 status / 100 == 3 ? "redirects are not followed; use the URL of the server itself" : "its log says why";
         };
-    }
-
-    /** Returns a sentence about what a reading lacks, or an empty text. */
-    static String note(Content content) {
-        if (content.unusable().isEmpty()) {
-            // With cluster-wide rights, a misspelled namespace gives an empty list and no error.
-            return content.applications().isEmpty() ? "No Service has an endpoint. Check namespace= and label=." : "";
-        }
-        Map<String, List<UnusableInstance>> byReason = content.unusable().stream()
-                .collect(Collectors.groupingBy(UnusableInstance::reason, TreeMap::new, Collectors.toList()));
-        return byReason.values().stream()
-                .limit(MAX_REASONS)
-                .map(same -> same.get(0).id() + (same.size() > 1 ? " and " + (same.size() - 1) + " more" : "") + " ("
-                        + same.get(0).reason() + ")")
-                .collect(Collectors.joining(
-                        ", ",
-                        "Services that are left out: " + content.unusable().size() + ", such as ",
-                        "."));
     }
 }

@@ -11,11 +11,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The parts of a Kubernetes Service that the mapping needs. Only the constructor writes the fields. */
 final class KubernetesService {
     private static final String METADATA = "rollcall/metadata.";
+
+    /** The reserved metadata that a Service may set. */
+    private static final Set<String> ADMITTED = Set.of(ReservedMetadata.NACOS_CLUSTER.key(), "rollcall.optional");
 
     String namespace = "";
     String name = "";
@@ -24,8 +28,10 @@ final class KubernetesService {
     List<NamedPort> ports = List.of();
     List<String> loadBalancers = List.of();
     final Map<String, String> metadata = new TreeMap<>();
+    boolean hasLocalTraffic;
+    String ignoredAnnotation = "";
     String annotatedPort = "";
-    private String annotatedApplication = "";
+    String annotatedApplication = "";
 
     KubernetesService(JsonParser json) throws IOException {
         eachField(json, part -> {
@@ -52,14 +58,21 @@ final class KubernetesService {
             annotatedApplication = Json.text(json).strip();
         } else if (key.equals("rollcall/port")) {
             annotatedPort = Json.text(json).strip();
-        } else if (key.startsWith(METADATA) && !ReservedMetadata.isReserved(key.substring(METADATA.length()))) {
+        } else if (key.startsWith(METADATA) && isAdmitted(key.substring(METADATA.length()))) {
             metadata.put(key.substring(METADATA.length()), Json.text(json));
+        } else if (key.startsWith("rollcall/")) {
+            ignoredAnnotation = key;
         }
+    }
+
+    private static boolean isAdmitted(String name) {
+        return ADMITTED.contains(name) || !ReservedMetadata.isReserved(name);
     }
 
     private void readSpec(String key, JsonParser json) throws IOException {
         switch (key) {
             case "type" -> type = Json.text(json);
+            case "externalTrafficPolicy" -> hasLocalTraffic = Json.text(json).equals("Local");
             case "ipFamilies" -> firstIpFamily = JsonValues.firstText(json);
             case "ports" -> ports = NamedPort.readTcp(json);
             default -> {}
@@ -99,6 +112,14 @@ final class KubernetesService {
                 ? named("http", ports).or(() -> named("https", ports)).or(() -> ports.stream()
                         .findFirst())
                 : named(annotatedPort, ports);
+    }
+
+    /** Returns the {@link #ownPort} if it was chosen only because it is the first of several. */
+    Optional<NamedPort> guessedPort() {
+        return ownPort()
+                .filter(port -> annotatedPort.isEmpty()
+                        && ports.size() > 1
+                        && !Set.of("http", "https").contains(port.name));
     }
 
     /** After a port is renamed, a slice has the old name until its controller has run. Its pods must stay listed. */

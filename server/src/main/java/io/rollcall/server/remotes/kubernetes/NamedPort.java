@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import io.rollcall.client.wire.Json;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 
 /** A port of a Service or of an EndpointSlice. Only the constructor writes the fields. */
 final class NamedPort {
@@ -38,7 +39,12 @@ final class NamedPort {
                 .toList();
     }
 
+    /** The name decides if {@code appProtocol} says nothing about TLS, such as tcp or grpc. */
     boolean isSecure() {
-        return name.equals("https") || appProtocol.equalsIgnoreCase("https");
+        return switch (appProtocol.toLowerCase(Locale.ROOT)) {
+            case "https", "kubernetes.io/wss" -> true;
+            case "http", "kubernetes.io/h2c", "kubernetes.io/ws" -> false;
+            default -> name.equals("https") || name.startsWith("https-");
+        };
     }
 }

@@ -4,23 +4,23 @@ import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
-import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.Port;
-import io.rollcall.client.model.RegisteredInstance;
-import io.rollcall.client.model.Registration;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.TooLargeException;
 import io.rollcall.client.wire.UnusableInstance;
 import io.rollcall.client.wire.WritableText;
-import io.rollcall.server.feature.ServerReader;
+import io.rollcall.server.registry.DefaultLinks;
+import io.rollcall.server.registry.compose.ServiceNote;
+import io.rollcall.server.remotes.kubernetes.ApplicationPods.Pod;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -33,18 +33,14 @@ final class ServiceMapping {
     private static final int MAX_METADATA_CHARACTERS = 4_096;
 
     /** What an instance counts towards the size limit of a list. Its endpoint may have far fewer bytes of JSON. */
-    private static final int INSTANCE_BYTES = 256;
+    private static final int INSTANCE_BYTES = 384;
 
     private static final int METADATA_ENTRY_BYTES = 16;
-
-    /** The first duplicate wins. The order of endpoints must not matter, because their controller changes it. */
-    private static final Comparator<Instance> PREFERENCE = Comparator.comparing(
-                    (Instance instance) -> instance.status() != InstanceStatus.UP)
-            .thenComparing(Instance::id)
-            .thenComparing(ServiceMapping::address);
+    private static final int MAX_NAME_CHARACTERS = 255;
 
     private final KubernetesSource source;
     private final long maxBytes;
+    private final List<ServiceNote> notes = new ArrayList<>();
     private long bytes;
 
     ServiceMapping(KubernetesSource source, long maxBytes) {
@@ -52,37 +48,77 @@ final class ServiceMapping {
         this.maxBytes = maxBytes;
     }
 
-    /** Reports each Service that is left out as an unusable instance, with the Service's name as its id. */
-    ServerReader.Content map(List<KubernetesService> services, List<EndpointSlice> slices) {
+    MappedServices map(List<KubernetesService> services, List<EndpointSlice> slices, SortedMap<String, String> unread) {
         Map<String, List<EndpointSlice>> byService =
                 slices.stream().collect(Collectors.groupingBy(slice -> nameOf(slice.namespace, slice.service)));
-        Map<String, List<Instance>> byApplication = new TreeMap<>();
+        Map<String, ApplicationPods> byApplication = new TreeMap<>();
+        List<KubernetesService> listed = new ArrayList<>();
         List<UnusableInstance> leftOut = new ArrayList<>();
         for (KubernetesService service : services) {
             try {
-                for (Instance instance : instances(
-                        service, byService.getOrDefault(nameOf(service.namespace, service.name), List.of()))) {
+                for (Pod pod :
+                        pods(service, byService.getOrDefault(nameOf(service.namespace, service.name), List.of()))) {
                     byApplication
-                            .computeIfAbsent(instance.app(), any -> new ArrayList<>())
-                            .add(instance);
+                            .computeIfAbsent(pod.instance().app(), any -> new ApplicationPods())
+                            .add(pod);
                 }
+                listed.add(service);
             } catch (InvalidInstanceException unusable) {
-                leftOut.add(new UnusableInstance(
-                        Excerpt.of(service.application()),
-                        Excerpt.of(service.name, 63),
-                        String.valueOf(unusable.getMessage())));
+                String reason = String.valueOf(unusable.getMessage());
+                leftOut.add(new UnusableInstance(Excerpt.of(service.application()), shownName(service), reason));
+                note(service, "is left out: " + reason);
             }
         }
+        listed.forEach(this::noteDoubts);
+        noteSharedNames(listed);
         List<Application> applications = new ArrayList<>();
-        byApplication.forEach((name, instances) -> applications.add(new Application(name, distinct(instances))));
-        return new ServerReader.Content(applications, leftOut, false, 0);
+        byApplication.forEach((name, pods) -> applications.add(new Application(name, pods.instances())));
+        return new MappedServices(applications, leftOut, notes, unread);
+    }
+
+    private void noteDoubts(KubernetesService service) {
+        service.guessedPort()
+                .ifPresent(port -> note(
+                        service,
+                        "has several ports, and callers get the first one, " + Excerpt.of(port.name)
+                                + "; name the right one in the annotation rollcall/port"));
+        if (!service.ignoredAnnotation.isEmpty()) {
+            note(
+                    service,
+                    "has the unknown or reserved annotation "
+                            + Excerpt.of(service.ignoredAnnotation, MAX_NAME_CHARACTERS) + ", which has no effect");
+        }
+    }
+
+    /** The same name in two namespaces may be an accident, such as a test system beside production. An annotation is not. */
+    private void noteSharedNames(List<KubernetesService> services) {
+        Map<String, KubernetesService> first = new HashMap<>();
+        for (KubernetesService service : services) {
+            KubernetesService other =
+                    service.annotatedApplication.isEmpty() ? first.putIfAbsent(service.name, service) : null;
+            if (other != null) {
+                note(
+                        service,
+                        "shares its calls with " + shownName(other)
+                                + "; set the annotation rollcall/application to separate them, or to confirm that");
+            }
+        }
+    }
+
+    private void note(KubernetesService service, String says) {
+        notes.add(new ServiceNote(
+                InstanceKey.appName(Excerpt.of(service.application(), MAX_NAME_CHARACTERS)), shownName(service), says));
+    }
+
+    private String shownName(KubernetesService service) {
+        return Excerpt.of(nameOf(service.namespace, service.name), MAX_NAME_CHARACTERS);
     }
 
     private String nameOf(String namespace, String service) {
         return source.readsSeveralNamespaces() ? namespace + "/" + service : service;
     }
 
-    private List<Instance> instances(KubernetesService service, List<EndpointSlice> allSlices) {
+    private List<Pod> pods(KubernetesService service, List<EndpointSlice> allSlices) {
         require(!service.type.equals("ExternalName"), "ExternalName");
         NamedPort port = service.ownPort()
                 .orElseThrow(() -> new InvalidInstanceException(
@@ -94,7 +130,7 @@ final class ServiceMapping {
                 .filter(slice -> slice.addressType.equals(service.firstIpFamily))
                 .toList();
         require(!slices.isEmpty(), "no EndpointSlice");
-        List<Instance> pods = new ArrayList<>();
+        List<Pod> pods = new ArrayList<>();
         for (EndpointSlice slice : slices) {
             service.portOfSlice(slice.ports)
                     .ifPresent(target -> slice.endpoints.forEach(endpoint -> pods.add(pod(service, endpoint, target))));
@@ -116,24 +152,26 @@ final class ServiceMapping {
                 "more than " + MAX_METADATA_CHARACTERS + " characters of metadata");
     }
 
-    private Instance pod(KubernetesService service, EndpointSlice.Endpoint endpoint, NamedPort port) {
-        Instance instance = instance(service, endpoint.pod, endpoint.address, port.number, port.isSecure())
-                .withStatus(endpoint.status());
+    private Pod pod(KubernetesService service, EndpointSlice.Endpoint endpoint, NamedPort port) {
+        Instance instance = instance(service, endpoint.pod, endpoint.address, port.number, port.isSecure());
         WritableText.require("zone", endpoint.zone);
-        return endpoint.zone.isEmpty() || service.metadata.containsKey(Destination.ZONE)
-                ? instance
-                : instance.withMoreMetadata(Map.of(Destination.ZONE, endpoint.zone));
+        if (!endpoint.zone.isEmpty() && !service.metadata.containsKey(Destination.ZONE)) {
+            instance = instance.withMoreMetadata(Map.of(Destination.ZONE, endpoint.zone));
+        }
+        return new Pod(service.namespace, instance, endpoint.state());
     }
 
-    private List<Instance> external(KubernetesService service, NamedPort port, List<Instance> pods) {
+    private List<Pod> external(KubernetesService service, NamedPort port, List<Pod> pods) {
         boolean hasBalancer = !service.loadBalancers.isEmpty();
         List<String> hosts = hasBalancer ? service.loadBalancers : source.nodeHosts();
         int number = hasBalancer ? port.number : port.nodePort;
         require(!hosts.isEmpty() && number > 0, "no external address");
-        boolean isUp = pods.stream().anyMatch(pod -> pod.status() == InstanceStatus.UP);
+        // Such a node port drops the calls at each host that has no pod of the Service.
+        require(hasBalancer || !service.hasLocalTraffic, "node port with externalTrafficPolicy: Local");
+        PodState best =
+                pods.stream().map(Pod::state).min(Comparator.naturalOrder()).orElse(PodState.STOPPED);
         return hosts.stream()
-                .map(host -> instance(service, "", host, number, port.isSecure())
-                        .withStatus(isUp ? InstanceStatus.UP : InstanceStatus.DOWN))
+                .map(host -> new Pod(service.namespace, instance(service, "", host, number, port.isSecure()), best))
                 .toList();
     }
 
@@ -149,26 +187,11 @@ final class ServiceMapping {
         Instance instance = Instance.of(service.application(), id, host, host, new Port(port, !isSecure))
                 .withMetadata(service.metadata);
         instance.key().requireAddressable();
-        return isSecure ? instance.withSecurePort(new Port(port, true)) : instance;
-    }
-
-    /** A pod is in two slices while its port changes, and a new pod can get the address of a terminating one. */
-    private static List<RegisteredInstance> distinct(List<Instance> instances) {
-        instances.sort(PREFERENCE);
-        Set<String> ids = new HashSet<>();
-        Set<String> addresses = new HashSet<>();
-        List<RegisteredInstance> kept = new ArrayList<>();
-        for (Instance instance : instances) {
-            if (!ids.contains(instance.id()) && addresses.add(address(instance))) {
-                ids.add(instance.id());
-                kept.add(new RegisteredInstance(instance, Registration.NONE));
-            }
+        if (source.readsSeveralNamespaces()) {
+            WritableText.require("namespace", service.namespace);
+            instance = instance.withMoreMetadata(Map.of(UnreadPods.NAMESPACE, service.namespace));
         }
-        return kept;
-    }
-
-    private static String address(Instance instance) {
-        return HostAndPort.join(instance.ipAddr(), instance.port().number());
+        return DefaultLinks.addTo(isSecure ? instance.withSecurePort(new Port(port, true)) : instance);
     }
 
     private static void require(boolean isUsable, String reason) {

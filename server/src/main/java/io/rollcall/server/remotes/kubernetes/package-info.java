@@ -1,4 +1,4 @@
-/** Reads the Services and EndpointSlices of a Kubernetes namespace as instances. */
+/** Reads the Services and EndpointSlices of Kubernetes as instances. */
 @NullMarked
 package io.rollcall.server.remotes.kubernetes;
 

@@ -31,7 +31,9 @@ final class ScrapedCluster {
         LocalNode a = cluster.member("a").start();
         a.store.disk = new StoreStatus.Disk(1L << 30, 0, 0, false);
         cluster.time.passUntil(a.node::mayBeRead);
-        LocalNode b = cluster.member("b").set("remotes=west=" + a.url()).start();
+        LocalNode b = cluster.member("b")
+                .set("remotes=west=" + a.url(), "fallback=dev=public; joining=+west")
+                .start();
         Eventually.until(() -> ScrapedPage.of(b).sum("registry_remote_up") == 1);
         return cluster.start();
     }

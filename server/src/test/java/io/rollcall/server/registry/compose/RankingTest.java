@@ -245,11 +245,9 @@ class RankingTest {
         switch (random.nextInt(8)) {
             case 0 -> doubt(doubts.withStale(remote.name(), random.nextBoolean()));
             case 1 ->
-                doubt(new Doubts(
-                        new Holds(Map.of(
-                                new StoredName(instance.app()),
-                                new HeldIds(Map.of(instance.id(), HoldReason.EXPIRED), Set.of()))),
-                        doubts.stale()));
+                doubt(doubts.withHolds(new Holds(Map.of(
+                        new StoredName(instance.app()),
+                        new HeldIds(Map.of(instance.id(), HoldReason.EXPIRED), Set.of())))));
             case 2 -> remote.remove(instance.key());
             case 3, 4 -> publisher.changed(live(instance).deleted(1));
             default ->

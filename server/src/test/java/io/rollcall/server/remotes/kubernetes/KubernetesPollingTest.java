@@ -94,6 +94,7 @@ class KubernetesPollingTest {
 
     @Test
     void an_unchanged_reading_causes_no_event() {
+        pass(1);
         String delta = node.getJson("/eureka/apps/delta").text();
         api.setPods(pod(3), pod(1), pod(2));
         pass(10);

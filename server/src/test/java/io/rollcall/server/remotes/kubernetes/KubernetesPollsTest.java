@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +34,8 @@ class KubernetesPollsTest {
             server -> new KubernetesReader(
                     server.base(), SOURCE, Optional.empty(), request -> () -> answer(request), () -> nanos, 10_000),
             () -> nanos,
-            note -> {});
+            note -> {},
+            MappedServices::applications);
 
     private ServerReader.Answer answer(OutgoingRequest request) {
         requests++;
@@ -86,5 +88,26 @@ class KubernetesPollsTest {
 
         assertThat(new ListPage(json.getBytes(StandardCharsets.UTF_8), "ServiceList").next())
                 .isEqualTo("more");
+    }
+
+    @Test
+    void fifty_namespaces_take_a_seventh_of_the_round_trips_of_their_requests() {
+        List<String> names =
+                IntStream.range(0, 50).mapToObj(number -> "team-" + number).toList();
+        long roundTrip = Duration.ofMillis(200).toNanos();
+        ServerReader.Http slow = request -> {
+            long arrival = nanos + roundTrip;
+            return () -> {
+                nanos = Math.max(nanos, arrival);
+                return answer(request);
+            };
+        };
+        var source = new KubernetesSource(names, List.of(), false, List.of(), Optional.empty(), false);
+        requests = 0;
+
+        new KubernetesReader(SERVER.base(), source, Optional.empty(), slow, () -> nanos, 10_000).read();
+
+        assertThat(requests).isEqualTo(100);
+        assertThat(nanos / roundTrip).isEqualTo(14);
     }
 }

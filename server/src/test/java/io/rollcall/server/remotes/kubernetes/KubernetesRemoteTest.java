@@ -65,7 +65,8 @@ class KubernetesRemoteTest {
                                 folder.resolve("token"),
                                 folder.resolve("tls/apiserver.crt"));
         try (LocalNode node = LocalNode.with(
-                        "remotes=pods=" + remote + "; edge=" + remote + " addresses=external",
+                        "remotes=pods=" + remote + "; edge=" + remote + " addresses=external; some=" + remote
+                                + " namespace=missing; all=" + remote.replace("=shop", "=*"),
                         "fallback=public=+pods; vms=+edge",
                         "remotes-keep=168h")
                 .on(new VirtualTime(Instant.now()))
@@ -79,12 +80,24 @@ class KubernetesRemoteTest {
                 save(MockApiServer.SLICES, "endpointslices.json");
             }
             callThroughLoadBalancer(node);
+            readSeveralNamespaces(node);
 
             shell.run("kubectl delete -f roles.yaml");
             awaitMissingRole(node);
             node.pass(Duration.ofSeconds(30));
             assertThat(lines(node, "public")).isEqualTo(RecordedLists.PODS);
         }
+    }
+
+    private void readSeveralNamespaces(LocalNode node) {
+        pollUntil(node, () -> assertThat(lines(node, "some")).isEqualTo(RecordedLists.PODS));
+        assertThat(CommandRun.at(node, "cluster").out())
+                .contains("except missing: it answers 403", "the account needs a ClusterRole");
+
+        shell.run("kubectl create clusterrole all --verb=list --resource=services,endpointslices");
+        shell.run("kubectl create clusterrolebinding all --clusterrole=all --serviceaccount=registry:rollcall");
+        pollUntil(node, () -> assertThat(lines(node, "all")).isEqualTo(RecordedLists.PODS));
+        shell.run("kubectl delete clusterrolebinding all");
     }
 
     private void writeRoles() throws IOException {
@@ -114,7 +127,7 @@ class KubernetesRemoteTest {
     }
 
     private static void awaitMissingRole(LocalNode node) {
-        pollUntil(node, () -> assertThat(CommandRun.at(node, "cluster").out())
+        pollUntil(node, () -> assertThat(node.node.report().remotes().get(0).failure())
                 .contains("\"system:serviceaccount:registry:rollcall\" cannot list", "the account needs a Role"));
     }
 

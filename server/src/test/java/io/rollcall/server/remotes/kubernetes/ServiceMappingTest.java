@@ -9,10 +9,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.Links;
 import io.rollcall.client.model.Port;
-import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.TooLargeException;
 import io.rollcall.server.feature.ServerReader;
+import io.rollcall.server.registry.compose.ServiceNote;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -30,28 +31,32 @@ class ServiceMappingTest {
     private static final KubernetesSource PODS =
             new KubernetesSource(List.of("shop"), List.of(), false, List.of(), Optional.empty(), false);
 
-    private static ServerReader.Content read(KubernetesSource source, String services, String slices) {
+    private static final KubernetesSource EXTERNAL =
+            new KubernetesSource(List.of("shop"), List.of(), true, List.of("n1", "fd02::1"), Optional.empty(), false);
+    private static final String TERMINATING = "'ready':false,'serving':true,'terminating':true";
+
+    private static MappedServices read(KubernetesSource source, String services, String slices) {
         ServerReader.Http http = request -> () -> new ServerReader.Answer(
                 200,
                 (request.uri().getPath().endsWith("/services") ? services : slices).getBytes(StandardCharsets.UTF_8));
-        return new KubernetesReader(URI.create("https://api.example/"), source, Optional.empty(), http, () -> 0, 10_000)
+        return new KubernetesReader(URI.create("https://api.example/"), source, Optional.empty(), http, () -> 0, 15_000)
                 .read()
                 .content()
                 .get();
     }
 
-    private static ServerReader.Content recorded(KubernetesSource source) throws IOException {
+    private static MappedServices recorded(KubernetesSource source) throws IOException {
         return read(
                 source,
                 Files.readString(RecordedLists.FOLDER.resolve("services.json")),
                 Files.readString(RecordedLists.FOLDER.resolve("endpointslices.json")));
     }
 
-    private static ServerReader.Content map(String services, String... slices) {
+    private static MappedServices map(String services, String... slices) {
         return read(PODS, list("ServiceList", "", services), list("EndpointSliceList", "", slices));
     }
 
-    private static String lines(ServerReader.Content content) {
+    private static String lines(MappedServices content) {
         return RecordedLists.describe(content.applications());
     }
 
@@ -64,7 +69,7 @@ class ServiceMappingTest {
     void annotations_set_the_application_and_all_metadata_that_is_not_reserved() throws IOException {
         assertThat(recorded(PODS).applications())
                 .flatMap(Application::instances)
-                .map(RegisteredInstance::instance)
+                .map(each -> each.instance().withLinks(Links.NONE))
                 .contains(
                         Instance.of("Pay_Ments", "one", "10.1.0.4", "10.1.0.4", new Port(9090, true))
                                 .withMetadata(Map.of("version", "v2", "zone", "west")),
@@ -74,29 +79,28 @@ class ServiceMappingTest {
 
     @Test
     void the_note_counts_the_omitted_services_by_reason() throws IOException {
-        assertThat(KubernetesReader.note(recorded(PODS)))
+        assertThat(recorded(PODS).summary())
                 .isEqualTo(
                         "Services that are left out: 5, such as alias (ExternalName), portless and 1 more (no TCP port),"
                                 + " mistyped (no TCP port with the name in rollcall/port), untargeted (no pod with the target port).");
-        assertThat(KubernetesReader.note(map(service("manual", "", PORT)))).endsWith("manual (no EndpointSlice).");
+        assertThat(map(service("manual", "", PORT)).summary()).endsWith("manual (no EndpointSlice).");
     }
 
     @Test
     void external_addresses_are_load_balancers_or_else_node_ports() throws IOException {
-        var content = recorded(new KubernetesSource(
-                List.of("shop"), List.of(), true, List.of("n1", "fd02::1"), Optional.empty(), false));
+        var content = recorded(EXTERNAL);
 
         assertThat(lines(content))
                 .isEqualTo(
                         """
-                        IDLE/[fd02::1]:30080 http://[fd02::1]:30080 DOWN
-                        IDLE/n1:30080 http://n1:30080 DOWN
+                        IDLE/[fd02::1]:30080 http://[fd02::1]:30080 OUT_OF_SERVICE
+                        IDLE/n1:30080 http://n1:30080 OUT_OF_SERVICE
                         ORDERS/192.0.2.1:80 http://192.0.2.1:80 UP
                         ORDERS/orders.example:80 http://orders.example:80 UP
                         SECURE/[fd02::1]:30043 https://[fd02::1]:30043 UP
                         SECURE/n1:30043 https://n1:30043 UP
                         """);
-        assertThat(KubernetesReader.note(content)).contains("annotated and 6 more (no external address)");
+        assertThat(content.summary()).contains("annotated and 6 more (no external address)");
     }
 
     @Test
@@ -145,7 +149,7 @@ class ServiceMappingTest {
                 wrong + "," + service("orders", "", PORT), slice("wrong", PORT, pod(2)), slice("orders", PORT, pod(1)));
 
         assertThat(lines(content)).isEqualTo("ORDERS/pod-1 http://10.1.0.1:80 UP\n");
-        assertThat(KubernetesReader.note(content)).contains("1, such as wrong (", reason);
+        assertThat(content.summary()).contains("1, such as wrong (", reason);
     }
 
     @Test
@@ -154,5 +158,101 @@ class ServiceMappingTest {
 
         assertThatThrownBy(() -> map(service("orders", "", PORT), slice("orders", PORT, pods)))
                 .hasCauseInstanceOf(TooLargeException.class);
+    }
+
+    private static Instance first(MappedServices content) {
+        return content.applications().get(0).instances().get(0).instance();
+    }
+
+    @Test
+    void without_a_ready_pod_those_that_terminate_and_serve_are_up() {
+        var content = map(
+                service("orders", "", PORT),
+                slice(
+                        "orders",
+                        PORT,
+                        pod(1, TERMINATING),
+                        pod(2, "'serving':false,'terminating':true"),
+                        pod(3, "'ready':false")));
+
+        assertThat(lines(content).lines())
+                .containsExactly(
+                        "ORDERS/pod-1 http://10.1.0.1:80 UP",
+                        "ORDERS/pod-2 http://10.1.0.2:80 OUT_OF_SERVICE",
+                        "ORDERS/pod-3 http://10.1.0.3:80 DOWN");
+    }
+
+    @Test
+    void a_starting_pod_at_the_address_of_a_terminating_one_gets_no_calls() {
+        String starting = pod(1, "'ready':false").replace("pod-1", "starting");
+
+        assertThat(lines(map(service("orders", "", PORT), slice("orders", PORT, pod(1, TERMINATING), starting))))
+                .isEqualTo("ORDERS/starting http://10.1.0.1:80 DOWN\n");
+    }
+
+    @Test
+    void a_local_traffic_policy_omits_node_ports_and_a_load_balancer_is_up_while_a_pod_serves() {
+        String local = service("orders", "", "{'port':80,'nodePort':30080}")
+                .replace("'spec':{", "'spec':{'externalTrafficPolicy':'Local',");
+        String balanced = local.replace("'spec'", "'status':{'loadBalancer':{'ingress':[{'hostname':'lb'}]}},'spec'");
+        String slices = MockApiServer.page("", pod(1, TERMINATING), pod(2, "'ready':false"));
+
+        var omitted = read(EXTERNAL, list("ServiceList", "", local), slices);
+        assertThat(omitted.applications()).isEmpty();
+        assertThat(omitted.notes())
+                .containsExactly(new ServiceNote(
+                        "ORDERS", "orders", "is left out: node port with externalTrafficPolicy: Local"));
+        assertThat(lines(read(EXTERNAL, list("ServiceList", "", balanced), slices)))
+                .isEqualTo("ORDERS/lb:80 http://lb:80 UP\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https-web, '', https",
+        "httpsweb, '', http",
+        "web, HTTPS, https",
+        "https-web, http, http",
+        "https, tcp, https",
+        "web, kubernetes.io/wss, https"
+    })
+    void the_app_protocol_or_else_the_name_makes_a_port_and_its_links_secure(
+            String name, String protocol, String scheme) {
+        String port = "{'name':'%s','appProtocol':'%s','port':8}".formatted(name, protocol);
+        Instance pod = first(map(service("orders", "", port), slice("orders", port, pod(1))));
+
+        assertThat(RecordedLists.url(pod)).isEqualTo(scheme + "://10.1.0.1:8");
+        assertThat(pod.links().healthCheckUrl()).isEqualTo(scheme + "://10.1.0.1:8/actuator/health");
+    }
+
+    @Test
+    void only_a_guess_among_several_ports_is_noted() {
+        String ports = "{'name':'grpc','port':9090},{'name':'web','port':80}";
+        String slice = slice("orders", ports, pod(1));
+
+        assertThat(map(service("orders", "", ports), slice).notes())
+                .map(ServiceNote::says)
+                .singleElement()
+                .asString()
+                .contains("the first one, grpc", "rollcall/port");
+        assertThat(map(service("orders", "'rollcall/port':'grpc'", ports), slice)
+                        .notes())
+                .isEmpty();
+        assertThat(map(service("orders", "", ports.replace("web", "http")), slice)
+                        .notes())
+                .isEmpty();
+    }
+
+    @Test
+    void a_service_may_set_its_nacos_cluster_and_be_optional_and_another_reserved_name_is_noted() {
+        String annotations = "'rollcall/metadata.nacos.cluster':'HZ','rollcall/metadata.rollcall.optional':'true',"
+                + "'rollcall/metadata.rollcall.terminating':'true'";
+        var content = map(service("orders", annotations, PORT), slice("orders", PORT, pod(1)));
+
+        assertThat(first(content).metadata()).isEqualTo(Map.of("nacos.cluster", "HZ", "rollcall.optional", "true"));
+        assertThat(content.notes())
+                .map(ServiceNote::says)
+                .singleElement()
+                .asString()
+                .contains("rollcall/metadata.rollcall.terminating, which has no effect");
     }
 }
