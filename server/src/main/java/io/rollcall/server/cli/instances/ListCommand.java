@@ -21,6 +21,7 @@ import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.OverviewDocument;
 import io.rollcall.server.protocol.v1.document.VerdictDocument;
 import io.rollcall.server.protocol.v1.why.Borrowed;
+import io.rollcall.server.registry.compose.Origin;
 import io.rollcall.server.registry.verdict.VerdictKind;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
@@ -177,7 +178,8 @@ public final class ListCommand extends NodeCommand {
                                     + " set one with rollcall set.");
         }
         if (origins.size() == 1 && !origins.contains(node.namespace().name())) {
-            out.println("These instances are borrowed from " + origins.get(0) + ".");
+            boolean arePods = instances.stream().allMatch(instance -> Origin.isPod(instance.metadata()));
+            out.println("These instances are " + (arePods ? "pods" : "borrowed") + " from " + origins.get(0) + ".");
         }
     }
 

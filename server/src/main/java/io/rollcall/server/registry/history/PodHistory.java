@@ -4,24 +4,32 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.replica.state.InstanceEventListener.Cause;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.compose.RemoteNamespace;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Records the changes of joined pods. Each node reads Kubernetes itself, so these events have no write. Thread-safe. */
 public record PodHistory(InstanceHistory history, LossLog losses) implements RemoteNamespace.Listener {
     private static final String LEFT = "left its Kubernetes Service";
 
-    public static boolean isRemovalOfPod(InstanceEvent event) {
-        return event.says().equals(LEFT);
+    private static final String DROPPED = "was dropped, because the copy of Kubernetes was too old or too large";
+    private static final Set<String> TEXTS = Stream.concat(
+                    Stream.of(LEFT, DROPPED),
+                    Stream.of(InstanceStatus.values()).flatMap(status -> Stream.of(found(status), changed(status))))
+            .collect(Collectors.toUnmodifiableSet());
+
+    /** Whether an event is that of a pod. Its type does not tell, because earlier releases must know each type. */
+    public static boolean isOfPod(String says) {
+        return TEXTS.contains(says);
     }
 
     @Override
     public void listed(@Nullable LiveInstance before, LiveInstance pod) {
-        if (before != null && before.status() == pod.status()) {
+        if (before == null ? isOldAndReady(pod) : before.status() == pod.status()) {
             return;
         }
-        String says = before == null
-                ? "was found in Kubernetes, and " + state(pod.status())
-                : state(pod.status()) + " in Kubernetes";
+        String says = before == null ? found(pod.status()) : changed(pod.status());
         InstanceEvent event = add(
                 pod,
                 before == null ? EventType.REGISTERED : EventType.CHANGED,
@@ -30,6 +38,21 @@ public record PodHistory(InstanceHistory history, LossLog losses) implements Rem
         if (before != null && pod.status() == InstanceStatus.DOWN) {
             losses.add(pod.key(), event);
         }
+    }
+
+    /** Such pods would fill the history at each start of the node. One with events was dropped, and has returned. */
+    private boolean isOldAndReady(LiveInstance pod) {
+        return pod.status() == InstanceStatus.UP
+                && pod.lease().registeredAtMillis() < history.startedAt()
+                && history.of(pod.key()).isEmpty();
+    }
+
+    private static String found(InstanceStatus status) {
+        return "was found in Kubernetes, and " + state(status);
+    }
+
+    private static String changed(InstanceStatus status) {
+        return state(status) + " in Kubernetes";
     }
 
     private static String state(InstanceStatus status) {
@@ -55,7 +78,7 @@ public record PodHistory(InstanceHistory history, LossLog losses) implements Rem
         add(
                 pod,
                 EventType.EXPIRED,
-                "was dropped, because the copy of Kubernetes was too old or too large",
+                DROPPED,
                 new EventDetail.Gone(InstanceAddress.decode(pod.encoded()), Cause.EXPIRED, !pod.isDrained()));
     }
 

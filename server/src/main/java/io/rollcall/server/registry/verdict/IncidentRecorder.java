@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the changes of instances into their {@link Incidents}. The publisher of the list reports each status, and the
- * replica reports why an instance has left. {@link JoinedPods} reports both for pods. All call this class while
+ * replica reports why an instance has left. {@code JoinedPods} reports both for pods. All call this class while
  * holding their locks. Renewals cause no call.
  */
 final class IncidentRecorder implements InstanceEventListener, RemoteNamespace.Listener {

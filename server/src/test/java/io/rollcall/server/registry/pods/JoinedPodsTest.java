@@ -120,6 +120,8 @@ class JoinedPodsTest {
             orders.set(node);
             assertThat(alerts(node)).containsExactly("public stopped");
             assertThat(lost(node)).containsExactlyInAnyOrder("pod-1", "pod-2");
+            assertThat(CommandRun.at(node, "why", "orders", "pod-1").out())
+                    .contains("is not listed", "Look at the pod");
             CommandRun.at(node, "retire", "orders").expect(0);
             assertThat(alerts(node)).isEmpty();
             orders.set(node, pod(3));
@@ -228,6 +230,49 @@ class JoinedPodsTest {
             node.register(machine("client", "10.1.0.1"));
             assertThat(verdict(node)).isEqualTo("HEALTHY: 1 of 1 up");
             assertLast(node, "10.1.0.1", true);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"client", "pod-1"})
+    void a_pod_that_fails_while_its_client_renews_is_an_outage(String id) {
+        try (LocalNode node = start()) {
+            orders.set(node, pod(1));
+            node.register(machine(id, "10.1.0.1"));
+            orders.set(node, terminating(1, false));
+            assertThat(verdict(node)).isEqualTo("STOPPED: 0 of 1 up, 1 out of service");
+            orders.set(node, pod(1));
+            orders.set(node, unready(1));
+            assertThat(verdict(node)).isEqualTo("UNAVAILABLE: 0 of 1 up, 1 down");
+            node.register(machine("vm", "10.0.0.1"));
+            assertLast(node, "10.0.0.1", true);
+        }
+    }
+
+    @Test
+    void an_annotation_makes_a_service_optional() {
+        orders.api.setService("'rollcall/metadata.rollcall.optional':'true'", "{'port':80}");
+        try (LocalNode node = running()) {
+            orders.set(node, unready(1));
+            assertThat(alerts(node)).containsExactly("public degraded");
+            orders.set(node);
+            assertThat(alerts(node)).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{'port':80,'protocol':'UDP'} | no TCP port",
+                "{'port':80,'name':'a'},{'port':81,'name':'b'} | rollcall/port"
+            })
+    void why_and_doctor_give_the_note_on_a_service_but_the_page_has_no_banner(String ports, String note) {
+        orders.api.setService("", ports);
+        try (LocalNode node = running("fallback=public=+pods")) {
+            assertThat(why(node)).contains("orders of remote pods", note).doesNotContain("Check the name");
+            assertThat(CommandRun.at(node, "doctor").out()).containsOnlyOnce(note);
+            assertThat(node.get("/page/findings").expect(200).text()).doesNotContain("pods");
         }
     }
 

@@ -44,6 +44,10 @@ public final class MockApiServer implements AutoCloseable {
         mock.stubFor(get(urlPathEqualTo(path)).willReturn(answer));
     }
 
+    public void setService(String annotations, String ports) {
+        answer(SERVICES, okJson(list("ServiceList", "", service("orders", annotations, ports))));
+    }
+
     public void setPods(String... pods) {
         answer(SLICES, okJson(page("", pods)));
     }

@@ -10,6 +10,7 @@ import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
 import io.rollcall.server.registry.compose.Origin;
 import io.rollcall.server.registry.health.CheckState.Standing;
+import io.rollcall.server.registry.history.PodHistory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -232,6 +233,11 @@ public record Diagnosis(String cause, String next) {
         PastEvent last = past.stream()
                 .reduce((known, later) -> OPERATOR_EVENTS.contains(later.event()) ? known : later)
                 .orElseThrow();
+        if (PodHistory.isOfPod(last.says())) {
+            return new Diagnosis(
+                    "is not listed. Its last change was " + ago(last, now) + ": it " + last.says(),
+                    "Look at the pod and its Service in Kubernetes.");
+        }
         String next =
                 switch (last.event()) {
                     case "CANCELLED" ->

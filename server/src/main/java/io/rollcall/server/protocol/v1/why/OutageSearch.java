@@ -140,7 +140,7 @@ final class OutageSearch {
         Set<InstanceKey> pods = Stream.concat(
                         roster.pods().stream().map(LiveInstance::key),
                         goneInNamespace.stream()
-                                .filter(each -> PodHistory.isRemovalOfPod(each.event()))
+                                .filter(each -> PodHistory.isOfPod(each.event().says()))
                                 .map(EventOf::key))
                 .collect(Collectors.toSet());
         Instant lastStop = planned.stream()

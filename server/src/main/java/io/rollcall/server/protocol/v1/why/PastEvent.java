@@ -3,6 +3,7 @@ package io.rollcall.server.protocol.v1.why;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
+import io.rollcall.server.registry.history.PodHistory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +37,6 @@ public record PastEvent(
         int times,
         String limit,
         @Nullable String address) {
-    /** Without a write, these events are those of pods. */
-    private static final Set<String> POD_EVENTS = Set.of("REGISTERED", "CHANGED", "CANCELLED");
 
     /** Two nodes that poll Kubernetes usually see a change within this time. */
     private static final Duration POLL_SKEW = Duration.ofSeconds(30);
@@ -66,9 +64,7 @@ public record PastEvent(
             String node = history.node();
             for (HistoryDocument.Event each : history.events()) {
                 PastEvent event = read(each);
-                if (each.write() == null
-                        && POD_EVENTS.contains(event.event)
-                        && events.values().stream().anyMatch(event::isSameAtOtherNode)) {
+                if (PodHistory.isOfPod(event.says) && events.values().stream().anyMatch(event::isSameAtOtherNode)) {
                     continue;
                 }
                 String write = Objects.toString(each.write(), node + " " + events.size());

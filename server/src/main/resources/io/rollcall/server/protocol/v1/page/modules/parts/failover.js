@@ -29,6 +29,6 @@ export function OwnInstances({ app, origin, failover, world }) {
   return card("own", "Own instances",
     `each ${state}, so callers get those of ${printable(origin)}`,
     value === null ? pending(failure)
-      : shown.length === 0 ? empty("All have gone.") : table(columns, shown, ({ id }) => id),
+      : shown.length === 0 ? empty("No instance is registered.") : table(columns, shown, ({ id }) => id),
     pages);
 }
