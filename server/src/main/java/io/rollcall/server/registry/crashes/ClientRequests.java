@@ -79,7 +79,7 @@ public final class ClientRequests implements InstanceEventListener {
         }
     }
 
-    /** Notes a message of a client that sends no renewals. Like a renewal, it shows that clients reach this node. */
+    /** Notes a message of an instance that sends no renewals. Like a renewal, it shows that instances reach this node. */
     public void heardClient() {
         heardAt(now());
     }

@@ -7,6 +7,8 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.conformance.readers.clients.ListReader;
+import io.rollcall.server.conformance.readers.clients.NacosSdk;
+import io.rollcall.server.conformance.readers.clients.NodeChoice;
 import io.rollcall.server.conformance.readers.sequences.FixedSequences;
 import io.rollcall.server.conformance.readers.sequences.Sequences;
 import io.rollcall.server.conformance.readers.sequences.Topology;
@@ -72,7 +74,7 @@ class AllReadersTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void each_reader_gets_a_true_list_through_each_fault(long seed, @TempDir Path folder) {
-        run(seed, faults(seed), folder);
+        run(seed, faults(seed), System.getProperty("sdks", "JAVA,GO,PYTHON"), folder);
     }
 
     /** Each run ends with the fault that once failed. The faults are named, so that a new fault changes no run. */
@@ -91,25 +93,27 @@ class AllReadersTest {
                 "31941 RESTART_WITHOUT_DNS,ONE_WAY"
             })
     void each_reader_gets_a_true_list_in_a_run_that_once_failed(long seed, String faults, @TempDir Path folder) {
-        run(seed, parse(faults), folder);
+        run(seed, parse(faults), "JAVA", folder);
     }
 
     private static List<ClusterFault> parse(String faults) {
         return Stream.of(faults.split(",")).map(ClusterFault::valueOf).toList();
     }
 
-    private static void run(long seed, List<ClusterFault> faults, Path folder) {
-        try (FaultRun scenario = new FaultRun(seed, folder)) {
+    private static void run(long seed, List<ClusterFault> faults, String sdks, Path folder) {
+        try (FaultRun scenario = new FaultRun(
+                seed, Stream.of(sdks.split(",", -1)).map(NacosSdk::valueOf).toList(), folder)) {
             try {
                 scenario.run(faults);
             } catch (AssertionError | RuntimeException failure) {
                 throw new AssertionError(
-                        "seed %d failed: %s\n%s\nreplay: mvn test -pl server -am -Dtest='AllReadersTest#*fault' -Dseeds=1 -Dseed=%d -Dfaults=%s"
+                        "seed %d failed: %s\n%s\nreplay: mvn test -pl server -am -Dtest='AllReadersTest#*fault' -Dseeds=1 -Dseed=%d -Dsdks=%s -Dfaults=%s"
                                 .formatted(
                                         seed,
                                         failure.getMessage(),
                                         String.join("\n", scenario.lastEvents(PRINTED_EVENTS)),
                                         seed,
+                                        sdks,
                                         faults.stream().map(Enum::name).collect(Collectors.joining(","))),
                         failure);
             }
@@ -153,6 +157,27 @@ class AllReadersTest {
     @MethodSource("fixedSequences")
     void each_reader_agrees_with_the_model_in_a_fixed_sequence(String steps, @TempDir Path folder) {
         new Sequences(folder).check(steps);
+    }
+
+    @Test
+    void each_reader_stops_using_a_drained_last_instance(@TempDir Path folder) {
+        try (VirtualCluster cluster =
+                FaultRun.newCluster(folder, 0, event -> {}).start()) {
+            pass(cluster, List.of(), 2 * FaultRun.RESTART_GRACE_SECONDS);
+            InstanceKey last = cluster.node("a").register(Backends.at("ORDERS", "last", "10.0.0.1", 80));
+            List<ListReader> readers = new ArrayList<>(ListReader.ofEachKind(cluster));
+            Stream.of(NacosSdk.GO, NacosSdk.PYTHON)
+                    .forEach(sdk -> readers.add(sdk.reader(NodeChoice.sticky(cluster, 1), "public")));
+            try {
+                assertAllUse("10.0.0.1", cluster, readers);
+                cluster.node("a").override(last, InstanceStatus.OUT_OF_SERVICE);
+                assertThat(pass(cluster, readers, Truth.LAG + 2))
+                        .containsOnlyKeys(readers)
+                        .allSatisfy((reader, addresses) -> assertThat(addresses).isEmpty());
+            } finally {
+                readers.forEach(ListReader::disconnect);
+            }
+        }
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.rollcall.server.conformance.readers.clients.Claim;
 import io.rollcall.server.conformance.readers.clients.DirectWriter;
 import io.rollcall.server.conformance.readers.clients.InstanceWriter;
 import io.rollcall.server.conformance.readers.clients.ListReader;
+import io.rollcall.server.conformance.readers.clients.NacosSdk;
 import io.rollcall.server.conformance.readers.clients.NodeChoice;
 import io.rollcall.server.conformance.readers.clients.OperatorView;
 import io.rollcall.server.conformance.readers.crashes.Crash;
@@ -41,7 +42,7 @@ final class FaultRun implements AutoCloseable {
     /** Seconds after that, in which the instances that died in the fault must go. */
     private static final int CALM = 32;
 
-    /** The longest lease of a client that renews, in seconds. */
+    /** The longest lease of a client that sends renewals, in seconds. */
     static final int LEASE = 30;
 
     private static final int WRITERS_OF_A_KIND = 3;
@@ -61,6 +62,9 @@ final class FaultRun implements AutoCloseable {
     /** Chooses how clients connect and crash. It is separate, so that the runs that once failed keep their actions. */
     private final Random variants;
 
+    /** New gRPC writers take these in turn. */
+    private final List<NacosSdk> sdks;
+
     private final List<String> events = new ArrayList<>();
     private final List<InstanceWriter> writers = new ArrayList<>();
     private final List<ListReader> readers = new ArrayList<>();
@@ -78,8 +82,10 @@ final class FaultRun implements AutoCloseable {
     private long calmSince;
     private long nextCrashAt;
     private int addresses;
+    private int grpcWriters;
 
-    FaultRun(long seed, Path folder) {
+    FaultRun(long seed, List<NacosSdk> sdks, Path folder) {
+        this.sdks = sdks;
         random = new Random(new SplittableRandom(seed).nextLong());
         variants = new Random(new SplittableRandom(~seed).nextLong());
         cluster = newCluster(folder, random.nextLong(), this::note).set("health.ephemeral=true");
@@ -102,6 +108,9 @@ final class FaultRun implements AutoCloseable {
             }
         }
         readers.addAll(ListReader.ofEachKind(cluster));
+        sdks.stream()
+                .filter(sdk -> sdk != NacosSdk.JAVA)
+                .forEach(sdk -> readers.add(sdk.reader(stayAt(cluster.members().get(sdks.indexOf(sdk))), "public")));
         for (ClusterFault fault : faults) {
             drainOneOfEachKind();
             assertThat(lastLists).as("the readers that have a list").containsOnlyKeys(readers);
@@ -269,9 +278,10 @@ final class FaultRun implements AutoCloseable {
             note("less than half may count as renewing, so the nodes need not skip");
         }
         truth.deadMayBeHeld();
-        passQuietly(LEASE + 2 * Truth.LAG);
+        int lease = sdks.stream().mapToInt(sdk -> sdk.leaseSeconds).reduce(LEASE, Math::max);
+        passQuietly(lease + 2 * Truth.LAG);
         checkOperators();
-        passQuietly(LEASE / 2 + Truth.LAG);
+        passQuietly(lease / 2 + Truth.LAG);
         checkOperators();
         note("the operator evicts what is held");
         runningNodes().forEach(node -> node.send("DELETE /api/v1/protection"));
@@ -294,6 +304,9 @@ final class FaultRun implements AutoCloseable {
     /** One of four Eureka clients is behind a proxy, and one keeps no connection. */
     InstanceWriter start(InstanceWriter.Kind kind, VirtualNode node, String address) {
         Random own = new Random(random.nextLong());
+        if (kind == InstanceWriter.Kind.NACOS_GRPC) {
+            return start(sdks.get(grpcWriters++ % sdks.size()).writer(address, stayAt(node)));
+        }
         int variant = kind == InstanceWriter.Kind.EUREKA ? variants.nextInt(4) : 0;
         return start(
                 variant == 0

@@ -163,13 +163,13 @@ final class Truth {
     }
 
     void started(InstanceWriter writer) {
-        Deadline listed = new Deadline(LAG, 0);
+        Deadline listed = new Deadline(LAG, writer.lateSeconds());
         if (writer.kind == InstanceWriter.Kind.NATIVE && currentUntil.size() > 1) {
             // With two nodes down, a persistent entry has to wait for a majority.
             listed.at = OPEN;
         }
         byAddress.put(writer.address, new Facts(writer, listed, second));
-        if (writer instanceof DirectWriter) {
+        if (writer.getsConnects()) {
             allowedTargets.add(writer.address);
         }
     }
@@ -179,7 +179,7 @@ final class Truth {
      * and may leave it out until the split is over.
      */
     void changedSides(InstanceWriter writer) {
-        of(writer).listed = new Deadline(LAG, 0);
+        of(writer).listed = new Deadline(LAG, writer.lateSeconds());
         of(writer).hasChangedSides = true;
     }
 
@@ -285,7 +285,7 @@ final class Truth {
                     && (facts.end.mayBeHeld || !facts.end.expired.hasPassed())
                     && !facts.isProvenDead()
                     && mayBeUp
-                    && (facts.writer.staysSeconds() <= FaultRun.LEASE || facts.mayLackHome())) {
+                    && (facts.writer.staysSeconds() < InstanceWriter.DAY_SECONDS || facts.mayLackHome())) {
                 surplus--;
             }
         }
@@ -496,7 +496,7 @@ final class Truth {
         boolean isSettled = facts != null
                 && !isDisturbed
                 && facts.end == null
-                && (facts.connects == null || !facts.connects.allowsConnect());
+                && !(facts.connects == null ? facts.writer.getsConnects() : facts.connects.allowsConnect());
         if (isSettled || !allowedTargets.contains(address)) {
             throw ListRule.FEW_CONNECTS.broken(
                     "in second %d, a node connects to %s".formatted(second.getAsLong(), address));

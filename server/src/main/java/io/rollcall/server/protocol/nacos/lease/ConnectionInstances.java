@@ -314,7 +314,7 @@ public final class ConnectionInstances {
      */
     public synchronized void heard() {
         isQuiet = false;
-        if (watched != null) {
+        if (watched != null && !services.isEmpty()) {
             leases.naming.registry().requests().heardClient();
         }
         if (!lost.isEmpty() && !hasEnded) {

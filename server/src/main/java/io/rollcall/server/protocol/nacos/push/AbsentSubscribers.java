@@ -28,7 +28,7 @@ public final class AbsentSubscribers {
 
     /**
      * The time for a running client to connect again. Before 3.2, it waits for its next health check, usually up to 5 s.
-     * A drain waits 10 s by default, and must not fail because a client has exited.
+     * The route of a drain waits 10 s by default, and must not fail because a client has exited.
      */
     private static final int CONNECT_TICKS = 9;
 

@@ -126,4 +126,9 @@ public final class DirectWriter extends EurekaWriter {
     public String toString() {
         return hostName() + " (EUREKA, " + (keepsConnection ? "keeps" : "closes") + " its connection)";
     }
+
+    @Override
+    public boolean getsConnects() {
+        return true;
+    }
 }

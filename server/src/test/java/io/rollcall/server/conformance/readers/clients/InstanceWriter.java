@@ -33,7 +33,7 @@ public abstract class InstanceWriter {
                 case EUREKA -> new EurekaWriter(this, address, sticky, RENEWAL_SECONDS, 30);
                 case LONG_LEASE -> new EurekaWriter(this, address, sticky, Integer.MAX_VALUE, DAY_SECONDS);
                 case NACOS_HTTP -> new NacosHttpWriter(address, NodeChoice.spread(cluster, random));
-                case NACOS_GRPC -> new NacosGrpcWriter(address, sticky);
+                case NACOS_GRPC -> NacosSdk.JAVA.writer(address, sticky);
                 case NATIVE -> new NativeWriter(address, sticky);
             };
         }
@@ -51,7 +51,7 @@ public abstract class InstanceWriter {
     public static final int RENEWAL_SECONDS = 10;
 
     /** Longer than any run. */
-    static final int DAY_SECONDS = 86_400;
+    public static final int DAY_SECONDS = 86_400;
 
     public final Kind kind;
 
@@ -126,6 +126,16 @@ public abstract class InstanceWriter {
 
     /** Lets a client with a connection read from it only every few seconds, which makes long waits cheaper. */
     public void readRarely() {}
+
+    /** Whether nodes may connect to the instance's port. */
+    public boolean getsConnects() {
+        return false;
+    }
+
+    /** How much later than other clients this one may repeat a registration after a fault. */
+    public int lateSeconds() {
+        return 0;
+    }
 
     /** Chooses the mode of the following requests. */
     public void setPersistent(boolean persistent) {

@@ -29,7 +29,7 @@ public interface ListReader extends Dialect {
         for (int node = 0; node < nodes; node++) {
             readers.add(new EurekaDeltaReader(NodeChoice.preferring(cluster, node), namespace));
             readers.add(new LongPollReader(NodeChoice.preferring(cluster, node), namespace));
-            readers.add(new NacosGrpcReader(NodeChoice.sticky(cluster, node), namespace));
+            readers.add(NacosSdk.JAVA.reader(NodeChoice.sticky(cluster, node), namespace));
         }
         return readers;
     }
@@ -65,7 +65,7 @@ public interface ListReader extends Dialect {
     /** Runs once a second. Returns the lists that have arrived since the last call; a refusal is no list. */
     List<Listing> read();
 
-    /** Whether the reader is in the few seconds without updates after a node has asked it to move. */
+    /** Whether the reader is in the documented time without updates that belongs to a move. */
     default boolean isSentAway() {
         return false;
     }

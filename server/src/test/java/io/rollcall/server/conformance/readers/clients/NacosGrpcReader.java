@@ -9,19 +9,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * A listener of the Nacos client 3.0.3, such as Dubbo. The client never polls. It discards the answers to the
  * subscriptions that it repeats after a move. It tells the listener of a list only if that differs from the last one, and
- * if its {@code lastRefTime} is not older.
+ * if its {@code lastRefTime} is not older. The Go and Python clients discard a list that is empty or not newer.
  */
 final class NacosGrpcReader implements ListReader {
+    private final NacosSdk sdk;
     private final NodeChoice nodes;
     private final String namespace;
     private final NacosRpcClient connection;
     private final List<Listing> events = new ArrayList<>();
     private @Nullable JsonNode cached;
 
-    NacosGrpcReader(NodeChoice nodes, String namespace) {
+    NacosGrpcReader(NacosSdk sdk, NodeChoice nodes, String namespace) {
+        this.sdk = sdk;
         this.nodes = nodes;
         this.namespace = namespace;
-        connection = new NacosRpcClient(nodes, this::subscribe, this::process);
+        connection = new NacosRpcClient(sdk, nodes, this::subscribe, this::process);
     }
 
     private boolean subscribe() {
@@ -35,6 +37,13 @@ final class NacosGrpcReader implements ListReader {
 
     private void process(JsonNode service) {
         JsonNode before = cached;
+        if (sdk != NacosSdk.JAVA
+                && (service.path("hosts").isEmpty()
+                        || (before != null
+                                && service.path("lastRefTime").asLong()
+                                        <= before.path("lastRefTime").asLong()))) {
+            return;
+        }
         cached = service;
         if (before == null
                 || (service.path("lastRefTime").asLong()

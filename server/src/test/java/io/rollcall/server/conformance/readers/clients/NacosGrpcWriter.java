@@ -6,14 +6,15 @@ import java.util.Optional;
 
 /** A Nacos client 2.x or 3.x. Its node renews the instance while the connection works. */
 final class NacosGrpcWriter extends InstanceWriter {
-    private static final int CLOSED_SECONDS = 5;
+    private final NacosSdk sdk;
 
     private final NacosRpcClient connection;
     private boolean holdsEphemeral;
 
-    NacosGrpcWriter(String address, NodeChoice nodes) {
-        super(Kind.NACOS_GRPC, address, nodes, 30);
-        connection = new NacosRpcClient(nodes, this::redo, push -> {});
+    NacosGrpcWriter(NacosSdk sdk, String address, NodeChoice nodes) {
+        super(Kind.NACOS_GRPC, address, nodes, sdk.leaseSeconds);
+        this.sdk = sdk;
+        connection = new NacosRpcClient(sdk, nodes, this::redo, push -> {});
         connection.move();
     }
 
@@ -38,6 +39,21 @@ final class NacosGrpcWriter extends InstanceWriter {
     @Override
     public void readRarely() {
         connection.readRarely();
+    }
+
+    @Override
+    public boolean getsConnects() {
+        return sdk != NacosSdk.JAVA;
+    }
+
+    @Override
+    public int lateSeconds() {
+        return sdk == NacosSdk.PYTHON ? sdk.redoSeconds : 0;
+    }
+
+    @Override
+    public String toString() {
+        return address + " (" + kind + ", " + sdk + ")";
     }
 
     private boolean redo() {
@@ -83,8 +99,10 @@ final class NacosGrpcWriter extends InstanceWriter {
     public int crash() {
         connection.crash();
         // A node that has sent the client away refutes the removal until its own lease of the instance ends.
-        long refuted = leaseSeconds - connection.secondsSinceSentAway();
-        return connection.isMoving() ? leaseSeconds : (int) Math.max(CLOSED_SECONDS, refuted);
+        long refuted = leaseSeconds
+                + (sdk == NacosSdk.JAVA ? 0 : NacosRpcClient.FORCED_MOVE_SECONDS)
+                - connection.secondsSinceSentAway();
+        return connection.isMoving() ? leaseSeconds : (int) Math.max(sdk.closedSeconds, refuted);
     }
 
     @Override

@@ -14,19 +14,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection of a Nacos client, which behaves like {@code RpcClient} and {@code RedoScheduledTask} of the Java client
- * 3.0.3. It moves to the next node when the connection ends, when a health check fails, and when the node asks it to.
+ * The connection of a Nacos client, which behaves like {@code RpcClient} and the redo task of its {@link NacosSdk}.
+ * It moves to the next node when the connection ends, and when a health check fails. Only Java obeys a request to move.
  */
 final class NacosRpcClient {
     private static final int HEALTH_CHECK_SECONDS = 5;
-    private static final int REDO_SECONDS = 3;
 
-    /** The idle time, and four health checks with a time-out of 3 s. */
-    private static final int PATIENCE_SECONDS = 17;
+    /** A node closes the connection 8 s after its request to move. */
+    static final int FORCED_MOVE_SECONDS = 9;
 
     private static final int NO_SETUP = 301;
     private static final String MOVE_REQUEST = "ConnectResetRequest";
 
+    private final NacosSdk sdk;
     private final NodeChoice nodes;
     private final BooleanSupplier redo;
     private final Consumer<JsonNode> pushes;
@@ -36,6 +36,7 @@ final class NacosRpcClient {
     private String connectionId = "";
     private int takenRequests;
     private int seconds;
+    private int redoneAt;
     private int unansweredSeconds;
     private long sentAwayAt = Integer.MIN_VALUE;
 
@@ -49,7 +50,8 @@ final class NacosRpcClient {
      * @param redo repeats the client's registration or subscription, and returns whether the node has accepted it
      * @param pushes gets the service of each push
      */
-    NacosRpcClient(NodeChoice nodes, BooleanSupplier redo, Consumer<JsonNode> pushes) {
+    NacosRpcClient(NacosSdk sdk, NodeChoice nodes, BooleanSupplier redo, Consumer<JsonNode> pushes) {
+        this.sdk = sdk;
         this.nodes = nodes;
         this.redo = redo;
         this.pushes = pushes;
@@ -61,7 +63,8 @@ final class NacosRpcClient {
         if (link == null || !isUsable(link)) {
             move();
         }
-        if (needsRedo && seconds % REDO_SECONDS == 0) {
+        // A Python application makes its first request itself, long before the timer.
+        if (needsRedo && (seconds % sdk.redoSeconds == 0 || (sdk == NacosSdk.PYTHON && seconds == 1))) {
             redoNow();
         }
     }
@@ -69,6 +72,7 @@ final class NacosRpcClient {
     /** Registers or subscribes at once, as a call of the application does. After a failure, the redo repeats it. */
     void redoNow() {
         needsRedo = !redo.getAsBoolean();
+        redoneAt = seconds;
     }
 
     void readRarely() {
@@ -84,9 +88,13 @@ final class NacosRpcClient {
         return needsRedo;
     }
 
-    /** Whether a node has asked the client to move, and the push after its next redo is not yet due. */
+    /** Whether the client follows a request to move or waits for Python's timer, so that no push is due yet. */
     boolean isSentAway() {
-        return secondsSinceSentAway() <= REDO_SECONDS;
+        if (sdk == NacosSdk.JAVA) {
+            return secondsSinceSentAway() <= sdk.redoSeconds;
+        }
+        return secondsSinceSentAway() <= FORCED_MOVE_SECONDS
+                || (sdk == NacosSdk.PYTHON && (needsRedo || seconds == redoneAt));
     }
 
     long secondsSinceSentAway() {
@@ -103,7 +111,7 @@ final class NacosRpcClient {
             return false;
         }
         if (!open.node.isRunning()) {
-            return ++unansweredSeconds < PATIENCE_SECONDS;
+            return ++unansweredSeconds < sdk.patienceSeconds;
         }
         unansweredSeconds = 0;
         if (seconds % HEALTH_CHECK_SECONDS == 0) {
@@ -122,7 +130,9 @@ final class NacosRpcClient {
                     case MOVE_REQUEST -> {
                         nodes.cluster.note(open.node + " asks a Nacos client to move");
                         sentAwayAt = seconds;
-                        return false;
+                        if (sdk == NacosSdk.JAVA) {
+                            return false;
+                        }
                     }
                     default -> {}
                 }
@@ -169,7 +179,7 @@ final class NacosRpcClient {
         }
         connectionId = check.required("connectionId").asText();
         takenRequests = 0;
-        next.client.send("ConnectionSetupRequest", "{}");
+        next.client.send("ConnectionSetupRequest", "{'clientVersion':'" + sdk.clientVersion + "'}");
         next.client.roundTrip();
         return Optional.of(next);
     }
