@@ -1,14 +1,14 @@
 package io.rollcall.server.conformance.readers;
 
-import static io.rollcall.server.conformance.readers.clients.OperatorView.State.HELD;
-import static io.rollcall.server.conformance.readers.clients.OperatorView.State.LIVING;
-import static io.rollcall.server.conformance.readers.clients.OperatorView.State.SKIPPED;
+import static io.rollcall.server.conformance.readers.crashes.OperatorView.State.HELD;
+import static io.rollcall.server.conformance.readers.crashes.OperatorView.State.LIVING;
+import static io.rollcall.server.conformance.readers.crashes.OperatorView.State.SKIPPED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.conformance.readers.clients.OperatorView;
+import io.rollcall.server.conformance.readers.crashes.OperatorView;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.registry.routing.Backends;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.server.conformance.readers.clients.ListReader;
-import io.rollcall.server.conformance.readers.clients.OperatorView;
+import io.rollcall.server.conformance.readers.crashes.OperatorView;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.registry.routing.Backends;

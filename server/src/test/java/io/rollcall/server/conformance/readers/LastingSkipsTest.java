@@ -1,7 +1,7 @@
 package io.rollcall.server.conformance.readers;
 
-import static io.rollcall.server.conformance.readers.clients.OperatorView.State.HELD;
-import static io.rollcall.server.conformance.readers.clients.OperatorView.State.SKIPPED;
+import static io.rollcall.server.conformance.readers.crashes.OperatorView.State.HELD;
+import static io.rollcall.server.conformance.readers.crashes.OperatorView.State.SKIPPED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;

@@ -7,6 +7,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.protocol.nacos.http.OpenApiRoutes;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -59,7 +60,7 @@ class LargeListsTest {
         node.get(LIST).expect(503);
         for (String route : OpenApiRoutes.ALL) {
             if (route.matches("GET .*(instance/list|catalog/instances)")) {
-                OpenApiRoutes.send(node, route, "?serviceName=large").expect(503);
+                OpenApiRoutes.send(node.port(), route, "?serviceName=large").expect(503);
             }
         }
         assertThat(node.json(LIST + "&clusters=east").path("hosts")).isEmpty();

@@ -12,6 +12,7 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.process.RollcallProcess;
+import io.rollcall.server.protocol.nacos.http.OpenApiRoutes;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpTarget;
@@ -135,9 +136,9 @@ class NacosAccessTest {
         String instance = "?serviceName=shop&ip=10.0.0.1&port=1&healthy=true&metadata=a%3Db";
         String reader = "&accessToken=" + token(node, "reader");
         for (String route : OpenApiRoutes.ALL) {
-            OpenApiRoutes.send(node, route, instance).expect(403);
-            OpenApiRoutes.send(node, route, instance + reader).expect(403);
-            HttpAnswer inOwnNamespace = OpenApiRoutes.send(node, route, instance + reader + "&namespaceId=dev");
+            OpenApiRoutes.send(node.port(), route, instance).expect(403);
+            OpenApiRoutes.send(node.port(), route, instance + reader).expect(403);
+            HttpAnswer inOwnNamespace = OpenApiRoutes.send(node.port(), route, instance + reader + "&namespaceId=dev");
             assertThat(inOwnNamespace.status() == 403).as(route).isEqualTo(!route.startsWith("GET"));
         }
     }
@@ -148,8 +149,8 @@ class NacosAccessTest {
         node.local.register(new Namespace("secret").stored(LocalNode.instance("listed", "1")));
 
         for (String route : OpenApiRoutes.NAMESPACES) {
-            OpenApiRoutes.send(node, route, "").expect(403);
-            assertThat(OpenApiRoutes.send(node, route, "?accessToken=" + token(node, "reader"))
+            OpenApiRoutes.send(node.port(), route, "").expect(403);
+            assertThat(OpenApiRoutes.send(node.port(), route, "?accessToken=" + token(node, "reader"))
                             .json()
                             .findValuesAsText("namespace"))
                     .singleElement()
@@ -157,7 +158,7 @@ class NacosAccessTest {
                     .isEqualToIgnoringCase("dev");
         }
         OpenApiRoutes.READINESS.forEach(
-                route -> OpenApiRoutes.send(node, route, "").expect(200));
+                route -> OpenApiRoutes.send(node.port(), route, "").expect(200));
     }
 
     @Test

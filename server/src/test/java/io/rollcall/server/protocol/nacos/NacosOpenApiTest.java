@@ -8,6 +8,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.protocol.nacos.http.OpenApiRoutes;
 import io.rollcall.testkit.HttpAnswer;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,7 @@ class NacosOpenApiTest {
     private static final NacosNode NODE = new NacosNode("self-preservation.enabled=false");
 
     private static HttpAnswer send(String route, String query) {
-        return OpenApiRoutes.send(NODE, route, "?" + query);
+        return OpenApiRoutes.send(NODE.port(), route, "?" + query);
     }
 
     private static HttpAnswer instance(String method, String service, String more) {

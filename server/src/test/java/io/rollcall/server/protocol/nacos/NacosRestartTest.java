@@ -4,6 +4,7 @@ import static io.rollcall.server.protocol.nacos.GrpcClient.assertRefused;
 import static io.rollcall.server.protocol.nacos.GrpcClient.ports;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.protocol.nacos.http.OpenApiRoutes;
 import io.rollcall.testkit.Ports;
 import java.nio.file.Path;
 import java.util.List;
@@ -81,9 +82,10 @@ class NacosRestartTest {
             }
             Stream.concat(OpenApiRoutes.ALL.stream(), OpenApiRoutes.NAMESPACES.stream())
                     .filter(route -> route.startsWith("GET"))
-                    .forEach(route -> assertThat(OpenApiRoutes.send(node, route, "?serviceName=pay&ip=10.0.0.1&port=1")
-                                    .expect(503)
-                                    .text())
+                    .forEach(route -> assertThat(
+                                    OpenApiRoutes.send(node.port(), route, "?serviceName=pay&ip=10.0.0.1&port=1")
+                                            .expect(503)
+                                            .text())
                             .contains("has restarted"));
             assertThat(node.gauge("registry_nacos_subscriptions")).isZero();
             assertThat(ports(client.query("orders", ""))).containsExactly(1);

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The table of what differs between Nacos clients. docs/internals/nacos.md names the source of each value. */
+/** The behaviours and times of each Nacos client. The sources are in docs/internals/nacos.md. */
 public enum ClientKind {
     JAVA("Nacos-Java-Client", 5, 30, Trait.OBEYS_MOVES),
     /** It repeats its requests at once, but may first wait 3 s for each node that hangs or is not ready. */

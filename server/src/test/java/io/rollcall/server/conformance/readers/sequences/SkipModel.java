@@ -1,6 +1,6 @@
 package io.rollcall.server.conformance.readers.sequences;
 
-import io.rollcall.server.conformance.readers.clients.OperatorView.State;
+import io.rollcall.server.conformance.readers.crashes.OperatorView.State;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,5 @@
-package io.rollcall.server.conformance.readers.clients;
+package io.rollcall.server.conformance.readers.crashes;
 
-import static io.rollcall.server.conformance.readers.clients.PollingReader.elements;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -73,7 +72,8 @@ public record OperatorView(Map<String, State> states, String fallback) {
                 .as("the living instances of the outage at %s", node)
                 .isEqualTo(with(State.LIVING).size());
         // The loss of a drained instance is planned, so the outage may leave it out.
-        assertThat(elements(outage.path("lost"))
+        assertThat(outage.path("lost")
+                        .valueStream()
                         .filter(lost -> lost.path("cause").asText().equals("HELD"))
                         .map(OperatorView::address)
                         .filter(address -> states.get(address) != State.HELD_AND_NOT_UP))
@@ -83,7 +83,9 @@ public record OperatorView(Map<String, State> states, String fallback) {
 
     /** Each instance has its own host. */
     private void checkHosts(VirtualNode node) {
-        assertThat(elements(get(node, "/api/v1/hosts").path("hosts"))
+        assertThat(get(node, "/api/v1/hosts")
+                        .path("hosts")
+                        .valueStream()
                         .filter(host -> host.path("up").asInt() > 0)
                         .map(host -> host.path("name").asText())
                         .filter(states::containsKey))
@@ -94,7 +96,7 @@ public record OperatorView(Map<String, State> states, String fallback) {
     /** No other service fails over. */
     private void checkFailovers(VirtualNode node) {
         int failovers = fallback.isEmpty() ? 0 : 1;
-        assertThat(elements(get(node, "/api/v1/cluster").path("failovers")))
+        assertThat(get(node, "/api/v1/cluster").path("failovers").valueStream())
                 .as("the failovers of the cluster report at %s", node)
                 .hasSize(failovers)
                 .allMatch(each -> each.path("origin").asText().equals(fallback));

@@ -1,4 +1,4 @@
-package io.rollcall.server.protocol.nacos;
+package io.rollcall.server.protocol.nacos.http;
 
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpTarget;
@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The routes of the Open API, as method and path, for rules that hold on each of them. */
-final class OpenApiRoutes {
+public final class OpenApiRoutes {
     /** The routes that concern one namespace. */
-    static final List<String> ALL = Stream.concat(
+    public static final List<String> ALL = Stream.concat(
                     Stream.of(
                                     "POST instance",
                                     "PUT instance",
@@ -39,10 +39,10 @@ final class OpenApiRoutes {
                             "GET v2/ns/catalog/instances"))
             .toList();
 
-    static final List<String> NAMESPACES =
+    public static final List<String> NAMESPACES =
             List.of("GET v1/console/namespaces", "GET v2/console/namespace/list", "GET v3/admin/core/namespace/list");
 
-    static final List<String> READINESS = List.of(
+    public static final List<String> READINESS = List.of(
             "GET actuator/health",
             "GET v1/console/health/readiness",
             "GET v2/console/health/readiness",
@@ -50,8 +50,8 @@ final class OpenApiRoutes {
 
     private OpenApiRoutes() {}
 
-    static HttpAnswer send(NacosNode node, String route, String query) {
+    public static HttpAnswer send(int nacosPort, String route, String query) {
         String[] parts = route.split(" ", 2);
-        return HttpTarget.at(node.port()).send(parts[0], "/nacos/" + parts[1] + query, "");
+        return HttpTarget.at(nacosPort).send(parts[0], "/nacos/" + parts[1] + query, "");
     }
 }
