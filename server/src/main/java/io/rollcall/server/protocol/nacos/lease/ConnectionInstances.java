@@ -139,7 +139,7 @@ public final class ConnectionInstances {
 
     /**
      * Cancels this connection's instance at an address, preferably that of the named cluster. Returns false if the
-     * instance is not this connection's.
+     * caller must cancel it instead, because this connection has none there.
      */
     public boolean deregister(Service service, NacosInstance named, Caller caller) {
         Owned owned = hasEnded ? null : find(service, named);
