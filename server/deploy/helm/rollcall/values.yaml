@@ -41,10 +41,21 @@ kubernetesIssuer:
   audience: rollcall
   # Such as 1h: how long expired tokens keep their instances alive. Empty for no grace.
   grace: ""
+# Lists the pods of Kubernetes Services as instances. See docs/kubernetes-services.md.
 kubernetesRemote:
-  # The nodes may list the Services and EndpointSlices of these namespaces, for settings.remotes.
-  # The namespaces must exist. Needs serviceAccount.create or serviceAccount.name.
+  # The name of the remote, such as pods, for settings.fallback. If it is empty, the chart only grants the rights.
+  name: ""
+  # Existing namespaces, or "*" for all. The nodes may list their Services and EndpointSlices.
+  # Needs serviceAccount.create or serviceAccount.name.
   namespaces: []
+  # Such as rollcall=true. A Service must match all of them.
+  labels: []
+  # Gives the pods to other regions and to `rollcall export`. Their callers must be able to reach the pods.
+  shared: false
+  # Empty for the addresses of pods, or external for load balancers and node ports.
+  addresses: ""
+  # With external: the hosts at which callers reach node ports.
+  nodeHosts: []
 
 # Empty for 60 % of the memory limit. The chart lowers a size, such as 2g, that leaves too little of that limit.
 heap: ""

@@ -54,10 +54,17 @@ write (.Values.a).b, and hold the defaults of such values.
 {{- toYaml $labels }}
 {{- end }}
 
-{{/* Takes `root`, and optionally `suffix` or `name`, `labels` and `annotations`. */}}
+{{/*
+Takes `root`, and optionally `suffix` or `name`, `namespace`, `labels` and `annotations`.
+An object of the whole cluster has the namespace "*".
+*/}}
 {{- define "rollcall.metadata" -}}
 metadata:
   name: {{ .name | default (print (include "rollcall.name" .root) (.suffix | default "")) }}
+{{- $namespace := .namespace | default .root.Release.Namespace }}
+{{- if ne $namespace "*" }}
+  namespace: {{ quote $namespace }}
+{{- end }}
 {{- with merge (dict) (.labels | default dict) (include "rollcall.labels" .root | fromYaml) }}
   labels:
     {{- toYaml . | nindent 4 }}

@@ -64,8 +64,8 @@ readinessProbe:
   projected:
     defaultMode: 0440
     sources:
-{{- with include "rollcall.settingsConfigMap" . }}
-      - configMap: { name: {{ . }} }
+{{- with include "rollcall.settingsSecret" . }}
+      - secret: { name: {{ . }} }
 {{- else }}
       - downwardAPI:
           items:

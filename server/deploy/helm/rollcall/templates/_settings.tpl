@@ -46,6 +46,19 @@ grace: {{ . }}
 {{- end }}
 {{- end }}
 
+{{/* Adds the entry `name` to the setting `key` in `settings`. The template with the name of `value` renders its options. */}}
+{{- define "rollcall.addEntry" -}}
+{{- $options := include (print "rollcall." .value) (get .root.Values .value) | fromYaml }}
+{{- /* A node refuses a file that has its entries both nested and as dotted keys. */}}
+{{- if not (hasKey .settings .key) }}
+{{- range $option, $value := $options }}{{ $_ := set $.settings (list $.key $.name $option | join ".") $value }}{{ end }}
+{{- else if kindIs "map" (get .settings .key) }}
+{{- $_ := set (get .settings .key) .name $options }}
+{{- else }}
+{{- fail (printf "%s adds an entry to settings.%s: write that setting as a map by name" .value .key) }}
+{{- end }}
+{{- end }}
+
 {{/* The file rollcall.yaml; empty if the Secrets of `rollcall init` have all settings. */}}
 {{- define "rollcall.settings" -}}
 {{- include "rollcall.ownSettings" . }}
@@ -55,15 +68,10 @@ access.strict-vips: true
 {{- end }}
 {{- $settings := deepCopy (.Values.settings | default dict) }}
 {{- if (.Values.kubernetesIssuer).enabled }}
-{{- $kube := include "rollcall.kubernetesIssuer" .Values.kubernetesIssuer | fromYaml }}
-{{- /* A node refuses a file that has its issuers both nested and as dotted keys. */}}
-{{- if not (hasKey $settings "issuers") }}
-{{- range $option, $value := $kube }}{{ $_ := set $settings (print "issuers.kube." $option) $value }}{{ end }}
-{{- else if kindIs "map" $settings.issuers }}
-{{- $_ := set $settings.issuers "kube" $kube }}
-{{- else }}
-{{- fail "kubernetesIssuer adds an entry to settings.issuers: write that setting as a map by name" }}
+{{- include "rollcall.addEntry" (dict "root" . "settings" $settings "key" "issuers" "name" "kube" "value" "kubernetesIssuer") }}
 {{- end }}
+{{- with (.Values.kubernetesRemote).name }}
+{{- include "rollcall.addEntry" (dict "root" $ "settings" $settings "key" "remotes" "name" . "value" "kubernetesRemote") }}
 {{- end }}
 {{- with $settings }}
 {{ toYaml . }}
@@ -71,12 +79,14 @@ access.strict-vips: true
 {{- end }}
 
 {{/*
-The name of a ConfigMap with the settings of this revision; empty if an annotation of the pods holds them. Log collectors
+The name of a Secret with the settings of this revision; empty if an annotation of the pods holds them. Log collectors
 copy annotations, so these must have no login, query or header. Kubernetes also limits their size.
 */}}
-{{- define "rollcall.settingsConfigMap" -}}
-{{- $given := regexReplaceAll "[a-z]+-file" (toYaml .Values.settings | lower) "" }}
-{{- if or (regexMatch "[@?]|header|passw|secret|token|credential" $given) (gt (len $given) 65536) }}
+{{- define "rollcall.settingsSecret" -}}
+{{- /* These settings name applications, such as PAY@@ORDERS and TOKEN-DB. */}}
+{{- $others := omit (.Values.settings | default dict) "fallback-except" "outages" "outages.required" "outages.optional" }}
+{{- $given := regexReplaceAll "[a-z]+-file" (toYaml $others | lower) "" }}
+{{- if or (regexMatch "[@?]|header|passw|secret|token|credential" $given) (gt (toYaml .Values.settings | len) 65536) }}
 {{- include "rollcall.name" . }}-settings-{{ include "rollcall.settings" . | sha256sum | trunc 10 }}
 {{- end }}
 {{- end }}

@@ -52,6 +52,31 @@
   {{- end }}
 {{- end }}
 
+{{- $remote := .Values.kubernetesRemote | default dict }}
+{{- if $remote.name }}
+  {{- if not $remote.namespaces }}
+    {{- fail "kubernetesRemote.namespaces must list the namespaces to read, or \"*\" for all" }}
+  {{- end }}
+  {{- if hasKey $env "ROLLCALL_REMOTES" }}
+    {{- fail "the variable ROLLCALL_REMOTES would override kubernetesRemote: move its entries to settings.remotes" }}
+  {{- end }}
+  {{- if regexMatch (printf `(?i)(^| )remotes\.%s[. ]` $remote.name) (include "rollcall.keys" .Values.settings) }}
+    {{- fail (printf "the chart sets remotes.%s from kubernetesRemote: remove it from settings" $remote.name) }}
+  {{- end }}
+  {{- if and $remote.nodeHosts (ne (toString $remote.addresses) "external") }}
+    {{- fail "kubernetesRemote.nodeHosts needs kubernetesRemote.addresses=external" }}
+  {{- end }}
+{{- else if omit $remote "namespaces" | values | compact }}
+  {{- fail "the options in kubernetesRemote apply only to a remote that the chart writes: set kubernetesRemote.name" }}
+{{- end }}
+{{- if and (has "*" $remote.namespaces) (without $remote.namespaces "*") }}
+  {{- fail "\"*\" in kubernetesRemote.namespaces means all namespaces: remove it, or the other names" }}
+{{- end }}
+{{- $hasToken := or (eq (include "rollcall.mountsToken" .) "true") (contains "/run/secrets" (toJson .Values.volumeMounts)) }}
+{{- if and (include "rollcall.namespacesInSettings" .) (not $hasToken) }}
+  {{- fail "a Kubernetes remote needs a token and a Role: list its namespaces in kubernetesRemote.namespaces, or set serviceAccount.automount if you have your own Role" }}
+{{- end }}
+
 {{- $owned := concat (list "name" "bind" "port" "data-dir" "nacos.port" "dns.port") (include "rollcall.ownSettings" . | fromYaml | keys) }}
 {{- if (.Values.kubernetesIssuer).enabled }}
   {{- $owned = concat $owned (list "issuers.kube" "issuers.kube.url" "issuers.kube.audience") }}

@@ -5,20 +5,19 @@
 {{- if has $account (list "" "default") }}
 {{- fail "kubernetesRemote would give rights to all pods of the account default: set serviceAccount.create, or another serviceAccount.name" }}
 {{- end }}
+{{- $kind := eq . "*" | ternary "ClusterRole" "Role" }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-{{ include "rollcall.metadata" (dict "root" $ "name" $name) }}
-  namespace: {{ quote . }}
+kind: {{ $kind }}
+{{ include "rollcall.metadata" (dict "root" $ "name" $name "namespace" .) }}
 rules:
   - { apiGroups: [""], resources: [services], verbs: [list] }
   - { apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list] }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-{{ include "rollcall.metadata" (dict "root" $ "name" $name) }}
-  namespace: {{ quote . }}
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }} }
+kind: {{ $kind }}Binding
+{{ include "rollcall.metadata" (dict "root" $ "name" $name "namespace" .) }}
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: {{ $kind }}, name: {{ $name }} }
 subjects:
   - { kind: ServiceAccount, name: {{ quote $account }}, namespace: {{ quote $.Release.Namespace }} }
 {{- end }}

@@ -29,7 +29,7 @@ spec:
 {{- with merge (dict) (.Values.podLabels | default dict) (include "rollcall.labels" . | fromYaml) }}
         {{- toYaml . | nindent 8 }}
 {{- end }}
-{{- $isAnnotated := and $settings (not (include "rollcall.settingsConfigMap" .)) }}
+{{- $isAnnotated := and $settings (not (include "rollcall.settingsSecret" .)) }}
 {{- if or $isAnnotated .Values.podAnnotations }}
       annotations:
 {{- if $isAnnotated }}
@@ -44,7 +44,7 @@ spec:
     spec:
       # The pause of preStop, twice shutdown.grace, and 40 s for the log of persistent entries.
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds | default 70 }}
-      automountServiceAccountToken: {{ or (.Values.serviceAccount).automount (.Values.kubernetesIssuer).enabled (.Values.kubernetesRemote).namespaces | empty | not }}
+      automountServiceAccountToken: {{ include "rollcall.mountsToken" . }}
 {{- with include "rollcall.serviceAccount" . }}
       serviceAccountName: {{ . }}
 {{- end }}

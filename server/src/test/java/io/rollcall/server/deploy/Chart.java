@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The objects that Helm renders from the chart, for the namespace {@code registry}. */
-record Chart(List<JsonNode> objects) {
-    static final String FOLDER = "deploy/helm/rollcall";
-    static final Guide GUIDE = new Guide("docs/kubernetes.md");
+public record Chart(List<JsonNode> objects) {
+    public static final String FOLDER = "deploy/helm/rollcall";
+    public static final Guide GUIDE = new Guide("docs/kubernetes.md");
 
-    static String helm(String... arguments) {
+    public static String helm(String... arguments) {
         List<String> command = new ArrayList<>(List.of(arguments));
         command.add(
                 0,
@@ -27,7 +27,7 @@ record Chart(List<JsonNode> objects) {
         return TestProcess.run(Eventually.PATIENCE, command);
     }
 
-    static Chart parse(String yaml) throws IOException {
+    public static Chart parse(String yaml) throws IOException {
         return new Chart(new YAMLMapper()
                 .readerFor(JsonNode.class)
                 .<JsonNode>readValues(yaml)
@@ -35,7 +35,7 @@ record Chart(List<JsonNode> objects) {
     }
 
     /** Renders a file of values, and further values in the form of {@code --set}. */
-    static Chart render(String yaml, String set) throws IOException {
+    public static Chart render(String yaml, String set) throws IOException {
         Path file = Files.writeString(Files.createTempFile("values", ".yaml"), yaml);
         try {
             return parse(helm("template", FOLDER, "--values=" + file, "--set=" + set));
@@ -49,24 +49,24 @@ record Chart(List<JsonNode> objects) {
         return render(GUIDE.text("production"), set);
     }
 
-    List<JsonNode> all(String kind) {
+    public List<JsonNode> all(String kind) {
         return objects.stream()
                 .filter(one -> one.path("kind").asText().equals(kind))
                 .toList();
     }
 
-    JsonNode first(String kind) {
+    public JsonNode first(String kind) {
         return all(kind).get(0);
     }
 
     /** Returns the file {@code rollcall.yaml} from the annotation of the pods. */
-    String settings() {
+    public String settings() {
         return first("StatefulSet")
                 .at("/spec/template/metadata/annotations/rollcall~1settings")
                 .asText();
     }
 
-    JsonNode pod() {
+    public JsonNode pod() {
         return first("StatefulSet").at("/spec/template/spec");
     }
 

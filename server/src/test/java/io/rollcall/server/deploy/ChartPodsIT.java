@@ -113,7 +113,9 @@ class ChartPodsIT {
     /** Writes the projected volume. As in a pod, each file is a link, and one rename replaces them all. */
     private void mount(Chart chart) throws IOException {
         Map<String, String> files = new HashMap<>();
-        chart.first("ConfigMap").path("data").forEachEntry((name, text) -> files.put(name, text.asText()));
+        for (JsonNode map : chart.all("ConfigMap")) {
+            map.path("data").forEachEntry((name, text) -> files.put(name, text.asText()));
+        }
         files.put("rollcall.yaml", chart.settings());
         for (JsonNode secret : chart.pod().findValue("projected").findValues("secret")) {
             for (JsonNode item : secret.path("items")) {

@@ -58,6 +58,9 @@ class ChartRolloutTest {
               kubectl set env --local -f - -o 'jsonpath={.spec}' HOSTNAME- POD_NAMESPACE- ROLLCALL_AT- ROLLCALL_TRUSTED_FILE- ADDED=1
             """;
 
+    private static final String SECRET_SETTINGS =
+            "kubectl get secrets -l rollcall/settings-of -o 'go-template={{range .items}}{{range .data}}{{base64decode .}}{{end}}{{end}}'";
+
     @AutoClose
     private final Shell shell;
 
@@ -149,14 +152,57 @@ class ChartRolloutTest {
     }
 
     @Test
-    void settings_with_a_password_stay_for_old_pods_and_survive_a_rollback() {
-        String files = "kubectl get configmaps -l rollcall/settings-of -o 'jsonpath={..data}'";
-        helm("--set settings.eureka-peers=http://a:first@b/eureka/");
-        helm("--set settings.eureka-peers=http://a:second@b/eureka/");
-        assertThat(shell.run(files)).contains("a:first", "a:second");
+    void a_secret_with_settings_stays_while_a_pod_may_mount_it() {
+        helm("--set minReadySeconds=1,image.tag=old" + password("first"));
+        awaitTags("old", "old", "old");
+        markReady(0, 1, 2);
+        awaitRollout();
+
+        helm("--set image.tag=wrong" + password("second"));
+        awaitTags("old", "old", "wrong");
+        helm("--set image.tag=new" + password("third"));
+        assertThat(shell.run(SECRET_SETTINGS)).contains("a:first", "a:second", "a:third");
+
+        replacePods();
+        helm("");
+        assertThat(shell.run(SECRET_SETTINGS)).contains("a:third").doesNotContain("a:first", "a:second");
 
         shell.run("helm rollback rollcall 1");
-        assertThat(shell.run(files)).contains("a:first", "a:second");
+        assertThat(shell.run(SECRET_SETTINGS)).contains("a:first");
+        shell.run("helm uninstall rollcall");
+        assertThat(shell.run("kubectl get secrets,configmaps -o name")).isEmpty();
+    }
+
+    @Test
+    void the_config_maps_of_release_7_are_deleted_when_no_pod_mounts_them() {
+        Path archive = Needs.file(
+                Path.of(System.getProperty("releases", "../target/releases"), "rollcall-99e78bdc.tar.gz"),
+                ".ci/build-releases last");
+        shell.run("tar xf " + archive.toAbsolutePath());
+        String maps = "kubectl get configmaps -o yaml";
+        shell.run(
+                "helm install rollcall rollcall-0.1.0/deploy/helm/rollcall --create-namespace --set minReadySeconds=1,image.tag=old"
+                        + password("first"));
+        awaitTags("old", "old", "old");
+        markReady(0, 1, 2);
+        awaitRollout();
+
+        shell.run("helm upgrade rollcall $DEPLOY/helm/rollcall --reuse-values --set image.tag=new");
+        helm("");
+        assertThat(shell.run(maps)).contains("a:first");
+        replacePods();
+        helm("");
+        assertThat(shell.run(maps)).doesNotContain("rollcall");
+
+        shell.run("helm rollback rollcall 1");
+        assertThat(shell.run(maps + " -l rollcall/settings-of")).contains("a:first");
+        helm("");
+        shell.run("helm uninstall rollcall");
+        assertThat(shell.run("kubectl get secrets,configmaps -o name")).isEmpty();
+    }
+
+    private static String password(String password) {
+        return ",settings.eureka-peers=http://a:" + password + "@b/eureka/";
     }
 
     @Test

@@ -39,8 +39,11 @@ class ChartTest {
                         "image: " + image.path("newName").asText() + ":"
                                 + image.path("newTag").asText());
 
-        assertThat(render(file, isOptional ? OPTIONS : ""))
-                .containsExactlyInAnyOrderElementsOf(Chart.parse(plain).objects());
+        List<JsonNode> objects = Chart.parse(plain).objects();
+        JsonNode namespace = new Manifests().kustomization().path("namespace");
+        objects.forEach(one -> one.withObject("/metadata").set("namespace", namespace));
+
+        assertThat(render(file, isOptional ? OPTIONS : "")).containsExactlyInAnyOrderElementsOf(objects);
     }
 
     @Test

@@ -67,6 +67,7 @@ class ChartValuesTest {
 
         assertThat(chart.objects()).allSatisfy(one -> {
             assertThat(one.at("/metadata/name").asText()).startsWith("finder");
+            assertThat(one.at("/metadata/namespace").asText()).isEqualTo("registry");
             assertThat(one.at("/metadata/labels/team").asText()).isEqualTo("platform");
             assertThat(one.findValuesAsText("app.kubernetes.io/name")).isSubsetOf("finder");
         });
@@ -257,7 +258,8 @@ class ChartValuesTest {
 
     @Test
     void pods_mount_no_config_map_that_a_setting_changes() throws IOException {
-        Chart chart = Chart.production("settings.eureka-peers-credentials-file=login");
+        Chart chart = Chart.production(
+                "settings.eureka-peers-credentials-file=login,settings.fallback-except={PAY@@ORDERS,TOKEN-DB}");
 
         assertThat(chart.settings().lines()).contains("eureka-peers-credentials-file: login");
         assertThat(chart.pod().findValues("configMap")).containsExactly(yaml("name: rollcall-peers"));
@@ -272,40 +274,19 @@ class ChartValuesTest {
                 "health.checks: ['*: http path=/up?key=sesame']",
                 "remotes: {west: {Password: sesame}}"
             })
-    void settings_with_a_secret_get_a_config_map_for_each_revision(String setting) throws IOException {
+    void settings_with_a_password_get_a_secret_for_each_revision(String setting) throws IOException {
         Chart chart = Chart.render("settings: {" + setting + "}", "");
-        JsonNode mounted = chart.pod().findValue("configMap");
+        JsonNode mounted = chart.pod().findValue("projected").findValue("secret");
 
-        assertThat(chart.first("StatefulSet").toString()).doesNotContain("sesame");
-        assertThat(chart.all("ConfigMap"))
-                .filteredOn(map -> map.at("/metadata/name").equals(mounted.get("name")))
-                .singleElement()
+        assertThat(chart.toString()).doesNotContain("sesame", "helm.sh/hook");
+        assertThat(chart.first("Secret").at("/metadata/name")).isEqualTo(mounted.get("name"));
+        assertThat(chart.first("Secret").at("/data/rollcall.yaml").binaryValue())
                 .asString()
-                .contains("sesame", "helm.sh/hook");
+                .contains("sesame");
         assertThat(Chart.render("settings: {" + setting + "}", "settings.workers=8")
                         .pod()
-                        .findValue("configMap"))
-                .isNotEqualTo(mounted);
-    }
-
-    @Test
-    void the_nodes_may_list_services_only_in_the_named_namespaces() throws IOException {
-        Chart chart = Chart.production("serviceAccount.name=finder,kubernetesRemote.namespaces={shop,bank}");
-
-        for (String kind : List.of("Role", "RoleBinding")) {
-            assertThat(chart.all(kind))
-                    .map(one -> one.at("/metadata/namespace").asText())
-                    .containsExactly("shop", "bank");
-            assertThat(Chart.production("serviceAccount.create=true").all(kind)).isEmpty();
-        }
-        assertThat(chart.first("Role").path("rules"))
-                .containsExactly(
-                        yaml("{apiGroups: [''], resources: [services], verbs: [list]}"),
-                        yaml("{apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list]}"));
-        assertThat(chart.first("RoleBinding").path("subjects"))
-                .containsExactly(yaml("{kind: ServiceAccount, name: finder, namespace: registry}"));
-        assertThat(chart.pod().path("automountServiceAccountToken").booleanValue())
-                .isTrue();
+                        .findValues("secret"))
+                .doesNotContain(mounted);
     }
 
     @ParameterizedTest
@@ -327,9 +308,6 @@ class ChartValuesTest {
             kubernetesIssuer.enabled=true,settings.issuers=a | as a map
             kubernetesIssuer.enabled=true,settings.issuers.kube.grace=1h | the chart sets issuers.kube
             kubernetesIssuer.enabled=true,env.ROLLCALL_ISSUERS=a | would override kubernetesIssuer
-            kubernetesRemote.namespaces={shop} | set serviceAccount.create
-            kubernetesRemote.namespaces={shop},serviceAccount.name=default | set serviceAccount.create
-            kubernetesRemote.namespaces={*},serviceAccount.create=true | /kubernetesRemote/namespaces
             certManager.enabled=true | access.existingSecret must
             certManager.issuerRef.name=a | need certManager.enabled
             access.existingSecret=a | need tls.existingSecret
