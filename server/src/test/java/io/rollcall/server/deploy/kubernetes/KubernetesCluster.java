@@ -67,6 +67,11 @@ final class KubernetesCluster implements AutoCloseable {
         awaitSuccess(onMachine(script, SCRIPT, archive.toString(), tag));
     }
 
+    /** Unpacks a loaded archive where the manual expects it. */
+    void unpack(String tag) {
+        run("rm -rf rollcall-0.1.0; tar xf " + tag + ".tar.gz --no-same-owner");
+    }
+
     /** Starts a script on the node. It ends with the cluster at the latest. */
     TestProcess start(String script) {
         String setUp = "export JAVA_HOME='%s' PATH=$PWD/rollcall-0.1.0/bin:$PATH ROLLCALL_JAVA_OPTS=-Xshare:auto\n"

@@ -41,6 +41,16 @@ class KubernetesIT {
             tls: {existingSecret: rollcall-tls}
             minReadySeconds: 1
             resources: {requests: {cpu: 300m, memory: 512Mi}, limits: {memory: 512Mi}}
+            serviceAccount: {create: true}
+            kubernetesRemote: {namespaces: [default]}
+            """;
+
+    /** A password, and a remote in the form of release 7. */
+    private static final String TEST_SETTINGS =
+            """
+            settings:
+              health.checks: ['UNUSED: http header=X-Key:sesame']
+              remotes: {pods: kubernetes namespace=default}
             """;
 
     /** Does the work of cert-manager. */
@@ -78,14 +88,34 @@ class KubernetesIT {
             END
             """;
 
-    /** The service borrows the Java runtime of Rollcall's image. */
-    private static final String ORDERS_CONTAINER =
+    /** Writes 10 Services with 10 pods each into each of 50 namespaces. The pods' names and addresses contain $version. */
+    private static final String MANY_PODS =
             """
-            image: registry.example.org/rollcall:new
-            command: [/opt/java/bin/java, -Xmx32m, -cp, /classes, io.rollcall.server.deploy.kubernetes.OrdersService]
-            resources: {requests: {cpu: 100m}}
-            volumeMounts: [{name: classes, mountPath: /classes}]
+            for team in {1..50}; do for app in {1..10}; do
+              name=app-$team-$app
+              metadata="{name: $name, namespace: team-$team, labels: {rollcall: 'true', kubernetes.io/service-name: $name}}"
+              echo "---
+            kind: Service
+            apiVersion: v1
+            metadata: $metadata
+            spec: {clusterIP: None, ports: [{name: http, port: 8080}]}
+            ---
+            kind: EndpointSlice
+            apiVersion: discovery.k8s.io/v1
+            metadata: $metadata
+            addressType: IPv4
+            ports: [{name: http, port: 8080}]
+            endpoints:"
+              for pod in {0..9}; do
+                echo "- {addresses: [10.$version.$team.$app$pod], nodeName: worker-$pod, zone: zone-a,
+                  conditions: {ready: true, serving: true, terminating: false}, targetRef: {kind: Pod, namespace: team-$team,
+                  name: $name-$pod-version-$version, uid: 0e1f6a52-7c1d-4b5e-9a43-2f8d6c0b7e19}}"
+              done
+            done; done | kubectl apply --server-side -f - >/dev/null
             """;
+
+    private static final String LIST_OBJECTS =
+            "kubectl get -A -o name $(kubectl api-resources --verbs list -o name | grep -v ^events | paste -sd,)";
 
     @AutoClose
     private KubernetesCluster cluster;
@@ -105,6 +135,7 @@ class KubernetesIT {
     @AfterEach
     void deletePods() {
         cluster.run("kubectl delete statefulsets,deployments --all -A; kubectl delete pods --all -A --now");
+        cluster.run("kubectl delete namespaces east west shop --ignore-not-found");
     }
 
     @Test
@@ -113,7 +144,7 @@ class KubernetesIT {
         TestProcess user = cluster.start(KubernetesCluster.java(RegistryUser.class));
         check(user, 3, "installation");
 
-        unpack("new");
+        cluster.unpack("new");
         mistypeSettingAndDeleteOldPod();
         cluster.run(GUIDE.text("upgrade").replace("--reset-then-reuse-values", "-f values.yaml"));
         check(user, 3, "upgrade");
@@ -123,10 +154,12 @@ class KubernetesIT {
                 .doesNotContain("The heap may grow");
         assertThat(cluster.run(GUIDE.text("status"))).contains("rollcall-0");
         logInWithToken();
+        awaitListed("pods", "KUBERNETES");
 
         mistypeSettingAndDeleteOldPod();
         cluster.run(UPGRADE + "--reset-values -f values.yaml --set image.tag=new");
         check(user, 3, "wrong setting");
+        assertThat(cluster.run("kubectl get configmaps,pods -o yaml")).doesNotContain("sesame");
 
         cluster.run("kubectl delete pod rollcall-0");
         check(user, 3, "one deleted pod");
@@ -144,7 +177,8 @@ class KubernetesIT {
         cluster.run(UPGRADE + "--set replicas=3");
         check(user, 3, "removed pod");
 
-        cluster.run("helm rollback rollcall 1");
+        // The rollback deletes the Secret of this pod's revision, so the pod must wait for its turn.
+        cluster.run("helm rollback rollcall 1; kubectl delete pod rollcall-0");
         awaitPods(3);
         // A recovery loses the writes that have not reached the remaining member.
         user.say("stop writing");
@@ -157,74 +191,138 @@ class KubernetesIT {
         cluster.run(GUIDE.text("start-all"));
         check(user, 3, "lost majority");
         assertEndsWithoutFault(user);
+
+        cluster.run(GUIDE.text("uninstall"));
+        assertThat(cluster.run(LIST_OBJECTS).lines().filter(name -> name.contains("rollcall")))
+                .containsExactlyInAnyOrder(
+                        "secret/rollcall-secrets",
+                        "secret/rollcall-tls",
+                        "persistentvolumeclaim/data-rollcall-0",
+                        "persistentvolumeclaim/data-rollcall-1",
+                        "persistentvolumeclaim/data-rollcall-2",
+                        "persistentvolumeclaim/data-rollcall-3");
     }
 
     @Test
-    void a_service_moves_into_a_deployment_and_is_rolled_out_without_a_failed_call() {
-        Guide move = new Guide("docs/kubernetes-services.md");
-        String url = "http://rollcall.trial.svc:8761";
-        String atTrial = "export ROLLCALL_AT=" + url + "\n";
-        unpack("new");
-        cluster.write("values.yaml", "{trial: true, image: {tag: new}}");
-        cluster.write("pods.yaml", move.text("values"));
-        cluster.run("kubectl create namespace shop; kubectl create namespace trial");
-        cluster.run(move.text("upgrade").replace("-n registry", "-n trial").replace("upgrade", "install"));
-        cluster.start(atTrial
-                + "echo $$ >orders.pid; exec env HOSTNAME=machine rollcall register orders --id orders-1 --port 8080 -- "
-                + KubernetesCluster.java(OrdersService.class));
-        cluster.await("curl -sf " + url + "/eureka/apps/ORDERS/orders-1");
-        TestProcess caller = cluster.start(KubernetesCluster.java(OrdersCaller.class) + " " + url + "/eureka/");
+    void a_service_moves_into_a_deployment_and_is_rolled_out_without_a_failed_call() throws IOException {
+        Trial east = new Trial(cluster, "east");
+        MovedService orders = new MovedService(cluster);
+        east.installWithHelm("");
+        orders.startMachine(east);
+        TestProcess caller = orders.startCaller(east);
         awaitAnswer(caller, "machine");
 
-        cluster.write(
-                "orders.yaml",
-                move.text("deployment")
-                                .replace(
-                                        "image: registry.example.org/orders:1",
-                                        ORDERS_CONTAINER.indent(10).strip())
-                        + "\n      volumes: [{name: classes, hostPath: {path: " + cluster.run("pwd") + "/classes}}]");
-        cluster.run(move.text("deploy"));
-        ordersPods().forEach(pod -> awaitAnswer(caller, pod));
-        assertThat(cluster.run(atTrial + move.text("list")))
+        orders.deploy();
+        orders.pods().forEach(pod -> awaitAnswer(caller, pod));
+        assertThat(east.run(MovedService.GUIDE.text("list")))
                 .contains("orders-1")
-                .contains(ordersPods());
+                .contains(orders.pods());
+        assertThat(east.run("rollcall ls")).doesNotContain("CALLER");
 
-        cluster.run(atTrial + move.text("maintenance"));
-        cluster.run("kill $(cat orders.pid)");
-        cluster.await("! curl -s localhost:8080");
+        east.run(MovedService.GUIDE.text("maintenance"));
+        orders.stopMachine();
 
-        List<String> old = ordersPods();
-        cluster.run(move.text("rollout"));
+        List<String> old = orders.pods();
+        cluster.run(MovedService.GUIDE.text("rollout"));
         cluster.run("kubectl -n shop wait --for delete --timeout 5m pods " + String.join(" ", old));
-        assertThat(ordersPods()).hasSize(2).allSatisfy(pod -> awaitAnswer(caller, pod));
+        assertThat(orders.pods()).hasSize(2).allSatisfy(pod -> awaitAnswer(caller, pod));
         long calls = caller.output().lines().count();
         Eventually.until(
                 "calls after the old pods have ended",
                 () -> caller.output().lines().count() > calls + 10);
         assertEndsWithoutFault(caller);
+        assertThat(east.run("rollcall why orders")).contains("ORDERS is healthy");
     }
 
-    private List<String> ordersPods() {
-        return cluster.run("kubectl -n shop get pods -o name")
-                .replace("pod/", "")
-                .lines()
-                .toList();
+    @Test
+    void another_region_gets_shared_pods_and_takes_over_when_they_fail() throws IOException {
+        Trial east = new Trial(cluster, "east");
+        Trial west = new Trial(cluster, "west");
+        MovedService orders = new MovedService(cluster);
+        String eastValues = "settings: {remotes: {west: '" + west.url() + "'}, fallback: public=+pods west}\n";
+        east.installWithHelm(eastValues);
+        // These values make kubectl apply a Secret, and a Role in another namespace.
+        west.installWithKubectl(
+                """
+                settings: {remotes: {east: '%s'}, fallback: public=east, health.checks: ['UNUSED: http header=X-Key:sesame']}
+                serviceAccount: {create: true}
+                kubernetesRemote: {name: local, namespaces: [default]}
+                """
+                        .formatted(east.url()));
+        west.await("/ns/local/eureka/apps", "KUBERNETES");
+        orders.deploy();
+        orders.pods().forEach(pod -> east.await("/eureka/apps", pod));
+        // Changes arrive in order, so the west would get the pods before this entry.
+        east.run("rollcall register later --id later-1 --host localhost --port 1 --persistent");
+        west.await("/eureka/apps", "later-1");
+        assertThat(west.run("rollcall ls")).doesNotContain("ORDERS");
+
+        east.installWithHelm(eastValues + MovedService.GUIDE.text("shared"));
+        orders.pods().forEach(pod -> west.await("/eureka/apps", pod));
+
+        orders.startMachine(west);
+        east.await("/ns/west/eureka/apps", "orders-1");
+        TestProcess caller = orders.startCaller(east);
+        orders.pods().forEach(pod -> awaitAnswer(caller, pod));
+        assertThat(caller.output()).doesNotContain("FAULT", "answer of machine");
+
+        orders.togglePods();
+        east.await("/metrics", "^registry_failover_applications.*west.* 1");
+        awaitAnswer(caller, "machine");
+        caller.say("exit");
+
+        orders.stopMachine();
+        east.await("/metrics", "^registry_application_verdict.*ORDERS.*unavailable.* 1");
+        east.await("/metrics", "^registry_application_up_instances.*ORDERS.* 0");
+        assertThat(east.run("rollcall why orders"))
+                .contains("ORDERS is unavailable")
+                .contains(orders.pods());
+
+        orders.togglePods();
+        east.await("/metrics", "^registry_application_up_instances.*ORDERS.* 2");
+    }
+
+    @Test
+    void one_remote_with_50_namespaces_and_5000_pods_fits_the_default_heap() {
+        Trial east = new Trial(cluster, "east");
+        cluster.run(
+                "printf -- '---\\nkind: Namespace\\napiVersion: v1\\nmetadata: {name: %s}\\n' team-{1..50} | kubectl create -f -");
+        String named = "kubernetesRemote: {namespaces: [" + cluster.run("echo team-{1..50},") + "]}";
+
+        int version = 0;
+        for (String values : List.of(named, MovedService.GUIDE.text("all"))) {
+            east.installWithHelm(values);
+            version++;
+            cluster.run("version=" + version + "\n" + MANY_PODS);
+            cluster.await("curl -sf " + east.url() + "/eureka/apps | grep -o 'version-" + version
+                    + "</instanceId>' | wc -l | grep -x 5000");
+
+            east.await("/metrics", "^registry_remote_up.* 1");
+            // RollcallRemoteNearlyTooLarge fires above this share.
+            assertThat(east.metric("registry_remote_heap_used_bytes"))
+                    .isLessThan(0.8 * east.metric("registry_remote_heap_capacity_bytes"));
+            assertThat(cluster.run("kubectl -n east get pods -o 'jsonpath={..restartCount}'"))
+                    .isEqualTo("0");
+        }
+        cluster.run("helm uninstall rollcall -n east");
+        assertThat(
+                        cluster.run(
+                                "kubectl get roles,clusterroles,clusterrolebindings -A -o name | grep -c rollcall.east || true"))
+                .isEqualTo("0");
     }
 
     private static void awaitAnswer(TestProcess caller, String host) {
         caller.awaitLine(Pattern.compile("answer of " + host), KubernetesCluster.PATIENCE);
     }
 
-    private void unpack(String tag) {
-        cluster.run("rm -rf rollcall-0.1.0; tar xf " + tag + ".tar.gz --no-same-owner");
-    }
-
     private void installLastRelease() {
-        unpack("0.1.0");
+        cluster.unpack("0.1.0");
         cluster.write(
                 "values.yaml",
-                GUIDE.text("production").replace("certManager:\n  enabled: true\n", TEST_VALUES) + "\n"
-                        + GUIDE.text("service-accounts"));
+                GUIDE.text("production")
+                                .replace("certManager:\n  enabled: true\n", TEST_VALUES)
+                                .replace("settings:\n", TEST_SETTINGS)
+                        + "\n" + GUIDE.text("service-accounts"));
         cluster.write("access", "pods register@{ns}={app} kube:sub=system:serviceaccount:{ns}:{app}");
         cluster.run("kubectl config set-context --current --namespace registry");
         String printed = cluster.run(GUIDE.text("install"));
@@ -250,9 +348,13 @@ class KubernetesIT {
 
     private void logInWithToken() {
         cluster.run(POD_WITH_TOKEN);
-        cluster.await(
-                "curl -sf --cacert trusted.pem -u $(cat ops) https://rollcall.registry.svc:8761/ns/registry/eureka/apps | grep -o billing-1");
+        awaitListed("registry", "billing-1");
         cluster.run("kubectl delete pod billing");
+    }
+
+    private void awaitListed(String namespace, String text) {
+        cluster.await("curl -sf --cacert trusted.pem -u $(cat ops) https://rollcall.registry.svc:8761/ns/" + namespace
+                + "/eureka/apps | grep -o " + text);
     }
 
     private void assertImages(String tag) {
