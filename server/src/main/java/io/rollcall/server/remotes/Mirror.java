@@ -89,7 +89,6 @@ final class Mirror {
     }
 
     private void show(InstanceUpdate update) {
-
         try {
             if (update instanceof InstanceUpdate.Shown shown) {
                 namespace.put(namespace.hasPods() ? withTimes(shown.instance()) : shown.instance());

@@ -295,7 +295,10 @@ final class RemoteLink implements ObservedTransport.Observer {
         return readNanos() == null && lostNanos == null;
     }
 
-    /** Whether the remote answers this node. One that has only outgrown the heap does, so its failovers go on. Kubernetes is an exception, because pod addresses are soon outdated. */
+    /**
+     * Whether the remote answers this node. One that has only outgrown the heap does, so its failovers go on.
+     * Kubernetes is an exception, because pod addresses are soon outdated.
+     */
     boolean isCurrent() {
         return isTooLong ? access.remote().kind() != Remote.Kind.KUBERNETES : readNanos() != null && !isLost();
     }

@@ -124,15 +124,16 @@ public final class InstanceResponses {
                         .orElse("");
     }
 
-    /** The fallback that serves the application in place of an own instance. */
+    /** The fallback that serves the application in place of an own instance, or the remote of its unready pod. */
     private @Nullable String hiddenBy(LiveInstance stored) {
         Namespace namespace = Namespace.of(stored.key());
         CallerList list = reader.list(namespace);
         Namespace origin =
                 list.isDerived() ? list.origin(Namespace.shown(stored.key().app())) : null;
-        return origin == null || origin.equals(namespace) || registry.registered(stored.key()) == null
-                ? null
-                : origin.name();
+        if (namespace.equals(origin)) {
+            origin = reader.overruledBy(stored.key()).orElse(null);
+        }
+        return origin == null || registry.registered(stored.key()) == null ? null : origin.name();
     }
 
     private static InstanceDocument.HealthCheck check(CheckState check) {

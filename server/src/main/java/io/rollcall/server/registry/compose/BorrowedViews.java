@@ -75,6 +75,12 @@ final class BorrowedViews {
         return union == null ? null : union.part().listed();
     }
 
+    synchronized boolean isFiltered(InstanceKey own) {
+        Join.Result union = update(Namespace.of(own)).union(Namespace.shown(own.app()));
+        return union != null
+                && union.filtered().stream().anyMatch(effect -> effect.key().equals(own));
+    }
+
     private Rule rule(Namespace borrower) {
         return new Rule(fallbacks.of(borrower), fallbacks.joined(borrower).size(), fallbacks.exceptions(borrower));
     }

@@ -178,6 +178,15 @@ public final class ComposedViews {
                                         && podsIn(source).isEmpty());
     }
 
+    /** If an own instance gets no calls because of its pod, returns the first joined remote with pods of its application. */
+    public Optional<Namespace> overruledBy(InstanceKey own) {
+        return fallbacks.joined(Namespace.of(own)).stream()
+                .filter(source -> podsIn(source).isPresent()
+                        && lent(source).applications().get(Namespace.shown(own.app())) != null)
+                .findFirst()
+                .filter(any -> borrowed.isFiltered(own));
+    }
+
     /** The namespaces whose instances callers of a namespace may get: that namespace, then its fallbacks. */
     public List<Namespace> origins(Namespace namespace) {
         List<Namespace> lenders = fallbacks.of(namespace);

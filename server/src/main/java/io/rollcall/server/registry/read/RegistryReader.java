@@ -111,6 +111,11 @@ public final class RegistryReader {
         return views.ranking(namespace, application);
     }
 
+    /** See {@link ComposedViews#overruledBy}. */
+    public Optional<Namespace> overruledBy(InstanceKey own) {
+        return views.overruledBy(own);
+    }
+
     /** Whether an application has instances in its namespace, or in a fallback from which it may be borrowed. */
     public boolean isOwnOrLent(StoredName application) {
         Namespace namespace = application.namespace();

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 /** Collects the endpoints of all Services that form one application, and lists each process once. */
 final class ApplicationPods {
     /**
-     * The first duplicate wins. A new pod can get the address of a terminating one, so that one comes last. The order of endpoints
-     * must not matter, because their controller changes it.
+     * The first duplicate wins. A new pod can get the address of a terminating one, so that one comes last.
+     * The order of endpoints must not matter, because their controller changes it.
      */
     private static final Comparator<Pod> PREFERENCE = Comparator.comparing(
                     (Pod pod) -> pod.state == PodState.TERMINATING || pod.state == PodState.STOPPED)

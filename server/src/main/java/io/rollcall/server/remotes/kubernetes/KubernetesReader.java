@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * because the server could then answer from an outdated cache.
  */
 public final class KubernetesReader {
-
     /** A wrong {@code Retry-After} must not outlast the copy. */
     private static final int MAX_PAUSE_SECONDS = 60;
 

@@ -168,4 +168,17 @@ class SeveralNamespacesTest {
         pass(20);
         assertOffered("pod-1", "pod-2", "registered");
     }
+
+    @Test
+    void why_names_the_pod_as_the_reason_for_a_hidden_registration() {
+        api.put("shop", "orders", pod(2), pod(3, "'ready':false"));
+        LocalNode node = cluster.start().node("a");
+        node.register(Backends.at("ORDERS", "ready", "10.1.0.2", 80));
+        node.register(Backends.at("ORDERS", "failing", "10.1.0.3", 80));
+        pass(1);
+
+        assertThat(CommandRun.at(node, "why", "orders", "ready").out()).contains("callers see it as up");
+        assertThat(CommandRun.at(node, "why", "orders", "failing").out())
+                .containsIgnoringWhitespaces("because its pod terminates or is not ready");
+    }
 }

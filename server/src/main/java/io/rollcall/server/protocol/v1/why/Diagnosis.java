@@ -92,7 +92,9 @@ public record Diagnosis(String cause, String next) {
         }
         String own = Words.words(facts.document().stated());
         String status = Words.words(facts.document().status());
-        String seen = hidden.map(words -> words + ". It is " + status)
+        // Nothing else hides a living instance.
+        String whyHidden = facts.document().status().equals("UP") ? ", because its pod terminates or is not ready" : "";
+        String seen = hidden.map(words -> words + whyHidden + ". It is " + status)
                 .orElse(
                         facts.getsCalls()
                                 ? "is listed, and callers see it as up"
