@@ -1,6 +1,7 @@
 package io.rollcall.spring.monitoring;
 
 import de.codecentric.boot.admin.server.cloud.discovery.DefaultServiceInstanceConverter;
+import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.Links;
 import io.rollcall.spring.RollcallServiceInstance;
 import java.net.URI;
@@ -16,6 +17,7 @@ public final class AdminConverter extends DefaultServiceInstanceConverter {
     protected URI getHealthUrl(ServiceInstance instance) {
         Map<String, String> metadata = instance.getMetadata();
         if (instance instanceof RollcallServiceInstance known
+                && !hasDefaultLinks(metadata)
                 && !metadata.containsKey(Actuator.PATH_ENTRY)
                 && !metadata.containsKey(Actuator.HEALTH_ENTRY)) {
             Links links = known.instance().links();
@@ -25,5 +27,10 @@ public final class AdminConverter extends DefaultServiceInstanceConverter {
             }
         }
         return super.getHealthUrl(instance);
+    }
+
+    /** The registry guesses the links of Nacos instances and pods. Admin's own settings for the paths take precedence. */
+    private static boolean hasDefaultLinks(Map<String, String> metadata) {
+        return metadata.containsKey(Destination.PROTOCOL) || metadata.containsKey(Destination.KUBERNETES);
     }
 }
