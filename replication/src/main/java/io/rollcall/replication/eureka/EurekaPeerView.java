@@ -50,11 +50,12 @@ public record EurekaPeerView(
      *
      * @param ago time since the last successful one; empty if there was none
      * @param learned number of them that were new to this node
+     * @param copied number of them that renew there, while no renewal has reached this node since an earlier read
      * @param offered number of instances sent to the server because it lacked them or had them in another state
      * @param failure why the last attempt failed; empty if it succeeded
      */
-    public record Comparison(Optional<Duration> ago, int read, int learned, int offered, String failure) {
-        static final Comparison NONE = new Comparison(Optional.empty(), 0, 0, 0, "");
+    public record Comparison(Optional<Duration> ago, int read, int learned, int copied, int offered, String failure) {
+        static final Comparison NONE = new Comparison(Optional.empty(), 0, 0, 0, 0, "");
     }
 
     public static EurekaPeerView self(PeerAddress address) {

@@ -28,8 +28,10 @@ import org.slf4j.LoggerFactory;
  * <li>instances that were cancelled here are cancelled there
  * </ul>
  *
- * <p>It is repeated until it succeeds, and again when {@link EurekaSender#needsComparison} asks for it. Confined to
- * the loop.
+ * <p>It is repeated until it succeeds, and again when {@link EurekaSender#needsComparison} asks for it.
+ *
+ * <p>A server sends no renewals until it has this node as a peer. The node polls the server's list meanwhile, so that
+ * the copied instances do not expire. A poll sends nothing to the server. Confined to the loop.
  */
 final class FullComparison {
     private static final Logger log = LoggerFactory.getLogger(FullComparison.class);
@@ -41,6 +43,10 @@ final class FullComparison {
     private static final Duration LONGEST_RETRY = Duration.ofSeconds(30);
     /** Minimum time between two comparisons. */
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(30);
+    /** Minimum time between two polls, however short a lease is. */
+    private static final Duration MIN_POLL_INTERVAL = Duration.ofSeconds(5);
+
+    private static final long NEVER = Long.MAX_VALUE;
 
     private final EurekaSender sender;
     private final Replica replica;
@@ -48,12 +54,15 @@ final class FullComparison {
     private final Loop loop;
     private final int mostInstances;
     private boolean running;
+    private boolean isPoll;
+    private long pollAt = NEVER;
     private boolean stopped;
     private int failures;
     private long notBefore = Long.MIN_VALUE;
     private Optional<Long> comparedAt = Optional.empty();
     private int read;
     private int learned;
+    private int copied;
     private int offered;
     private String failure = "";
 
@@ -69,11 +78,15 @@ final class FullComparison {
         return comparedAt.isPresent();
     }
 
-    /** Starts a comparison if one is due. To be called regularly. */
+    /** Starts a comparison or a poll if one is due. To be called regularly. */
     void round() {
-        if (running || stopped || loop.nanos() < notBefore || (hasSucceeded() && !sender.needsComparison())) {
+        boolean mayCompare = loop.nanos() >= notBefore;
+        boolean isComparisonDue = mayCompare && (!hasSucceeded() || sender.needsComparison());
+        boolean isPollDue = loop.nanos() >= pollAt && (mayCompare || failures == 0);
+        if (running || stopped || !(isComparisonDue || isPollDue)) {
             return;
         }
+        isPoll = !isComparisonDue;
         running = true;
         transport.read(sender.server.address, registry -> loop.execute(() -> began(registry)));
     }
@@ -84,6 +97,7 @@ final class FullComparison {
         }
         sender.server.bytesReceived += registry.bytesReceived();
         if (registry.failure().isEmpty()) {
+            pollAt = NEVER;
             compare(registry.instances(), 0, new HashMap<>());
             return;
         }
@@ -108,8 +122,13 @@ final class FullComparison {
         }
         int to = Math.min(from + CHUNK, theirs.size());
         for (RegisteredInstance each : theirs.subList(from, to)) {
+            if (isPoll && !replica.peering().renewsThere(each)) {
+                continue;
+            }
             EurekaReconciliation.Result result = replica.peering().compare(each);
-            if (result == EurekaReconciliation.Result.LACKED_HERE && !tryRegister(each)) {
+            boolean isWanted =
+                    result == EurekaReconciliation.Result.LACKED_HERE || result == EurekaReconciliation.Result.COPIED;
+            if (isWanted && !tryRegister(each)) {
                 result = EurekaReconciliation.Result.AGREED;
             }
             found.putIfAbsent(each.key(), result);
@@ -123,18 +142,43 @@ final class FullComparison {
 
     /** Returns false if a limit of the registry refuses the instance. */
     private boolean tryRegister(RegisteredInstance theirs) {
-        if (replica.size() >= mostInstances) {
+        if (replica.size() >= mostInstances && replica.get(theirs.key()) == null) {
             return false;
         }
         try {
             replica.register(theirs, RequestOrigin.EUREKA_PEER);
+            pollUntilRenewed(theirs);
             return true;
         } catch (RegistryFullException | InvalidInstanceException refused) {
             return false;
         }
     }
 
+    private void pollUntilRenewed(RegisteredInstance theirs) {
+        LiveInstance copy = replica.get(theirs.key());
+        if (copy != null && replica.peering().renewsThere(theirs)) {
+            copy.lease().markCopied();
+            long interval = Math.max(copy.lease().duration().toNanos() / 3, MIN_POLL_INTERVAL.toNanos());
+            pollAt = Math.min(pollAt, loop.nanos() + interval);
+        }
+    }
+
     private void end(int all, Map<InstanceKey, EurekaReconciliation.Result> found) {
+        read = all;
+        learned = Collections.frequency(found.values(), EurekaReconciliation.Result.LACKED_HERE);
+        copied = isPoll ? Collections.frequency(found.values(), EurekaReconciliation.Result.COPIED) : 0;
+        failures = 0;
+        failure = "";
+        comparedAt = Optional.of(loop.nanos());
+        if (isPoll) {
+            running = false;
+            sender.server.compared("");
+        } else {
+            sendDifferences(found);
+        }
+    }
+
+    private void sendDifferences(Map<InstanceKey, EurekaReconciliation.Result> found) {
         Map<InstanceKey, TargetState> offers = new TreeMap<>();
         found.forEach((key, result) -> {
             if (result == EurekaReconciliation.Result.CANCELLED_HERE) {
@@ -146,7 +190,7 @@ final class FullComparison {
             boolean agreed =
                     result == EurekaReconciliation.Result.AGREED || result == EurekaReconciliation.Result.LACKED_HERE;
             LiveInstance own = agreed || !Namespace.PUBLIC.contains(key) ? null : replica.get(key);
-            if (own != null) {
+            if (own != null && !own.lease().isCopied()) {
                 boolean differs = result == EurekaReconciliation.Result.OTHER_HERE;
                 offers.put(key, differs ? TargetState.everythingOf(own) : TargetState.REGISTER);
             }
@@ -155,17 +199,12 @@ final class FullComparison {
         List<TargetQueue.Entry> differences = offers.entrySet().stream()
                 .map(offer -> new TargetQueue.Entry(offer.getKey(), offer.getValue(), now, Long.MAX_VALUE))
                 .toList();
-        read = all;
-        learned = Collections.frequency(found.values(), EurekaReconciliation.Result.LACKED_HERE);
         offered = differences.size();
-        failures = 0;
-        failure = "";
-        comparedAt = Optional.of(now);
         pause(MIN_INTERVAL);
         log.info(
                 "Eureka server {} has {} instances; {} of them are new here, and {} are sent to it",
                 sender.server.address,
-                all,
+                read,
                 learned,
                 offered);
         sender.compared(differences);
@@ -177,6 +216,6 @@ final class FullComparison {
 
     EurekaPeerView.Comparison view() {
         return new EurekaPeerView.Comparison(
-                comparedAt.map(at -> Duration.ofNanos(loop.nanos() - at)), read, learned, offered, failure);
+                comparedAt.map(at -> Duration.ofNanos(loop.nanos() - at)), read, learned, copied, offered, failure);
     }
 }

@@ -35,6 +35,8 @@ public final class Lease {
      * a lease.
      */
     private volatile boolean unconfirmed;
+    /** Whether the last renewal came from a read of a Eureka server's list, and not from a request. */
+    private volatile boolean copied;
 
     /** Whether the instance's statement is from a last list, and its client has not been asked for the present one. */
     private volatile boolean needsRegistration;
@@ -135,6 +137,14 @@ public final class Lease {
 
     public boolean isUnconfirmed() {
         return unconfirmed;
+    }
+
+    public void markCopied() {
+        copied = true;
+    }
+
+    public boolean isCopied() {
+        return copied;
     }
 
     public boolean needsRegistration() {
@@ -304,8 +314,9 @@ public final class Lease {
         if (isPermanent()) {
             return true;
         }
-        if (unconfirmed) {
+        if (unconfirmed || copied) {
             unconfirmed = false;
+            copied = false;
         }
         while (true) {
             long seen = state;

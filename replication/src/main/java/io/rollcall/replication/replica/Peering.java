@@ -214,6 +214,11 @@ public final class Peering {
                 Replica.author(RequestOrigin.EUREKA_PEER), () -> parts.eureka.adoptNewer(theirs, parts.admission));
     }
 
+    /** Whether a Eureka server's list shows a recent renewal. In self-preservation, it also lists dead instances. */
+    public boolean renewsThere(RegisteredInstance theirs) {
+        return parts.eureka.renewsThere(theirs);
+    }
+
     /**
      * Compares an instance from a Eureka server's answer with this replica. Such an answer may be half a minute old:
      * only newer content counts. Persistent keys are ignored.

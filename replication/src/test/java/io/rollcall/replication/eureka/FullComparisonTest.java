@@ -9,7 +9,12 @@ import static io.rollcall.replication.eureka.Rig.up;
 import static io.rollcall.testkit.Instances.registered;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.Registration;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.replica.request.RequestOutcome;
@@ -19,6 +24,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The full comparison of a node with a Eureka server, at the first contact and later. */
 class FullComparisonTest {
@@ -195,5 +202,87 @@ class FullComparisonTest {
             rig.replica.renew(key("mover"), OptionalLong.of(START), null, RequestOrigin.EUREKA_PEER);
         });
         assertThat(onlyThroughPeers("mover")).isTrue();
+    }
+
+    /** Returns the entry of a list that shows a renewal at this moment. */
+    private RegisteredInstance renewing(Instance instance, InstanceStatus override) {
+        return new RegisteredInstance(
+                instance, new Registration(override, 0, START + rig.millis(), 0, 0, 0, ActionType.ADDED, false));
+    }
+
+    private void renewAtServer(int seconds, Instance instance, InstanceStatus override) {
+        for (int second = 0; second < seconds; second++) {
+            eureka.stored.put(OLD, List.of(renewing(instance, override)));
+            rig.pass(1_000);
+        }
+    }
+
+    private void copy(Instance instance) {
+        renewAtServer(1, instance, InstanceStatus.UNKNOWN);
+        compare();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {15, 90})
+    void polls_keep_a_copied_instance_until_its_renewals_arrive(int leaseSeconds) {
+        Instance theirs = up("theirs", 0).withLease(new LeaseTerms(leaseSeconds / 3, leaseSeconds));
+        copy(theirs);
+
+        renewAtServer(900, theirs, InstanceStatus.UNKNOWN);
+
+        assertThat(onlyThroughPeers("theirs")).isTrue();
+        assertThat(rig.view().comparison().copied()).isEqualTo(1);
+        int reads = eureka.reads;
+        rig.replica.renew(key("theirs"), OptionalLong.of(START), null, RequestOrigin.EUREKA_PEER);
+        renewAtServer(leaseSeconds + 10, theirs, InstanceStatus.UNKNOWN);
+        assertThat(rig.replica.get(key("theirs"))).isNull();
+        assertThat(eureka.reads).isEqualTo(reads + 1);
+        assertThat(rig.view().comparison().copied()).isZero();
+    }
+
+    @Test
+    void polls_follow_a_drain_and_its_end_and_send_nothing() {
+        rig.node.register(up("ours", 0));
+        copy(up("theirs", 0));
+        eureka.forget();
+
+        renewAtServer(35, up("theirs", 0).withStatus(InstanceStatus.OUT_OF_SERVICE), InstanceStatus.OUT_OF_SERVICE);
+        assertThat(rig.node.shown("theirs").status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        renewAtServer(35, up("theirs", 0), InstanceStatus.UNKNOWN);
+
+        assertThat(rig.node.shown("theirs").status()).isEqualTo(InstanceStatus.UP);
+        assertThat(eureka.items()).isEmpty();
+    }
+
+    @Test
+    void an_outdated_list_does_not_undo_a_drain_at_this_node() {
+        copy(up("theirs", 0));
+
+        rig.node.setStatus("theirs", InstanceStatus.OUT_OF_SERVICE);
+        renewAtServer(35, up("theirs", 0), InstanceStatus.UNKNOWN);
+
+        assertThat(rig.node.shown("theirs").status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+    }
+
+    @Test
+    void polls_go_on_after_a_failure() {
+        copy(up("theirs", 0));
+        eureka.unreadable = "403: not ready";
+        rig.pass(50_000);
+        assertThat(eureka.reads).isLessThan(10);
+        eureka.unreadable = "";
+
+        renewAtServer(200, up("theirs", 0), InstanceStatus.UNKNOWN);
+
+        assertThat(onlyThroughPeers("theirs")).isTrue();
+    }
+
+    @Test
+    void polls_do_not_keep_a_dead_instance_that_the_server_still_lists() {
+        copy(up("dead", 0));
+
+        rig.pass(450_000);
+
+        assertThat(rig.replica.get(key("dead"))).isNull();
     }
 }

@@ -14,10 +14,14 @@ import io.rollcall.replication.replica.state.RecordWriter;
 import io.rollcall.replication.replica.state.RegistryFullException;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.RequestOrigin;
+import java.time.Duration;
 
 /** Compares the replica with the instances of Eureka servers. */
 public record EurekaReconciliation(
         ReplicaState state, RecordWriter writer, NodeIdentity identity, ClientOperations clients) {
+    /** A Eureka server shows a renewal up to 210 s late, because of its two caches. The rest allows for clock skew. */
+    private static final Duration OLDEST_LIST = Duration.ofMinutes(5);
+
     public boolean adoptNewer(RegisteredInstance theirs, GrowthLimits admission) {
         InstanceKey key = theirs.key();
         LiveInstance stored = state.live().get(key);
@@ -51,7 +55,7 @@ public record EurekaReconciliation(
         LiveInstance stored = state.live().get(key);
         if (stored != null && stored.isRemembered()) {
             InstanceStatus claimed = theirs.registration().overriddenStatus();
-            clients.lifetimes().postpone(key, () -> replaceSavedOverride(key, claimed));
+            clients.lifetimes().postpone(key, () -> replaceOverride(key, claimed));
             return Result.LACKED_HERE;
         }
         InstanceRecord record = state.table().instance(key);
@@ -62,6 +66,14 @@ public record EurekaReconciliation(
         if (!record.isLive()) {
             return record.version().cancelled() ? Result.CANCELLED_HERE : Result.AGREED;
         }
+        if (stored != null
+                && stored.lease().isHome()
+                && stored.lease().isCopied()
+                && dirty == stored.encoded().lastDirtyTimestamp()
+                && renewsThere(theirs)) {
+            replaceOverride(key, theirs.registration().overriddenStatus());
+            return Result.COPIED;
+        }
         boolean same = stored != null
                 && DirtyCheck.of(dirty, stored.encoded().lastDirtyTimestamp()) == DirtyCheck.SAME
                 && stored.status() == theirs.instance().status()
@@ -69,8 +81,13 @@ public record EurekaReconciliation(
         return same ? Result.AGREED : Result.OTHER_HERE;
     }
 
-    /** A Eureka server that ran while all nodes were down knows the override better than a last list. */
-    private void replaceSavedOverride(InstanceKey key, InstanceStatus claimed) {
+    public boolean renewsThere(RegisteredInstance theirs) {
+        Duration longest = OLDEST_LIST.plusSeconds(theirs.instance().lease().renewalSeconds());
+        return theirs.registration().renewedAt() > state.wallMillis() - longest.toMillis();
+    }
+
+    /** A running Eureka server knows the override better than a last list, or an earlier copy of its own list. */
+    private void replaceOverride(InstanceKey key, InstanceStatus claimed) {
         if (claimed == InstanceStatus.UNKNOWN) {
             writer.withdrawOverride(key);
         } else if (claimed != state.table().overrideStatus(key)) {
@@ -82,6 +99,8 @@ public record EurekaReconciliation(
     public enum Result {
         /** The replica has no record of it, an older one, or only a remembered one. */
         LACKED_HERE,
+        /** It renews at the server, but the replica knows that only from the server's list. */
+        COPIED,
         /** Its client cancelled it here. */
         CANCELLED_HERE,
         /** It is live here with another status or a later timestamp. */

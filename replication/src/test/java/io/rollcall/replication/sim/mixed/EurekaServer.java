@@ -1,15 +1,16 @@
 package io.rollcall.replication.sim.mixed;
 
-import static io.rollcall.replication.InstanceFixtures.claiming;
-
+import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.Registration;
 import io.rollcall.replication.eureka.EurekaReply.Result;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.sim.FleetClient;
 import io.rollcall.replication.sim.Kernel;
+import io.rollcall.replication.sim.Machine;
 import io.rollcall.replication.sim.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -326,7 +327,10 @@ final class EurekaServer implements Kernel.Host, Site {
 
     private RegisteredInstance registration(InstanceKey key) {
         InstanceStatus overridden = overrides.getOrDefault(key, InstanceStatus.UNKNOWN);
-        return claiming(Objects.requireNonNull(entries.get(key)).instance, overridden);
+        Entry entry = Objects.requireNonNull(entries.get(key));
+        long renewedAt = Machine.START_MILLIS + entry.renewedAt / 1_000_000;
+        return new RegisteredInstance(
+                entry.instance, new Registration(overridden, 0, renewedAt, 0, 0, 0, ActionType.ADDED, false));
     }
 
     /** Returns the registration of an instance for a peer that does not know it; empty if the instance is gone. */
