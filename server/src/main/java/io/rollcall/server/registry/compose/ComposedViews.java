@@ -74,6 +74,10 @@ public final class ComposedViews {
         hasEurekaPeers = replicates;
     }
 
+    public boolean hasEurekaPeers() {
+        return hasEurekaPeers;
+    }
+
     /** The {@link #current} view for Eureka's lists. A starting Eureka peer stores them, so they then skip no instance. */
     public RegistryView forEureka(Namespace namespace) {
         return hasEurekaPeers && namespace.isPublic() ? publisher.own(namespace) : current(namespace);

@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.format;
 
 import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
 import io.rollcall.client.wire.EurekaJson;
@@ -8,14 +9,16 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.Arrays;
+import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 
 /**
  * Writes an instance as JSON: its registered data, which were encoded when it registered, and the registry's fields.
  *
  * @param times time of a lease's last renewal in milliseconds since the epoch
+ * @param hasEurekaPeers whether Eureka servers store what they read here
  */
-public record InstanceJson(ToLongFunction<Lease> times) {
+public record InstanceJson(ToLongFunction<Lease> times, BooleanSupplier hasEurekaPeers) {
     private static final byte[] APP = EurekaJson.utf8("\"app\":\"");
 
     /** Appends the complete object. The fields that a renewal changes come first, so that the rest stays the same. */
@@ -43,8 +46,13 @@ public record InstanceJson(ToLongFunction<Lease> times) {
                 .add(",\"status\":\"")
                 .add(shown.status().name())
                 .add("\",\"overriddenStatus\":\"")
-                .add(shown.overriddenStatus().name())
-                .add("\",\"isCoordinatingDiscoveryServer\":\"false\",\"lastUpdatedTimestamp\":\"")
+                .add(shown.overriddenStatus().name());
+        // Netflix Eureka 1.7 reads only this spelling, and ignores the removal of an override that it lacks.
+        // A node without Eureka peers omits it, because a parser that ignores case may see a duplicate field.
+        if (shown.overriddenStatus() != InstanceStatus.UNKNOWN && hasEurekaPeers.getAsBoolean()) {
+            json.add("\",\"overriddenstatus\":\"").add(shown.overriddenStatus().name());
+        }
+        json.add("\",\"isCoordinatingDiscoveryServer\":\"false\",\"lastUpdatedTimestamp\":\"")
                 .add(shown.lastUpdatedMillis())
                 .add("\",\"actionType\":\"")
                 .add(shown.action().name())

@@ -50,7 +50,7 @@ public final class RegistryReader {
         this.cacheBytes = cacheBytes;
         this.pins = new ViewPins(publisher, views);
         this.own = new OwnInstances(publisher, pins);
-        InstanceJson instances = new InstanceJson(renewedAtMillis);
+        InstanceJson instances = new InstanceJson(renewedAtMillis, views::hasEurekaPeers);
         this.eureka = new EurekaLists(
                 publisher, views, instances, new AnswerRenderer(instances, pins, blockForms), cacheBytes);
         trim();

@@ -126,9 +126,11 @@ class RenderedOnceTest {
 
     private List<Deflated> compressed() {
         List<Deflated> pieces = new ArrayList<>();
-        InstanceJson nothingNew = new InstanceJson(lease -> {
-            throw new AssertionError("a block was not rendered with the answer");
-        });
+        InstanceJson nothingNew = new InstanceJson(
+                lease -> {
+                    throw new AssertionError("a block was not rendered with the answer");
+                },
+                () -> false);
         Block before = null;
         for (ApplicationView application :
                 publisher.own(Namespace.PUBLIC).applications().all()) {

@@ -4,6 +4,8 @@ import static io.rollcall.server.protocol.eureka.servers.NodeBeside.DIRTY;
 import static io.rollcall.server.protocol.eureka.servers.NodeBeside.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,5 +84,23 @@ class TwoNodesAsEurekaTest {
         time.pass(Duration.ofSeconds(1));
         assertThat(one.has("first")).isFalse();
         assertThat(one.eureka().path("received").path("items").asLong()).isEqualTo(back);
+    }
+
+    @Test
+    void only_a_node_with_eureka_peers_also_lists_an_override_in_the_spelling_of_netflix_1_7() {
+        assertThat(one.json("/eureka/apps").findValues("overriddenstatus")).isEmpty();
+        String drain = "/eureka/apps/ORDERS/first/status?value=OUT_OF_SERVICE";
+
+        one.put(drain).expect(200);
+
+        JsonNode list = one.json("/eureka/apps");
+        assertThat(list.findValuesAsText("overriddenstatus")).containsExactly("OUT_OF_SERVICE");
+        assertThat(list.findValuesAsText("overriddenStatus")).contains("OUT_OF_SERVICE");
+        try (LocalNode alone = new LocalNode()) {
+            alone.register(instance("first"));
+            alone.put(drain).expect(200);
+            assertThat(alone.json("/eureka/apps").findValues("overriddenstatus"))
+                    .isEmpty();
+        }
     }
 }
