@@ -24,17 +24,20 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Eureka's routes about the server itself instead of instances. */
 @Path(EurekaFeature.BASE)
 public record StatusResource(NodeContext node, long startedNanos) {
+    private static final Pattern PORT_AND_BRACKETS = Pattern.compile(":\\d*$|[\\[\\]]");
+
     @GET
     @Path("status")
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
-    public Response status(@HeaderParam("Accept") @Nullable String accept) {
+    public Response status(@HeaderParam("Accept") @Nullable String accept, @HeaderParam("Host") String calledAddress) {
         Rendering.Format format = Negotiation.instanceFormat(accept);
-        NodeStatus now = report();
+        NodeStatus now = report(host(calledAddress));
         byte[] body = format == Rendering.Format.XML ? now.xml() : now.json();
         return Negotiation.response(200, body, format);
     }
@@ -48,8 +51,15 @@ public record StatusResource(NodeContext node, long startedNanos) {
                 .response();
     }
 
+    /** A node that listens on all interfaces names the host by which the client has reached it. */
+    private String host(String calledAddress) {
+        return node.config().bindAddress().isAnyLocalAddress()
+                ? PORT_AND_BRACKETS.matcher(calledAddress).replaceAll("")
+                : node.config().get(Keys.BIND);
+    }
+
     /** Describes this node as a Eureka server describes itself on its status page. */
-    private NodeStatus report() {
+    private NodeStatus report(String host) {
         Runtime runtime = Runtime.getRuntime();
         return new NodeStatus(
                 new NodeStatus.Machine(
@@ -63,7 +73,7 @@ public record StatusResource(NodeContext node, long startedNanos) {
                                 .toList(),
                         peers(true),
                         peers(false)),
-                selfAsInstance());
+                selfAsInstance(host));
     }
 
     /** Addresses of the peers that can be reached, or of those that cannot. */
@@ -76,8 +86,7 @@ public record StatusResource(NodeContext node, long startedNanos) {
     }
 
     /** This node as an instance. It is not in the registry. */
-    private RegisteredInstance selfAsInstance() {
-        String host = node.config().get(Keys.BIND);
+    private RegisteredInstance selfAsInstance(String host) {
         int number = node.port();
         NodeId self = node.core().replica().self();
         Instance instance = Instance.of(
