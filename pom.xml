@@ -895,5 +895,17 @@
         <module>server/reference/current</module>
       </modules>
     </profile>
+    <!-- The libraries of HoxtonIT, which only the long tests download. -->
+    <profile>
+      <id>hoxton</id>
+      <activation>
+        <property>
+          <name>long</name>
+        </property>
+      </activation>
+      <modules>
+        <module>server/reference/hoxton</module>
+      </modules>
+    </profile>
   </profiles>
 </project>

@@ -722,6 +722,30 @@
         </plugins>
       </build>
     </profile>
+    <!-- The libraries of HoxtonIT: only their place in the build order, nothing for the class path. -->
+    <profile>
+      <id>hoxton</id>
+      <activation>
+        <property>
+          <name>long</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.rollcall</groupId>
+          <artifactId>rollcall-reference-hoxton</artifactId>
+          <version>1</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- Downloads Keycloak (160 MB) for KeycloakBrowserTest. -->
     <profile>
       <id>keycloak</id>

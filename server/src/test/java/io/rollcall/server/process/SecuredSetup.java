@@ -48,7 +48,11 @@ public record SecuredSetup(Path folder, String printed) {
 
     /** Creates node a on a free port, whose requests have the credentials of clients. */
     public RollcallProcess node() {
-        return new RollcallProcess("a", "127.0.0.1", Ports.free()).securedBy(this, clients());
+        return node(Ports.free());
+    }
+
+    public RollcallProcess node(int port) {
+        return new RollcallProcess("a", "127.0.0.1", port).securedBy(this, clients());
     }
 
     /** Returns the secrets in the output of a command. */

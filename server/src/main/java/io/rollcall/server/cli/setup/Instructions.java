@@ -33,6 +33,16 @@ public record Instructions(Path folder, Launcher launcher) {
         lines.add("eureka.client.tls.enabled=true");
         lines.add("eureka.client.tls.trust-store=file:" + Setup.TRUST_STORE);
         lines.add("eureka.client.tls.trust-store-password=" + Keytool.PASSWORD);
+        // Hoxton does not start without a key store, but accepts one without a key.
+        lines.add("eureka.client.tls.key-store=file:" + Setup.TRUST_STORE);
+        lines.add("eureka.client.tls.key-store-password=" + Keytool.PASSWORD);
+        lines.add("");
+        lines.add("Before Spring Cloud Hoxton.SR12, or if Hoxton finds its config server in the registry,"
+                + " also add the CA to the application's Java:");
+        // The keytool of Java 8 has no option -cacerts, and a JDK 8 has that file in another folder than a JRE.
+        lines.add("  \"$JAVA_HOME/bin/keytool\" -importcert -noprompt -alias rollcall -file "
+                + path(Setup.CLIENTS + "/" + NodeConfig.TRUSTED)
+                + " -storepass changeit -keystore \"$(find \"${JAVA_HOME:?}/\" -name cacerts)\"");
         lines.add("");
         lines.add("An application with Rollcall's starter needs "
                 + folder.resolve(Setup.CLIENTS).resolve(NodeConfig.TRUSTED) + " and these lines instead:");

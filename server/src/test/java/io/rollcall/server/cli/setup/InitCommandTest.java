@@ -140,7 +140,10 @@ class InitCommandTest {
 
         KeyStore trusted =
                 KeyStore.getInstance(cluster.resolve("clients/trusted.p12").toFile(), "rollcall".toCharArray());
-        assertThat(lines).contains("eureka.client.tls.trust-store-password=rollcall");
+        assertThat(lines)
+                .contains(
+                        "eureka.client.tls.trust-store-password=rollcall",
+                        "eureka.client.tls.key-store=file:trusted.p12");
         assertThat(trusted.getCertificate("rollcall")).isEqualTo(certificate(cluster.resolve("clients/trusted.pem")));
     }
 
@@ -298,6 +301,8 @@ class InitCommandTest {
         List<String> commands = new Instructions(own, Launcher.of(system, Map.of()))
                 .afterSetup(SetupPlan.parse(List.of("a=[::1]")), new Setup.Secrets("c", "-secret")).stream()
                         .filter(line -> line.startsWith("  ") && !line.startsWith("  https"))
+                        // This command would change the machine's Java. HoxtonIT runs it on a copy.
+                        .filter(line -> !line.contains("keytool"))
                         .toList();
 
         String output = TestProcess.run(
