@@ -3,14 +3,11 @@ package io.rollcall.server.conformance.guides;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.server.process.traffic.FleetInstance;
 import io.rollcall.server.process.traffic.ShowsInstances;
-import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.server.process.traffic.Watch;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.LongRun;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the commands of the migration guide against real Spring Cloud Eureka servers and Rollcall nodes, with a fleet of
- * live clients. Each step is done, reversed as the guide describes, and done again.
+ * Netflix's clients. Each step is done, reversed as the guide describes, and done again.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("system")
@@ -37,8 +34,8 @@ class MigrationGuideIT {
 
     /** The machines of one test, its clients, and the check that no client is missing. */
     private final class Migration implements AutoCloseable {
-        private final GuideMachines machines = new GuideMachines(folder, this::deployClients);
-        private final Traffic fleet;
+        private final NetflixFleet fleet = new NetflixFleet();
+        private final GuideMachines machines = new GuideMachines(folder, fleet::deploy);
         private final Watch watch = new Watch(List.of(), Set.of());
 
         Migration(List<String> old) {
@@ -49,22 +46,8 @@ class MigrationGuideIT {
                         .toList();
                 machines.startOld(machine, String.join(",", others));
             }
-            fleet = new Traffic()
-                    .add(
-                            50,
-                            Migration::client,
-                            Duration.ofSeconds(5),
-                            old.stream().map(this::at).toList(),
-                            old.size());
+            fleet.deploy(old.stream().map(machines::serviceUrl).toList());
             old.forEach(this::awaitFleet);
-        }
-
-        private static FleetInstance client(int number) {
-            return FleetInstance.of("fleet-" + number, Duration.ofSeconds(30));
-        }
-
-        private void deployClients(List<String> serviceUrls) {
-            fleet.move(serviceUrls.stream().map(ShowsInstances::at).toList());
         }
 
         private ShowsInstances at(String machine) {
@@ -113,10 +96,23 @@ class MigrationGuideIT {
             check("new-1", "new-2");
             check("new-1", "old-1");
             check("new-2", "old-2");
+            for (String node : List.of("new-1", "new-2")) {
+                Eventually.asserted(() -> assertThat(
+                                at(node).read("/api/v1/applications/FLEET").findValuesAsText("onlyThroughEureka"))
+                        .as("whether the clients renew at a Eureka server, by %s", node)
+                        .containsOnly("false"));
+            }
+        }
+
+        /** Waits until the polls of a node renew the fleet, whose servers do not replicate to the node yet. */
+        void awaitPolled(String node) {
+            Eventually.until(
+                    "a poll by " + node,
+                    () -> at(node).cluster().at("/eureka/peers/0/met/copied").asInt() >= NetflixFleet.SIZE);
         }
 
         void awaitFleet(String machine) {
-            at(machine).awaitListed(fleet.ids());
+            fleet.awaitAt(at(machine));
         }
 
         void watch(String machine) {
@@ -129,11 +125,12 @@ class MigrationGuideIT {
 
         /** Sets a client OUT_OF_SERVICE at a registry. */
         void override(String machine, int client) {
-            assertThat(client(client).setStatus(at(machine), "OUT_OF_SERVICE")).isEqualTo(200);
+            assertThat(NetflixFleet.instance(client).setStatus(at(machine), "OUT_OF_SERVICE"))
+                    .isEqualTo(200);
         }
 
         void assertOverridden(String machine, int client) {
-            JsonNode instance = at(machine).instance(client(client));
+            JsonNode instance = at(machine).instance(NetflixFleet.instance(client));
             assertThat(instance.path("overriddenStatus").textValue())
                     .as("at %s: %s", machine, instance)
                     .isEqualTo("OUT_OF_SERVICE");
@@ -196,6 +193,7 @@ class MigrationGuideIT {
 
             migration.carryOut("node");
             migration.carryOutAtSecond("node");
+            migration.awaitPolled("new-1");
             migration.carryOut("nodes-stopped");
             migration.carryOut("node");
             migration.carryOutAtSecond("node");
@@ -236,7 +234,6 @@ class MigrationGuideIT {
 
             migration.roll("node-alone", "new");
             migration.check("new-1", "new-2");
-            migration.carryOut("clients-final");
             migration.awaitFleet("new-1");
             migration.awaitNothingHeld("new-1");
             migration.awaitNothingHeld("new-2");

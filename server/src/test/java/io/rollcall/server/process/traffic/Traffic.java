@@ -42,7 +42,7 @@ public final class Traffic implements AutoCloseable {
     private final class Client {
         private final String id;
         private FleetInstance instance;
-        private List<? extends ShowsInstances> servers;
+        private final List<? extends ShowsInstances> servers;
         private int at;
         private volatile boolean isRegistered;
         /** By {@link System#nanoTime}. */
@@ -175,20 +175,6 @@ public final class Traffic implements AutoCloseable {
             HttpAnswer answer = server.trySend(step.method, step.path, step.body, ShowsInstances.PATIENCE);
             if (answer.status() != step.expected && isStill(turn, server)) {
                 errors.add(step.method + " " + step.path + " at " + server + ": " + answer);
-            }
-        }
-    }
-
-    /** Deploys all clients again with other servers, spread over the first two. */
-    public void move(List<? extends ShowsInstances> servers) {
-        for (int i = 0; i < clients.size(); i++) {
-            Client client = clients.get(i);
-            synchronized (client) {
-                client.servers = servers;
-                client.at = i % Math.min(2, servers.size());
-                client.instance = client.instance.changed("moved");
-                client.isRegistered = false;
-                client.act();
             }
         }
     }
