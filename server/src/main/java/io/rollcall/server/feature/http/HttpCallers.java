@@ -3,6 +3,8 @@ package io.rollcall.server.feature.http;
 import io.rollcall.client.internal.http.HttpTransport;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.server.platform.access.AuditLog;
+import io.rollcall.server.platform.access.Credentials;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.connections.HangUps;
@@ -100,6 +102,13 @@ public final class HttpCallers {
                             + " credentials or addresses, and in development mode from loopback");
         }
         return caller(RequestOrigin.EUREKA_PEER, request);
+    }
+
+    /** The address of a refused sender and the name that it claims, for the log. */
+    public static AuditLog.Sender unverified(HttpRequestPacket request) {
+        return new AuditLog.Sender(
+                ClientAddress.orLoopback(request.getConnection()),
+                Credentials.plausibleName(request.getHeader("Authorization")));
     }
 
     private static Caller caller(RequestOrigin origin, HttpRequestPacket request) {

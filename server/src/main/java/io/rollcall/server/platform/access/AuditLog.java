@@ -6,9 +6,11 @@ import io.rollcall.client.wire.Excerpt;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +29,10 @@ public final class AuditLog {
 
     private final Map<Integer, LongAdder> refusals = new ConcurrentHashMap<>();
     private final Cache<Warning, Boolean> warned;
+    private final LongSupplier nanos;
+    private volatile @Nullable RefusedBatch lastBatch;
+
+    private record RefusedBatch(String description, long atNanos) {}
 
     /** The sender of a request. The name is empty if it sent none, and a wrong secret does not prove it. */
     public record Sender(InetAddress address, String name) {
@@ -47,6 +53,7 @@ public final class AuditLog {
 
     /** Creates a log that measures time with a clock such as {@link System#nanoTime}. */
     public AuditLog(LongSupplier nanos) {
+        this.nanos = nanos;
         warned = Caffeine.newBuilder()
                 .expireAfterWrite(Duration.ofMinutes(1))
                 .ticker(nanos::getAsLong)
@@ -68,6 +75,20 @@ public final class AuditLog {
         } else {
             log.debug("refused {} from {} with {}: {}", shown, sender, status, cause);
         }
+    }
+
+    /** Records the refusal of a Eureka server's batch, and keeps it for {@link #lastRefusedBatch}. */
+    public void refusedBatch(Sender sender, String request, int status, String cause) {
+        refused(sender, request, status, cause);
+        lastBatch = new RefusedBatch(sender + " got " + status + ": " + cause, nanos.getAsLong());
+    }
+
+    /** The sender and the cause; empty after a minute, in which a server with clients would have sent another batch. */
+    public Optional<String> lastRefusedBatch() {
+        return Optional.ofNullable(lastBatch)
+                .filter(batch -> nanos.getAsLong() - batch.atNanos
+                        < Duration.ofMinutes(1).toNanos())
+                .map(RefusedBatch::description);
     }
 
     private boolean isFirstInMinute(Warning warning) {

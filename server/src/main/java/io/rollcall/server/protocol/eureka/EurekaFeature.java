@@ -3,6 +3,8 @@ package io.rollcall.server.protocol.eureka;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.feature.http.HttpCallers;
+import io.rollcall.server.platform.access.AccessControl;
+import io.rollcall.server.platform.access.AuditLog;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.protocol.eureka.servers.EurekaReplication;
@@ -21,14 +23,16 @@ public final class EurekaFeature implements Feature {
 
     @Override
     public Part open(NodeContext node) {
-        return new EurekaReplication(node, routes(node));
+        AccessControl access = node.access();
+        AuditLog audit = access == null ? new AuditLog(node.environment()::nanos) : access.audit();
+        return new EurekaReplication(node, routes(node, audit), audit);
     }
 
     static CallerTable.Interest interest(HttpRequestPacket request, String name) {
         return HttpCallers.interest(request, ContextPath.namespace(request), name, "Eureka");
     }
 
-    private static List<Object> routes(NodeContext node) {
+    private static List<Object> routes(NodeContext node, AuditLog audit) {
         Registry registry = node.registry();
         RegistryReader reader = node.reader();
         InstantSource wall = node.environment().wall();
@@ -48,6 +52,6 @@ public final class EurekaFeature implements Feature {
                 new LookupResource(reader, callers),
                 new StatusResource(node, node.environment().nanos()),
                 new ServerInfoResource(reader),
-                new PeerReplicationResource(registry, reader, wall));
+                new PeerReplicationResource(registry, reader, wall, audit));
     }
 }

@@ -10,10 +10,13 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.feature.http.HttpCallers;
 import io.rollcall.server.feature.http.RequestBodies;
+import io.rollcall.server.platform.access.AuditLog;
 import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.BodyLimit;
+import io.rollcall.server.platform.http.route.RawPath;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.registry.Caller;
@@ -32,6 +35,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,7 +43,7 @@ import org.slf4j.LoggerFactory;
 
 /** Receives batches from Eureka servers. A malformed batch changes nothing. */
 @Path(EurekaFeature.BASE + "/peerreplication/batch")
-public record PeerReplicationResource(Registry registry, RegistryReader reader, InstantSource wall) {
+public record PeerReplicationResource(Registry registry, RegistryReader reader, InstantSource wall, AuditLog audit) {
     private static final Logger log = LoggerFactory.getLogger(PeerReplicationResource.class);
 
     private record Result(int status, @Nullable InstanceKey newer) {
@@ -52,7 +56,7 @@ public record PeerReplicationResource(Registry registry, RegistryReader reader, 
     @POST
     @RoutePolicy(role = Role.EUREKA, pool = WorkerPool.BATCHES, body = BodyLimit.BATCH)
     public Response batch(@Context Request request, byte[] body) {
-        Caller peer = HttpCallers.eurekaServer(registry, request.getRequest());
+        Caller peer = trustedSender(request.getRequest());
         if (RequestBodies.format(request) != Rendering.Format.JSON) {
             throw new ProblemException(ProblemCode.UNSUPPORTED_MEDIA_TYPE, "a batch is application/json");
         }
@@ -64,6 +68,17 @@ public record PeerReplicationResource(Registry registry, RegistryReader reader, 
             results.add(carryOut(item, peer, registeredLast));
         }
         return Negotiation.response(200, json(results), Rendering.Format.JSON);
+    }
+
+    private Caller trustedSender(HttpRequestPacket request) {
+        try {
+            return HttpCallers.eurekaServer(registry, request);
+        } catch (ProblemException refused) {
+            Problem problem = refused.problem();
+            audit.refusedBatch(
+                    HttpCallers.unverified(request), RawPath.line(request), problem.status(), problem.detail());
+            throw refused;
+        }
     }
 
     /** Renders the results after the last item: the sender adopts the instance that a conflict contains. */

@@ -207,7 +207,11 @@ public record ClusterResource(NodeContext node) {
                 report.peers().stream().map(ClusterResource::eurekaPeer).toList(),
                 configuration(report.configuredBy(), report.sources()),
                 new ClusterDocument.Received(
-                        received.batches(), received.items(), received.bytes(), received.refused()),
+                        received.batches(),
+                        received.items(),
+                        received.bytes(),
+                        received.refused(),
+                        report.lastRefusal().orElse(null)),
                 report.lost(),
                 report.onlyThroughThem());
     }
@@ -221,7 +225,12 @@ public record ClusterResource(NodeContext node) {
                 millis(peer.lastAcknowledged()),
                 peer.queued(),
                 new ClusterDocument.Comparison(
-                        millis(last.ago()), last.read(), last.learned(), last.offered(), textOrNull(last.failure())),
+                        millis(last.ago()),
+                        last.read(),
+                        last.learned(),
+                        last.copied(),
+                        last.offered(),
+                        textOrNull(last.failure())),
                 new ClusterDocument.Sent(
                         peer.batches(),
                         peer.bytesSent(),

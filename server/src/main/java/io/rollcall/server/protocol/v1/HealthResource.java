@@ -58,6 +58,13 @@ public record HealthResource(NodeState state, boolean showsAddresses) {
     }
 
     @GET
+    @Path("health")
+    @RoutePolicy(role = Role.ANYONE, pool = WorkerPool.READS, immediate = true)
+    public Response healthOfSpringBoot1() {
+        return readiness();
+    }
+
+    @GET
     @Path("actuator/health/liveness")
     @RoutePolicy(role = Role.ANYONE, pool = WorkerPool.READS, immediate = true)
     public Response liveness() {

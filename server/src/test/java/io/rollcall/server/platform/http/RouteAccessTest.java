@@ -32,6 +32,7 @@ class RouteAccessTest {
             anyone   GET /actuator/health/readiness
             anyone   GET /api/v1/login
             anyone   POST /api/v1/login
+            anyone   GET /health
             anyone   GET /health/live
             anyone   GET /health/ready
             read     GET

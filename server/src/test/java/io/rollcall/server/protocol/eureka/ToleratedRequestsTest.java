@@ -233,7 +233,7 @@ class ToleratedRequestsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/actuator/health", "/actuator/health/", "//actuator/health/readiness"})
+    @ValueSource(strings = {"/health", "/actuator/health", "/actuator/health/", "//actuator/health/readiness"})
     void health_is_available_at_the_paths_of_spring_boot(String ready) {
         assertThat(send("GET " + ready).expect(200).text()).isEqualTo("{\"status\":\"UP\"}");
 

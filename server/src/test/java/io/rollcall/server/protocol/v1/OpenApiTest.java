@@ -180,6 +180,7 @@ class OpenApiTest {
             new Call("POST", "/api/v1/raft/entries", "/api/v1/raft/entries", "{\"entries\":[{}]}", 400),
             new Call("GET", "/health/live", "/health/live", "", 200),
             new Call("GET", "/health/ready", "/health/ready", "", 200),
+            new Call("GET", "/health", "/health", "", 200),
             new Call("GET", "/actuator/health", "/actuator/health", "", 200),
             new Call("GET", "/actuator/health/readiness", "/actuator/health/readiness", "", 200),
             new Call("GET", "/actuator/health/liveness", "/actuator/health/liveness", "", 200),
@@ -243,7 +244,7 @@ class OpenApiTest {
     void the_answer_of_a_node_that_is_not_ready_is_described() {
         node.state.synced(false);
 
-        for (String path : List.of("/health/ready", "/actuator/health", "/actuator/health/readiness")) {
+        for (String path : List.of("/health/ready", "/health", "/actuator/health", "/actuator/health/readiness")) {
             requireDescribed(new Call("GET", path, path, "", 503), node.get(path));
         }
     }

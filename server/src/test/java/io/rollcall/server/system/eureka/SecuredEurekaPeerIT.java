@@ -1,5 +1,7 @@
 package io.rollcall.server.system.eureka;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.SecuredSetup;
 import io.rollcall.server.process.SpringEurekaServer;
@@ -38,6 +40,10 @@ class SecuredEurekaPeerIT {
 
             changesReach(eureka.eureka(), node.eureka(), "FROM-EUREKA");
             changesReach(node.eureka(), eureka.eureka(), "FROM-NODE");
+            // A server that sent its login only after a 401 would make doctor report a problem.
+            assertThat(node.cluster().at("/eureka/received/lastRefusal").isNull())
+                    .as(node::output)
+                    .isTrue();
         }
     }
 

@@ -173,7 +173,7 @@ public final class AccessFilter extends BaseFilter {
             problem = AccessRules.refusal(verdict, route, request);
         }
         if (problem != null) {
-            journal.refused(request, verdict, problem);
+            journal.refused(request, route, verdict, problem);
             Reply.Whole reply = problem.reply(problem.status() == 401 ? LoginChallenge.to(request) : Map.of());
             return refusals.refuse(context, request, reply, began);
         }

@@ -25,18 +25,22 @@ import org.jspecify.annotations.Nullable;
  */
 record AccessJournal(AccessControl access, boolean speaksTls) {
     /** Notes a refused request. If its sender is unknown, the log shows the name that it claims to have. */
-    void refused(HttpRequestPacket request, Verdict verdict, Problem problem) {
+    void refused(HttpRequestPacket request, Route route, Verdict verdict, Problem problem) {
         String name;
         if (verdict instanceof Verdict.Known known) {
             name = known.login().identity().name();
         } else {
             name = verdict instanceof Verdict.RefusedProof proof ? proof.name() : claimedName(request, access);
         }
-        refused(access.audit(), request, name, problem);
+        refused(access.audit(), request, route, name, problem);
     }
 
-    static void refused(AuditLog audit, HttpRequestPacket request, String name, Problem problem) {
-        audit.refused(sender(request, name), RawPath.line(request), problem.status(), problem.detail());
+    static void refused(AuditLog audit, HttpRequestPacket request, Route route, String name, Problem problem) {
+        if (route.role() == Role.EUREKA) {
+            audit.refusedBatch(sender(request, name), RawPath.line(request), problem.status(), problem.detail());
+        } else {
+            audit.refused(sender(request, name), RawPath.line(request), problem.status(), problem.detail());
+        }
     }
 
     /** The unverified name in the credentials of a request, unless it may be a secret; empty if there is none. */

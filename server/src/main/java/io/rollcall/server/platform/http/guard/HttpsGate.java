@@ -36,7 +36,8 @@ public final class HttpsGate extends BaseFilter {
         Problem why = new Problem(
                 ProblemCode.TLS_REQUIRED,
                 "this port speaks TLS: use https, and replace a password that was sent without it");
-        AccessJournal.refused(audit, request, AccessJournal.claimedName(request, access), why);
+        AccessJournal.refused(
+                audit, request, refusals.routes().of(request), AccessJournal.claimedName(request, access), why);
         return refusals.refuse(context, request, why.reply());
     }
 }

@@ -13,6 +13,7 @@ import io.rollcall.server.cluster.EurekaReport;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.access.AuditLog;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.CredentialsFile;
 import io.rollcall.server.platform.config.Keys;
@@ -49,6 +50,7 @@ public final class EurekaReplication implements Feature.Part {
 
     private final NodeContext node;
     private final List<?> routes;
+    private final AuditLog audit;
     private final Loop loop;
     private final Loop lookups;
     private final Config config;
@@ -71,10 +73,11 @@ public final class EurekaReplication implements Feature.Part {
      *
      * @param routes the resources of the Eureka API
      */
-    public EurekaReplication(NodeContext node, List<?> routes) {
+    public EurekaReplication(NodeContext node, List<?> routes, AuditLog audit) {
         Environment environment = node.environment();
         this.node = node;
         this.routes = routes;
+        this.audit = audit;
         this.config = node.config();
         this.loop = environment.loop("eureka-peers");
         this.lookups = environment.loop("eureka-lookups");
@@ -239,6 +242,7 @@ public final class EurekaReplication implements Feature.Part {
                 config.setting(Keys.EUREKA_PEERS).source(),
                 peers.droppedChanges(),
                 node.registry().eurekaPeers().totals(),
+                audit.lastRefusedBatch(),
                 node.core().replica().leases().renewedOnlyByEurekaPeers());
     }
 

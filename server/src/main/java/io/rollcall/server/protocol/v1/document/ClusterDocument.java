@@ -97,7 +97,8 @@ public record ClusterDocument(
             Sent sent) {}
 
     /** The last comparison with a Eureka server. */
-    public record Comparison(@Nullable Long millisAgo, int read, int learned, int offered, @Nullable String failure) {}
+    public record Comparison(
+            @Nullable Long millisAgo, int read, int learned, int copied, int offered, @Nullable String failure) {}
 
     public record Sent(
             long batches,
@@ -108,7 +109,7 @@ public record ClusterDocument(
             Map<Integer, Long> refusedBatches,
             Map<String, Long> counters) {}
 
-    public record Received(long batches, long items, long bytes, long refusedCallers) {}
+    public record Received(long batches, long items, long bytes, long refusedCallers, @Nullable String lastRefusal) {}
 
     /**
      * The state of the access control.

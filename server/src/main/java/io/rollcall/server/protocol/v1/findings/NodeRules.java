@@ -7,20 +7,15 @@ import static io.rollcall.server.protocol.v1.findings.Sentences.lookAt;
 import io.rollcall.server.cluster.ClusterReport;
 import io.rollcall.server.feature.Finding;
 import io.rollcall.server.platform.logging.LogState;
-import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Judges the readiness, the links, the limits and the heap of a node. */
 public final class NodeRules {
-    private static final Set<String> HEALTHY_EUREKA_LINKS = Set.of("NEW", "UP", "SELF");
-
     private static final Set<String> NO_CONNECTION = Set.of("REFUSED", "CONNECT_TIMEOUT");
 
     private NodeRules() {}
@@ -33,7 +28,7 @@ public final class NodeRules {
         lastAddresses(cluster).ifPresent(found::add);
         found.addAll(lastPeers(cluster));
         found.addAll(hiddenInstances(cluster));
-        found.addAll(eurekaServers(cluster));
+        Optional.ofNullable(cluster.eureka()).ifPresent(eureka -> found.addAll(EurekaRules.of(cluster.node(), eureka)));
         found.addAll(RemoteRules.of(cluster.node(), cluster.remotes()));
         found.addAll(RemoteRules.ofFailovers(cluster.node(), cluster.failovers()));
         found.addAll(RemoteRules.ofFallbacks(cluster));
@@ -168,17 +163,6 @@ public final class NodeRules {
                         "Node " + cluster.node() + " hides " + instances(node.hidden()) + " of node " + node.name()
                                 + ", from which it hears nothing.",
                         "An instance is listed again when it renews at any node."))
-                .toList();
-    }
-
-    private static List<Finding> eurekaServers(ClusterDocument cluster) {
-        return Stream.ofNullable(cluster.eureka())
-                .flatMap(eureka -> eureka.peers().stream())
-                .filter(server -> !HEALTHY_EUREKA_LINKS.contains(server.link()))
-                .map(server -> Finding.problem(
-                        ended("Eureka server " + server.address() + ": "
-                                + Objects.toString(server.detail(), Words.words(server.link()))),
-                        lookAt("that server, and the setting 'eureka-peers' of node " + cluster.node())))
                 .toList();
     }
 
