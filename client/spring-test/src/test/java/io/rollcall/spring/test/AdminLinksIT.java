@@ -3,7 +3,6 @@ package io.rollcall.spring.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
-import de.codecentric.boot.admin.server.services.InstanceRegistry;
 import io.rollcall.spring.test.SmallApplications.Admin;
 import io.rollcall.spring.test.SmallApplications.Plain;
 import io.rollcall.testkit.Eventually;
@@ -71,20 +70,15 @@ class AdminLinksIT {
                     .as(node::output)
                     .isEqualTo("ok"));
 
-            InstanceRegistry admin = rig.start(
-                            Admin.class,
-                            "admin",
-                            ContractRig.URL + "http://127.0.0.1:" + port + "/eureka/",
-                            "eureka.client.register-with-eureka=false",
-                            "spring.boot.admin.discovery.converter.management-context-path=" + path)
-                    .getBean(InstanceRegistry.class);
+            var admin = rig.start(
+                    Admin.class,
+                    "admin",
+                    ContractRig.URL + "http://127.0.0.1:" + port + "/eureka/",
+                    "eureka.client.register-with-eureka=false",
+                    "spring.boot.admin.discovery.converter.management-context-path=" + path);
 
-            Eventually.asserted(() -> assertThat(admin.getInstances()
-                            .map(shown -> shown.getRegistration().getName() + " "
-                                    + shown.getStatusInfo().getStatus())
-                            .collectList()
-                            .block())
-                    .containsExactlyInAnyOrder("POD UP", "NACOS UP"));
+            Eventually.asserted(
+                    () -> assertThat(Admin.statuses(admin)).containsExactlyInAnyOrder("POD UP", "NACOS UP"));
         } finally {
             ContractRig.awaitStops();
         }

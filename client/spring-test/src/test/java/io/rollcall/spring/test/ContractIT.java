@@ -9,7 +9,6 @@ import static io.rollcall.spring.test.ContractRig.port;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import de.codecentric.boot.admin.server.services.InstanceRegistry;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
@@ -579,19 +578,14 @@ class ContractIT {
         ofThisTest.register(Instance.of("linked", "linked-1", "127.0.0.1", "127.0.0.1", new Port(port, true))
                 .withLinks(new Links(null, null, "http://127.0.0.1:" + port + "/shop/actuator/health", null)));
 
-        InstanceRegistry admin = rig.start(
-                        Admin.class,
-                        "admin",
-                        "server.port=" + Ports.free(),
-                        "spring.boot.admin.discovery.services=pathed,linked")
-                .getBean(InstanceRegistry.class);
+        var admin = rig.start(
+                Admin.class,
+                "admin",
+                "server.port=" + Ports.free(),
+                "spring.boot.admin.discovery.services=pathed,linked");
 
-        Eventually.asserted(() -> assertThat(admin.getInstances()
-                        .map(shown -> shown.getRegistration().getName() + " "
-                                + shown.getStatusInfo().getStatus())
-                        .collectList()
-                        .block())
-                .containsExactlyInAnyOrder("PATHED UP", "LINKED UP"));
+        Eventually.asserted(
+                () -> assertThat(Admin.statuses(admin)).containsExactlyInAnyOrder("PATHED UP", "LINKED UP"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.rollcall.spring.test;
 
 import de.codecentric.boot.admin.server.config.EnableAdminServer;
+import de.codecentric.boot.admin.server.services.InstanceRegistry;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -11,6 +12,7 @@ import org.springframework.cloud.client.discovery.EnableDiscoveryClient;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.discovery.event.InstancePreRegisteredEvent;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.PropertySource;
 import org.springframework.context.event.EventListener;
 
@@ -27,7 +29,17 @@ final class SmallApplications {
 
     @EnableAutoConfiguration
     @EnableAdminServer
-    static class Admin {}
+    static class Admin {
+        /** Returns the name and the status of each instance that a running Admin shows. */
+        static List<String> statuses(ApplicationContext admin) {
+            return admin.getBean(InstanceRegistry.class)
+                    .getInstances()
+                    .toStream()
+                    .map(shown -> shown.getRegistration().getName() + " "
+                            + shown.getStatusInfo().getStatus())
+                    .toList();
+        }
+    }
 
     /** Adds metadata as a library does, and records events. */
     @EnableAutoConfiguration

@@ -50,7 +50,7 @@ public enum ClientKind {
         this.traits = Set.of(traits);
     }
 
-    /** @param clientVersion from the set-up of a gRPC connection */
+    /** Finds the client by the {@code clientVersion} in the set-up of its gRPC connection. */
     public static ClientKind of(String clientVersion) {
         return Stream.of(values())
                 .filter(kind -> clientVersion.startsWith(kind.prefix))
