@@ -7,6 +7,7 @@ import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.WatchSignal;
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Standing;
 import java.time.Duration;
@@ -94,10 +95,31 @@ final class ObservedTransport implements RegistryTransport {
 
     private Consumer<WatchSignal> observed(ServerAddress server, Consumer<WatchSignal> signals) {
         List<RegisteredInstance> snapshot = new ArrayList<>();
-        return signal -> {
+        return received -> {
+            WatchSignal signal = withoutBorrowed(received);
             loop.execute(() -> observe(server, snapshot, signal));
             signals.accept(signal);
         };
+    }
+
+    /**
+     * The other region may borrow all instances of this one, and they would fill the client's heap. A polled list must keep
+     * them, because the hash of its deltas counts them.
+     */
+    private static WatchSignal withoutBorrowed(WatchSignal signal) {
+        if (signal instanceof WatchSignal.Snapshot part) {
+            return new WatchSignal.Snapshot(
+                    part.instances().stream().filter(Copy::isOriginal).toList(), part.complete(), part.token());
+        }
+        if (signal instanceof WatchSignal.Changes changes) {
+            List<InstanceUpdate> updates = changes.updates().stream()
+                    .map(update -> update instanceof InstanceUpdate.Shown shown && !Copy.isOriginal(shown.instance())
+                            ? new InstanceUpdate.Gone(update.key())
+                            : update)
+                    .toList();
+            return new WatchSignal.Changes(updates, changes.complete(), changes.token());
+        }
+        return signal;
     }
 
     private Stream tracked(Stream watch) {

@@ -153,7 +153,7 @@ class RemotesTest {
     }
 
     @Test
-    void a_remote_does_not_give_what_it_has_borrowed_from_its_own_remote() {
+    void what_a_watched_remote_has_borrowed_is_not_listed_and_takes_no_heap() {
         try (LocalNode far = new LocalNode();
                 LocalNode west = new LocalNode("remotes=far=" + far.url(), "fallback=public=far");
                 LocalNode east = new LocalNode("remotes=west=" + west.url())) {
@@ -164,6 +164,14 @@ class RemotesTest {
 
             Eventually.until(() -> ids(east).contains("own"));
             assertThat(ids(east)).containsExactly("own");
+            try (LocalNode late = new LocalNode("remotes=west=" + west.url())) {
+                Eventually.until(() -> ids(late).contains("own"));
+                west.cancel(new InstanceKey("SHOP", "own"));
+                for (LocalNode reader : List.of(east, late)) {
+                    Eventually.until(() -> ids(reader).isEmpty());
+                    assertThat(remote(reader).path("usedBytes").asLong(-1)).isZero();
+                }
+            }
         }
     }
 
