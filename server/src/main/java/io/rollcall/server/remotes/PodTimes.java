@@ -44,6 +44,6 @@ final class PodTimes {
     /** A StatefulSet reuses the names of its pods, and an external address outlasts all pods. */
     private static boolean isSuccessor(Instance pod, LiveInstance before) {
         return !pod.ipAddr().equals(before.encoded().instance().ipAddr())
-                || (pod.status() == InstanceStatus.DOWN && (before.isDrained() || Termination.isMarked(before)));
+                || (pod.status() == InstanceStatus.DOWN && Termination.hasBegun(before));
     }
 }

@@ -65,17 +65,17 @@ final class ReadinessFilter {
             for (int registry : sources(name -> !hasPods(name))) {
                 if (isFresh) {
                     overruleRegistrations(registry, pods);
-                } else {
-                    uncoverRegistrations(registry, pods);
                 }
+                uncoverRegistrations(registry, pods, pod -> !isFresh || LastReading.isMarked(pod));
             }
         }
     }
 
     /** Compares only addresses, because a machine can have the id of a pod, such as orders-1. */
     private void overruleRegistrations(int registry, int pods) {
-        List<LiveInstance> unready =
-                instances(pods, status -> status != InstanceStatus.UP).toList();
+        List<LiveInstance> unready = instances(pods, status -> status != InstanceStatus.UP)
+                .filter(pod -> !LastReading.isMarked(pod))
+                .toList();
         Set<String> down = unready.stream()
                 .filter(pod -> pod.status() == InstanceStatus.DOWN)
                 .map(pod -> pod.key().id())
@@ -89,13 +89,16 @@ final class ReadinessFilter {
     }
 
     /** Removes the outdated pods that could win against a registration by the rules of {@link Duplicates}. */
-    private void uncoverRegistrations(int registry, int pods) {
+    private void uncoverRegistrations(int registry, int pods, Predicate<LiveInstance> isOutdated) {
         List<LiveInstance> losers = instances(registry, status -> registry > pods || status == InstanceStatus.UNKNOWN)
                 .toList();
+        if (losers.isEmpty() || instances(pods, any -> true).noneMatch(isOutdated)) {
+            return;
+        }
         Stream<LiveInstance> withSameId = losers.stream()
                 .flatMap(each -> Stream.ofNullable(
                         Union.find(parts.get(pods).listed(), each.key().id())));
-        replace(pods, Stream.concat(withSameId, atAddressesOf(losers, pods)), pod -> null);
+        replace(pods, Stream.concat(withSameId, atAddressesOf(losers, pods)).filter(isOutdated), pod -> null);
     }
 
     /** Takes the terminating pods out of service if callers then still get a living instance. */
@@ -133,7 +136,8 @@ final class ReadinessFilter {
     }
 
     private boolean isFresh(StoredName pods) {
-        return Objects.requireNonNull(doubts.trustIn(pods)).isFresh() && !doubts.isStale(pods);
+        return Objects.requireNonNull(doubts.trustIn(pods)).isFresh()
+                && !doubts.stale().contains(pods.namespace());
     }
 
     private Stream<LiveInstance> instances(int source, Predicate<InstanceStatus> wanted) {

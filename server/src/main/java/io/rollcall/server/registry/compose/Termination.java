@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.compose;
 
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.values.Marks;
 import java.util.Map;
@@ -17,5 +18,14 @@ public final class Termination {
 
     public static boolean isMarked(LiveInstance pod) {
         return Marks.find(pod.encoded(), KEY).isPresent();
+    }
+
+    public static boolean isMarked(Instance pod) {
+        return pod.metadata().containsKey(KEY);
+    }
+
+    /** Whether a pod terminates, with or without calls. */
+    public static boolean hasBegun(LiveInstance pod) {
+        return pod.status() == InstanceStatus.OUT_OF_SERVICE || isMarked(pod);
     }
 }

@@ -155,21 +155,28 @@ public final class JoinedPods {
 
     private Roster roster(StoredName application, List<LiveInstance> registered, List<LiveInstance> copies) {
         List<LiveInstance> pods = copies.stream()
-                .filter(copy -> copy.status() != InstanceStatus.UP || !views.isStale(StoredName.of(copy.key())))
+                .filter(copy -> !isUnconfirmed(copy))
                 .map(copy -> asOwn(application, copy))
                 .toList();
         return new Roster(registered, pods, copies.size() - pods.size());
+    }
+
+    private boolean isUnconfirmed(LiveInstance copy) {
+        return copy.status() == InstanceStatus.UNKNOWN
+                || (copy.status() == InstanceStatus.UP && views.isStale(StoredName.of(copy.key())));
     }
 
     private LiveInstance asOwn(StoredName application, LiveInstance copy) {
         boolean isStarting = copy.status() == InstanceStatus.DOWN
                 && copy.lease().serviceUpAtMillis() == 0
                 && wall.millis() - copy.lease().registeredAtMillis() < LONGEST_START.toMillis();
+        // An UNKNOWN pod was ready at the last reading of its namespace, so it has not failed.
+        InstanceStatus status = copy.status() == InstanceStatus.UNKNOWN ? InstanceStatus.UP : copy.status();
         return new LiveInstance(
                 InstanceKey.sharing(application.text(), copy.key().id()),
                 copy.kind(),
                 copy.encoded(),
-                isStarting ? InstanceStatus.STARTING : copy.status(),
+                isStarting ? InstanceStatus.STARTING : status,
                 copy.overriddenStatus(),
                 copy.lease(),
                 copy.lastUpdatedMillis(),

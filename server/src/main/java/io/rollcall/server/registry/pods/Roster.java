@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param registered without those that get no calls because of their pod's status
  * @param pods with keys in the application's namespace. A new pod that has not been ready yet is STARTING
- * @param unconfirmed the number of further pods, which are UP in a stale copy
+ * @param unconfirmed the number of further pods, which are ready in a stale copy
  */
 public record Roster(List<LiveInstance> registered, List<LiveInstance> pods, int unconfirmed) {
     public Stream<LiveInstance> instances() {

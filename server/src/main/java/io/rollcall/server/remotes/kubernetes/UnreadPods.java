@@ -7,18 +7,20 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
-import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.registry.compose.LastReading;
 import io.rollcall.server.registry.compose.RemoteNamespace;
 import io.rollcall.server.registry.compose.Termination;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -31,21 +33,19 @@ import org.jspecify.annotations.Nullable;
 public final class UnreadPods implements KubernetesPolls.Receiver {
     static final String NAMESPACE = "rollcall.kubernetes-namespace";
 
-    /** Milliseconds since the epoch. */
-    private static final String READ_AT = "rollcall.read-at";
-
     private final RemoteNamespace remote;
     private final InstantSource wall;
     private final Duration keep;
     private final Supplier<Optional<Duration>> ageOfCopy;
 
-    /** When each kept pod of the copy was last read. */
-    private final Map<InstanceKey, Long> podMillis = new ConcurrentHashMap<>();
+    private final Map<InstanceKey, KeptPod> keptPods = new ConcurrentHashMap<>();
 
-    /** The same for each unread namespace that had pods. An entry outlasts them, so that their removal ends no alert. */
+    /** When each unread namespace with pods was last read. An entry outlasts them, so that their removal ends no alert. */
     private final Map<String, Long> namespaceMillis = new ConcurrentHashMap<>();
 
     private volatile @Nullable String failure;
+
+    private record KeptPod(long readMillis, boolean isUp) {}
 
     public UnreadPods(
             RemoteNamespace remote, InstantSource wall, Duration keep, Supplier<Optional<Duration>> ageOfCopy) {
@@ -55,7 +55,6 @@ public final class UnreadPods implements KubernetesPolls.Receiver {
         this.ageOfCopy = ageOfCopy;
     }
 
-    /** An application with an UP pod in the reading keeps no others, because it may have moved to another namespace. */
     @Override
     public List<Application> complete(MappedServices reading) {
         remote.setNotes(reading.notes());
@@ -64,48 +63,53 @@ public final class UnreadPods implements KubernetesPolls.Receiver {
         if (reading.unread().isEmpty()) {
             return reading.applications();
         }
-        Map<InstanceKey, RegisteredInstance> all = new TreeMap<>();
-        reading.applications().forEach(application -> application.instances().forEach(pod -> all.put(pod.key(), pod)));
-        Set<String> served = all.values().stream()
-                .filter(pod -> pod.instance().status() == InstanceStatus.UP)
-                .map(pod -> pod.key().app())
-                .collect(Collectors.toSet());
+        Map<String, Map<String, Instance>> all = new TreeMap<>();
+        Consumer<Instance> add =
+                pod -> all.computeIfAbsent(pod.app(), first -> new TreeMap<>()).putIfAbsent(pod.id(), pod);
+        reading.applications()
+                .forEach(application -> application.instances().forEach(pod -> add.accept(pod.instance())));
         long copyMillis = wall.millis() - ageOfCopy.get().orElse(Duration.ZERO).toMillis();
         for (LiveInstance copy : remote.copies().values()) {
-            if (!served.contains(Namespace.shown(copy.key().app())) && !terminates(copy)) {
-                kept(copy, reading.unread().keySet(), copyMillis)
-                        .ifPresent(pod -> all.putIfAbsent(pod.key(), new RegisteredInstance(pod, Registration.NONE)));
+            if (!Termination.hasBegun(copy)) {
+                kept(copy, reading.unread().keySet(), copyMillis).ifPresent(add);
             }
         }
-        Map<String, List<RegisteredInstance>> byApplication = all.values().stream()
-                .collect(Collectors.groupingBy(pod -> pod.key().app(), TreeMap::new, Collectors.toList()));
-        return byApplication.entrySet().stream()
-                .map(each -> new Application(each.getKey(), each.getValue()))
+        return all.entrySet().stream()
+                .map(each -> new Application(
+                        each.getKey(), preferringCurrent(each.getValue().values())))
                 .toList();
     }
 
-    /** The last reading of a deleted namespace usually has only such pods. */
-    private static boolean terminates(LiveInstance pod) {
-        return pod.status() == InstanceStatus.OUT_OF_SERVICE || Termination.isMarked(pod);
+    /** Kept pods get calls only while no current pod is ready, because the application may have left their namespace. */
+    private static List<RegisteredInstance> preferringCurrent(Collection<Instance> pods) {
+        boolean hasCurrent =
+                pods.stream().anyMatch(pod -> pod.status() == InstanceStatus.UP && !Termination.isMarked(pod));
+        boolean usesKept = !hasCurrent && pods.stream().anyMatch(pod -> pod.status() == InstanceStatus.UNKNOWN);
+        return pods.stream()
+                .map(pod -> new RegisteredInstance(usesKept ? preferringKept(pod) : pod, Registration.NONE))
+                .toList();
     }
 
+    private static Instance preferringKept(Instance pod) {
+        if (Termination.isMarked(pod)) {
+            return pod.withStatus(InstanceStatus.OUT_OF_SERVICE);
+        }
+        return pod.status() == InstanceStatus.UNKNOWN ? pod.withStatus(InstanceStatus.UP) : pod;
+    }
+
+    /** Returns a pod that was ready as UNKNOWN. No reading has that status. */
     private Optional<Instance> kept(LiveInstance copy, Set<String> unread, long copyMillis) {
         Instance pod = RemoteNamespace.original(RemoteNamespace.saved(copy)).instance();
         String namespace = pod.metadata().getOrDefault(NAMESPACE, "");
         if (!unread.contains(namespace)) {
             return Optional.empty();
         }
-        long millis = readMillis(pod).orElse(copyMillis);
+        long millis = LastReading.millis(pod).orElse(copyMillis);
         namespaceMillis.merge(namespace, millis, Math::min);
+        InstanceStatus status = pod.status() == InstanceStatus.UP ? InstanceStatus.UNKNOWN : pod.status();
         return isOlder(millis, keep)
                 ? Optional.empty()
-                : Optional.of(pod.withMoreMetadata(Map.of(READ_AT, Long.toString(millis))));
-    }
-
-    private static Optional<Long> readMillis(Instance pod) {
-        return Optional.ofNullable(pod.metadata().get(READ_AT))
-                .filter(text -> text.matches("[0-9]{1,18}"))
-                .map(Long::valueOf);
+                : Optional.of(LastReading.marked(pod.withStatus(status), millis));
     }
 
     private boolean isOlder(long millis, Duration limit) {
@@ -114,26 +118,30 @@ public final class UnreadPods implements KubernetesPolls.Receiver {
 
     /** Must get each change of the copy, whether it comes from a reading, a peer or the file. */
     public void track(InstanceUpdate update) {
-        podMillis.compute(
+        keptPods.compute(
                 update.key(),
                 (key, before) -> update instanceof InstanceUpdate.Shown shown
-                        ? readMillis(shown.instance().instance()).orElse(null)
+                        ? LastReading.millis(shown.instance().instance())
+                                .map(millis -> new KeptPod(
+                                        millis, shown.instance().instance().status() == InstanceStatus.UP))
+                                .orElse(null)
                         : null);
     }
 
     @Override
     public boolean hasExpiredPods() {
-        return podMillis.keySet().stream().anyMatch(this::hasExpired);
+        return keptPods.keySet().stream().anyMatch(this::hasExpired);
     }
 
     public boolean hasExpired(InstanceKey pod) {
-        Long millis = podMillis.get(pod);
-        return millis != null && isOlder(millis, keep);
+        KeptPod kept = keptPods.get(pod);
+        return kept != null && isOlder(kept.readMillis, keep);
     }
 
+    /** Returns the applications whose calls go to kept pods that are older than the limit. */
     public Set<String> applicationsOlderThan(Duration limit) {
-        return podMillis.entrySet().stream()
-                .filter(pod -> isOlder(pod.getValue(), limit))
+        return keptPods.entrySet().stream()
+                .filter(pod -> pod.getValue().isUp && isOlder(pod.getValue().readMillis, limit))
                 .map(pod -> pod.getKey().app())
                 .collect(Collectors.toUnmodifiableSet());
     }

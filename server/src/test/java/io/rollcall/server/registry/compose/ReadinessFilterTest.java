@@ -118,12 +118,16 @@ class ReadinessFilterTest {
     void an_outdated_pod_hides_no_registration_at_its_address(String doubt) {
         register(at(1, "a", UP), at(2, "b", UP), at(3, "c", UP));
         put(old, at(4, "d", UP));
-        put(pods, at(1, "p1", OUT_OF_SERVICE), at(2, "p2", UP), at(4, "p4", DOWN));
+        Instance[] read = {at(1, "p1", OUT_OF_SERVICE), at(2, "p2", UP), at(4, "p4", DOWN)};
+        put(pods, read);
         hold("b");
         assertThat(listed()).containsExactly("c UP", "p1 OUT_OF_SERVICE", "p2 UP", "p4 DOWN");
 
         pods.setStale(doubt.equals("stale"));
-        pods.setPodTrust(new PodTrust(!doubt.equals("late"), doubt.equals("unread") ? Set.of("ORDERS") : Set.of()));
+        pods.setPodTrust(new PodTrust(!doubt.equals("late"), Set.of()));
+        if (doubt.equals("unread")) {
+            Stream.of(read).forEach(pod -> put(pods, LastReading.marked(pod, 1)));
+        }
 
         assertThat(listed()).containsExactly("a UP", "b UNKNOWN", "c UP", "d UP");
     }

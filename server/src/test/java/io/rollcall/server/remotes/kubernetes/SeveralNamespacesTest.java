@@ -119,7 +119,7 @@ class SeveralNamespacesTest {
     }
 
     @Test
-    void a_deleted_namespace_leaves_neither_terminating_pods_nor_those_of_a_moved_service() {
+    void a_deleted_namespace_offers_neither_terminating_pods_nor_those_of_a_moved_service() {
         api.put("bank", "cards", pod(3, "'terminating':true"));
         cluster.start();
         assertOffered("pod-1", "pod-2", "pod-3");
@@ -180,5 +180,27 @@ class SeveralNamespacesTest {
         assertThat(CommandRun.at(node, "why", "orders", "ready").out()).contains("callers see it as up");
         assertThat(CommandRun.at(node, "why", "orders", "failing").out())
                 .containsIgnoringWhitespaces("because its pod terminates or is not ready");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'ready':false", "'terminating':true"})
+    void the_pods_of_a_refused_namespace_get_the_calls_while_no_other_pod_is_ready(String conditions) {
+        api.put("shop", "pay", pod(4));
+        cluster.start();
+        api.forbid("bank");
+        pass(20);
+        assertOffered("pod-2", "pod-4");
+        assertThat(cluster.node("a").get("/api/v1/applications/pay/verdict").text())
+                .contains("1 of 2 up, 1 in a stale copy");
+
+        restartAfter(Duration.ofSeconds(1));
+        api.put("shop", "pay", pod(4, conditions));
+        pass(10);
+        assertOffered("pod-1", "pod-2");
+
+        cluster.node("a").register(Backends.in("spare", Backends.at("PAY", "spare", "10.9.0.1", 80)));
+        api.put("shop", "pay", pod(4));
+        pass(10);
+        assertOffered("pod-2", "pod-4");
     }
 }
