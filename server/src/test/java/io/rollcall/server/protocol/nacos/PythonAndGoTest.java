@@ -65,11 +65,20 @@ class PythonAndGoTest {
     class Providers {
         private GrpcClient withPort(String version, PortConnector.Result port) {
             a.local.ports.set("127.0.0.1", 1, port);
-            GrpcClient client = a.connect(version);
-            GrpcClient.succeeded(client.ask(
-                    "InstanceRequest", "orders", "'type':'registerInstance','instance':{'ip':'127.0.0.1','port':1}"));
+            GrpcClient client = registered(version);
             a.pass(10, client);
             return client;
+        }
+
+        private GrpcClient registered(String version) {
+            GrpcClient client = a.connect(version);
+            ask(client, "registerInstance");
+            return client;
+        }
+
+        private void ask(GrpcClient client, String type) {
+            GrpcClient.succeeded(client.ask(
+                    "InstanceRequest", "orders", "'type':'" + type + "','instance':{'ip':'127.0.0.1','port':1}"));
         }
 
         @ParameterizedTest
@@ -90,6 +99,22 @@ class PythonAndGoTest {
             a.local.ports.set("127.0.0.1", 1, PortConnector.Result.REFUSED);
             a.disconnect(List.of(client));
             a.pass(4);
+
+            assertThat(offered()).isEmpty();
+        }
+
+        @Test
+        void an_instance_loses_its_calls_if_one_worker_deregisters_while_the_other_is_killed() {
+            GrpcClient killed = withPort(PYTHON, PortConnector.Result.ACCEPTED);
+            killed.healthCheck();
+            GrpcClient last = registered(PYTHON);
+            a.pass(3, last);
+            ask(last, "deregisterInstance");
+            a.local.ports.set("127.0.0.1", 1, PortConnector.Result.REFUSED);
+
+            a.disconnect(List.of(killed, last));
+            a.pass(4);
+
             assertThat(offered()).isEmpty();
         }
 
@@ -276,6 +301,10 @@ class PythonAndGoTest {
             return answer.join().json();
         }
 
+        private void drainOrders() {
+            b.local.override(new InstanceKey("ORDERS", "one"), InstanceStatus.OUT_OF_SERVICE);
+        }
+
         private boolean isDelivered(String application) {
             var report = b.local.drains.begin(Namespace.PUBLIC, Set.of(application), 0, Duration.ofMillis(500));
             cluster.time.passUntil(report::isDone);
@@ -286,6 +315,7 @@ class PythonAndGoTest {
         @ValueSource(booleans = {true, false})
         void a_drain_waits_until_a_reconnected_subscriber_of_its_service_has_subscribed_again(boolean moves) {
             a.disconnect(List.of(caller));
+            drainOrders();
             assertThat(isDelivered("ORDERS")).isFalse();
             GrpcClient again = (moves ? b : a).connect(PYTHON);
             a.pass(28, again);
@@ -295,6 +325,21 @@ class PythonAndGoTest {
             again.subscribe("orders");
             a.pass(4, again);
             assertThat(isDelivered("ORDERS")).isTrue();
+        }
+
+        @ParameterizedTest
+        @ValueSource(booleans = {true, false})
+        void a_subscriber_that_leaves_after_a_drain_delays_it_only_without_the_change(boolean hasChange) {
+            drainOrders();
+            a.pass(1);
+            if (hasChange) {
+                caller.nextPush();
+                caller.healthCheck();
+            }
+
+            a.disconnect(List.of(caller));
+
+            assertThat(isDelivered("ORDERS")).isEqualTo(hasChange);
         }
 
         @Test
@@ -309,6 +354,8 @@ class PythonAndGoTest {
         @Test
         void a_subscriber_that_has_exited_delays_a_drain_for_less_than_the_default_wait() {
             a.disconnect(List.of(caller));
+            drainOrders();
+
             a.pass(9);
             assertThat(isDelivered("ORDERS")).isTrue();
         }
@@ -333,7 +380,7 @@ class PythonAndGoTest {
         @ValueSource(strings = {"instances/PAY/one/drain", "hosts/10.0.0.2/drain?take-last=true"})
         void a_drain_ignores_a_subscription_of_another_service_that_is_behind(String route) {
             caller.subscribe("stock");
-            b.local.override(new InstanceKey("ORDERS", "one"), InstanceStatus.OUT_OF_SERVICE);
+            drainOrders();
             assertThat(isDelivered("ORDERS")).isFalse();
             assertThat(isDelivered("STOCK")).isTrue();
 

@@ -330,10 +330,11 @@ public final class ConnectionInstances {
 
     /** The connection has closed. Its instances are removed unless the client registers them again soon. */
     public synchronized void close() {
+        // A worker that has deregistered may still have sent the last request for a listed instance.
+        if (watched != null && !hasEnded) {
+            watched.closedByClient();
+        }
         if (end()) {
-            if (watched != null) {
-                watched.closedByClient();
-            }
             leases.closed(this, client.reconnectTime());
         }
     }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -44,11 +45,21 @@ public final class AbsentSubscribers {
         STARTING
     }
 
+    /**
+     * When an application last lost a subscriber, and when it last lost one that lacks a change. Only the second delays a
+     * drain. Otherwise short-lived callers would delay it without end.
+     */
+    private record Departures(long lastAt, long behindAt) {
+        Departures with(Departures later) {
+            return new Departures(later.lastAt, Math.max(behindAt, later.behindAt));
+        }
+    }
+
     private final ClientMemory memory;
     private final BooleanSupplier mayBeRead;
 
-    /** When each application last lost a subscriber, by its stored name. */
-    private final Map<String, Long> leftAt = new HashMap<>();
+    /** By the stored name of the application. Only {@link #concerns} reads it without the lock. */
+    private final Map<String, Departures> departures = new ConcurrentHashMap<>();
 
     /** The new connections, and until when each may lack its subscriptions. */
     private final Map<Subscriber, Long> reconnecting = new HashMap<>();
@@ -86,12 +97,13 @@ public final class AbsentSubscribers {
             unreadableAt = ticks;
         }
         reconnecting.values().removeIf(until -> until <= ticks);
-        for (String application : List.copyOf(leftAt.keySet())) {
-            if (leftAt.remove(application, ticks - RETURN_TICKS)) {
+        departures.forEach((application, left) -> {
+            if (ticks - left.lastAt >= RETURN_TICKS) {
+                departures.remove(application);
                 memory.giveBack(bytes(application));
             }
-        }
-        if (leftAt.isEmpty() && reconnecting.isEmpty()) {
+        });
+        if (isEmpty()) {
             mayReconnectAtPeer = true;
             mayPeerHaveForgotten = true;
             return false;
@@ -125,27 +137,44 @@ public final class AbsentSubscribers {
         reconnecting.computeIfPresent(subscriber, (same, until) -> Math.min(until, ticks + REPEAT_TICKS));
     }
 
-    /** @param applications the stored names whose changes the subscriber has followed */
-    synchronized void left(Subscriber subscriber, List<String> applications) {
+    /**
+     * @param applications the stored names whose changes the subscriber has followed
+     * @param isCurrent whether it has acknowledged all pushes
+     */
+    synchronized void left(Subscriber subscriber, List<String> applications, boolean isCurrent) {
         reconnecting.remove(subscriber);
         for (String application : applications) {
-            if (leftAt.containsKey(application) || memory.tryTake(bytes(application))) {
-                leftAt.put(application, ticks);
+            if (concerns(application) || memory.tryTake(bytes(application))) {
+                departures.merge(
+                        application, new Departures(ticks, isCurrent ? Long.MIN_VALUE : ticks), Departures::with);
             } else {
                 unrecordedAt = ticks;
             }
         }
     }
 
-    /** Whether a running client may follow one of these applications, and have no subscription now. */
-    synchronized boolean mayFollow(Predicate<String> applications) {
+    boolean concerns(String application) {
+        return departures.containsKey(application);
+    }
+
+    /** Call it after the present subscribers are due, because one of them may leave meanwhile. */
+    synchronized void changed(String application) {
+        departures.computeIfPresent(application, (same, left) -> new Departures(left.lastAt, left.lastAt));
+    }
+
+    synchronized boolean isEmpty() {
+        return departures.isEmpty() && reconnecting.isEmpty() && ticks - unrecordedAt >= RETURN_TICKS;
+    }
+
+    /** Whether a running client may lack a change of one of these applications, and have no subscription now. */
+    synchronized boolean mayBeBehind(Predicate<String> applications) {
         if (!reconnecting.isEmpty() && (mayPeerHaveForgotten || state() == State.STARTING)) {
             return true;
         }
         long since = ticks - (mayReconnectAtPeer || !reconnecting.isEmpty() ? RETURN_TICKS : CONNECT_TICKS);
         return unrecordedAt > since
-                || leftAt.entrySet().stream()
-                        .anyMatch(left -> left.getValue() > since && applications.test(left.getKey()));
+                || departures.entrySet().stream()
+                        .anyMatch(left -> left.getValue().behindAt > since && applications.test(left.getKey()));
     }
 
     private static long bytes(String application) {

@@ -100,7 +100,7 @@ public final class PushHub implements Audience {
 
     /** Notes a change of an application, given by its stored name. It may run under the locks of the writer. */
     public void changed(String application) {
-        if (index.containsKey(application)) {
+        if (index.containsKey(application) || absent.concerns(application)) {
             queue.add(Namespace.ofStored(application), new PassOn(this, application));
         }
     }
@@ -118,6 +118,7 @@ public final class PushHub implements Audience {
         @Override
         public void run() {
             hub.index.getOrDefault(application, Set.of()).forEach(each -> each.subscriber.changed(each));
+            hub.absent.changed(application);
         }
     }
 
@@ -191,7 +192,7 @@ public final class PushHub implements Audience {
         Predicate<String> isChanged = applications.isEmpty()
                 ? application -> Namespace.ofStored(application).equals(namespace)
                 : applications::contains;
-        Progress result = new Progress(watchers() + (absent.mayFollow(isChanged) ? 1 : 0));
+        Progress result = new Progress(watchers() + (absent.isEmpty() ? 0 : 1));
         long until = loop.nanos() + atMost.toNanos();
         loop.execute(() -> {
             queue.waiting(namespace).stream().filter(PassOn.class::isInstance).forEach(Runnable::run);
@@ -231,7 +232,7 @@ public final class PushHub implements Audience {
         public void run() {
             // In this order, a subscriber that leaves meanwhile counts as behind or as absent.
             behind.entrySet().removeIf(each -> each.getKey().isCurrent(each.getValue()));
-            boolean isAnyAbsent = absent.mayFollow(applications);
+            boolean isAnyAbsent = absent.mayBeBehind(applications);
             if (wasAnyAbsent && !isAnyAbsent) {
                 findSubscribers();
             }

@@ -287,12 +287,10 @@ public final class Subscriber {
     public synchronized void close() {
         isClosed = true;
         if (repeatsLate) {
-            hub.absent()
-                    .left(
-                            this,
-                            subscriptions.values().stream()
-                                    .flatMap(each -> hub.sources(each).stream())
-                                    .toList());
+            List<ServiceSubscription> all = List.copyOf(subscriptions.values());
+            List<String> applications =
+                    all.stream().flatMap(each -> hub.sources(each).stream()).toList();
+            hub.absent().left(this, applications, isCurrent(all));
         }
         List.copyOf(subscriptions.keySet()).forEach(this::unsubscribe);
     }
