@@ -246,11 +246,11 @@ class KubernetesIT {
                 """
                 settings: {remotes: {east: '%s'}, fallback: public=east, health.checks: ['UNUSED: http header=X-Key:sesame']}
                 serviceAccount: {create: true}
-                kubernetesRemote: {name: local, namespaces: [default]}
+                kubernetesRemote: {name: local, namespaces: [shop]}
                 """
                         .formatted(east.url()));
-        west.await("/ns/local/eureka/apps", "KUBERNETES");
         orders.deploy();
+        west.await("/ns/local/eureka/apps", "ORDERS");
         orders.pods().forEach(pod -> east.await("/eureka/apps", pod));
         // Changes arrive in order, so the west would get the pods before this entry.
         east.run("rollcall register later --id later-1 --host localhost --port 1 --persistent");
