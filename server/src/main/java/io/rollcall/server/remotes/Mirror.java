@@ -12,6 +12,7 @@ import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.compose.PodTrust;
 import io.rollcall.server.registry.compose.RemoteNamespace;
 import io.rollcall.server.registry.restart.CopyKeeper;
+import io.rollcall.server.remotes.kubernetes.KilledPods;
 import io.rollcall.server.remotes.kubernetes.UnreadPods;
 import java.time.Duration;
 import java.util.List;
@@ -131,7 +132,8 @@ final class Mirror {
         loop.execute(() -> {
             startNanos = loop.nanos();
             Optional.ofNullable(file).ifPresent(this::restore);
-            link.start();
+            link.start(new KilledPods(
+                    unread, pod -> node.core().pods().isRegistered(remote.name(), pod), node.environment()::nanos));
             tick();
         });
     }

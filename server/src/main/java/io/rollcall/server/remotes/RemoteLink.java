@@ -18,6 +18,7 @@ import io.rollcall.server.cluster.RemoteReport;
 import io.rollcall.server.cluster.RemoteReport.State;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.registry.compose.RemoteNamespace;
+import io.rollcall.server.remotes.kubernetes.KubernetesPolls;
 import io.rollcall.server.remotes.kubernetes.UnreadPods;
 import java.time.Duration;
 import java.util.Comparator;
@@ -119,9 +120,9 @@ final class RemoteLink implements ObservedTransport.Observer {
         this.copy = copy;
     }
 
-    void start() {
+    void start(KubernetesPolls.Receiver pods) {
         RegistryTransport http =
-                access.transport(environment, loop, maxListBytes(), text -> note = text, unread, this::noteCause);
+                access.transport(environment, loop, maxListBytes(), text -> note = text, pods, this::noteCause);
         transport = new ObservedTransport(environment.remoteTransport(http), loop, this);
         connect();
     }

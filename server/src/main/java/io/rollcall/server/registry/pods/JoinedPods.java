@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.pods;
 
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
@@ -9,11 +10,13 @@ import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.compose.RemoteNamespace;
 import io.rollcall.server.registry.view.ApplicationView;
+import io.rollcall.server.registry.view.ProcessAddress;
 import io.rollcall.server.registry.view.ViewPublisher;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -106,6 +109,16 @@ public final class JoinedPods {
     /** Unlike {@link #isOwner}, this is also true in an empty namespace under a star, and in that of the remote. */
     public boolean hasPods(StoredName application) {
         return copies(application).findAny().isPresent();
+    }
+
+    /** Whether one of the pod's {@link #owners} has a registration at its address. The pod's key has no namespace. */
+    public boolean isRegistered(Namespace remote, Instance pod) {
+        return owners(StoredName.of(remote, pod.app()))
+                .filter(owner -> !owner.namespace().equals(remote))
+                .flatMap(owner -> Stream.ofNullable(
+                        publisher.own(owner.namespace()).applications().get(owner.text())))
+                .anyMatch(own -> !ProcessAddress.search(own, Set.of(ProcessAddress.of(pod)))
+                        .isEmpty());
     }
 
     /** Whether the source is a Kubernetes remote whose pods the namespace counts as its own. */

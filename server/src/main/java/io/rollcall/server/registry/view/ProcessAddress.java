@@ -2,6 +2,7 @@ package io.rollcall.server.registry.view;
 
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.HostAndPort;
+import io.rollcall.client.model.Instance;
 import io.rollcall.replication.replica.state.LiveInstance;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -21,7 +22,11 @@ import org.jspecify.annotations.Nullable;
 public record ProcessAddress(String address, int port, String hostName) {
     /** Decodes the instance. */
     public static ProcessAddress of(LiveInstance instance) {
-        Destination destination = Destination.of(instance.encoded().instance());
+        return of(instance.encoded().instance());
+    }
+
+    public static ProcessAddress of(Instance instance) {
+        Destination destination = Destination.of(instance);
         String address = destination.address().toLowerCase(Locale.ROOT);
         return new ProcessAddress(
                 HostAndPort.ipAddress(address).map(InetAddress::getHostAddress).orElse(address),

@@ -8,6 +8,7 @@ import static io.rollcall.server.registry.pods.Deployment.verdict;
 import static io.rollcall.server.remotes.kubernetes.MockApiServer.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
@@ -246,6 +247,63 @@ class JoinedPodsTest {
             assertThat(verdict(node)).isEqualTo("UNAVAILABLE: 0 of 1 up, 1 down");
             node.register(machine("vm", "10.0.0.1"));
             assertLast(node, "10.0.0.1", true);
+        }
+    }
+
+    private static List<String> offered(LocalNode node) {
+        return node.json("/eureka/apps").findParents("instanceId").stream()
+                .filter(each -> each.path("status").asText().equals("UP"))
+                .map(each -> each.path("instanceId").asText())
+                .toList();
+    }
+
+    /** Kubernetes kills the first pod, whose client does not cancel its registration. */
+    private LocalNode withKilledPod(boolean hasSibling) {
+        LocalNode node = running();
+        node.register(machine("client", "10.1.0.1"));
+        orders.set(node, terminating(1, true), hasSibling ? pod(2) : unready(2));
+        orders.set(node, pod(2));
+        return node;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_registration_of_a_killed_pod_gets_no_calls_for_three_minutes(boolean hasSibling) {
+        try (LocalNode node = withKilledPod(hasSibling)) {
+            assertThat(offered(node)).containsExactly("pod-2");
+            node.pass(Duration.ofSeconds(160));
+            orders.set(node, pod(3));
+            assertThat(offered(node)).containsExactly("pod-3");
+            assertThat(verdict(node)).startsWith("HEALTHY");
+
+            node.pass(Duration.ofSeconds(20));
+            assertThat(offered(node)).containsExactlyInAnyOrder("client", "pod-3");
+        }
+    }
+
+    @Test
+    void a_killed_pod_is_listed_only_as_long_as_its_registration() {
+        try (LocalNode node = withKilledPod(true)) {
+            node.cancel(new InstanceKey("ORDERS", "client"));
+            node.pass(Duration.ofSeconds(7));
+            assertThat(node.json("/eureka/apps").findValuesAsText("instanceId")).containsExactly("pod-2");
+        }
+    }
+
+    @Test
+    void a_new_pod_at_the_address_of_a_killed_one_gets_calls() {
+        try (LocalNode node = withKilledPod(true)) {
+            orders.set(node, pod(2), pod(3).replace("10.1.0.3", "10.1.0.1"));
+            assertThat(offered(node)).containsExactlyInAnyOrder("client", "pod-2");
+        }
+    }
+
+    @Test
+    void a_registered_pod_that_leaves_its_service_while_ready_keeps_its_calls() {
+        try (LocalNode node = running()) {
+            node.register(machine("client", "10.1.0.1"));
+            orders.set(node);
+            assertThat(offered(node)).containsExactly("client");
         }
     }
 
