@@ -179,7 +179,8 @@ public final class ListCommand extends NodeCommand {
         }
         if (origins.size() == 1 && !origins.contains(node.namespace().name())) {
             boolean arePods = instances.stream().allMatch(instance -> Origin.isPod(instance.metadata()));
-            out.println("These instances are " + (arePods ? "pods" : "borrowed") + " from " + origins.get(0) + ".");
+            out.println("These instances are " + (arePods ? "pods of the Kubernetes remote " : "borrowed from ")
+                    + origins.get(0) + ".");
         }
     }
 

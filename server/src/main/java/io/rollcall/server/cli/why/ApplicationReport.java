@@ -111,7 +111,8 @@ record ApplicationReport(
                             .map(places -> "No instance is listed here. The application has recent changes " + places))
                     .orElseGet(() -> hasNoEvents
                             ? "Check the name: "
-                                    + names.unknownApplication(app).getMessage().replaceFirst("[^?]$", "$0.")
+                                    + Words.ended(String.valueOf(
+                                            names.unknownApplication(app).getMessage()))
                             : "No instance is listed.");
         }
 

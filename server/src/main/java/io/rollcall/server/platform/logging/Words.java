@@ -37,6 +37,11 @@ public final class Words {
         return shown.toString();
     }
 
+    /** Adds a full stop unless the text has an end. The causes that nodes report may be questions. */
+    public static String ended(String text) {
+        return text.replaceFirst("[^.?]$", "$0.");
+    }
+
     /** Returns a number with its noun, such as "1 instance" or "1,200 instances". */
     public static String counted(long count, String noun) {
         return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");

@@ -104,6 +104,16 @@ class SeveralNamespacesTest {
     }
 
     @Test
+    void why_names_the_refused_namespace_for_an_application_without_instances() {
+        api.forbid("bank");
+        cluster.start();
+        pass(10);
+
+        assertThat(CommandRun.at(cluster.node("a"), "why", "pay").out())
+                .containsIgnoringWhitespaces("except bank: it answers 403");
+    }
+
+    @Test
     void only_the_applications_of_a_refused_namespace_fail_over_also_at_a_node_that_copies_a_peer() {
         cluster.member("b").linkToRemotes(Link.CUT);
         cluster.start();

@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.v1.findings;
 
-import static io.rollcall.server.protocol.v1.findings.Sentences.ended;
+import static io.rollcall.server.platform.logging.Words.ended;
 import static io.rollcall.server.protocol.v1.findings.Sentences.instances;
 
 import io.rollcall.server.feature.Finding;

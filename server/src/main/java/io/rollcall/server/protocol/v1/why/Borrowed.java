@@ -53,8 +53,13 @@ public final class Borrowed {
                 .ifPresent(name -> story.add("The application is served from " + name + ", because "
                         + failover.map(Borrowed::reason).orElse("it has no instance of its own") + "."));
         ranking.ifPresent(known -> story.addAll(story(known)));
+        boolean lacksInstances = ranking.filter(
+                        known -> !known.excepted() && known.rank().equals("NONE"))
+                .isPresent();
         cluster.remotes().stream()
-                .filter(remote -> joined.containsKey(remote.name()) || source.equals(Optional.of(remote.name())))
+                .filter(remote -> joined.containsKey(remote.name())
+                        || source.equals(Optional.of(remote.name()))
+                        || (lacksInstances && remote.failure() != null))
                 .forEach(remote -> story.add(age(remote)));
         return story;
     }
@@ -109,9 +114,8 @@ public final class Borrowed {
 
     private static String age(RemoteReport remote) {
         Long read = remote.readMillisAgo();
-        return "Remote " + remote.name()
+        return Words.ended("Remote " + remote.name()
                 + (read == null ? " has not been read" : " was read " + Words.time(Duration.ofMillis(read)) + " ago")
-                + (remote.failure() == null ? "" : ", and cannot be read now: " + Words.printable(remote.failure()))
-                + ".";
+                + (remote.failure() == null ? "" : ", and cannot be read now: " + Words.printable(remote.failure())));
     }
 }

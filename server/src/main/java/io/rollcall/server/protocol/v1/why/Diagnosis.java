@@ -228,8 +228,7 @@ public record Diagnosis(String cause, String next) {
         }
         if (past.isEmpty()) {
             return new Diagnosis(
-                    "is not registered, and no node remembers it",
-                    "Check the name: " + node.unknown().replaceFirst("[^?]$", "$0."));
+                    "is not registered, and no node remembers it", "Check the name: " + Words.ended(node.unknown()));
         }
         // A node that has not yet learned of a removal still accepts an operator's changes.
         PastEvent last = past.stream()
