@@ -18,7 +18,7 @@ final class TrackedInstance {
     final InstanceKey key;
     final Evidence evidence;
 
-    /** The connection of the last request; null if another server has forwarded it. */
+    /** The connection of the last request; null if another server has forwarded it, unless a Nacos connection remains. */
     @Nullable
     ClientConnection connection;
 
@@ -65,7 +65,10 @@ final class TrackedInstance {
     synchronized boolean renewed(@Nullable InetAddress from, @Nullable ClientConnection over, long now) {
         // A balancer moves renewals between its connections, whose ends mean nothing.
         boolean isNews = evidence.heard(now) || (over != connection && target != null && target.isAt(source));
-        connection = over;
+        // Other nodes forward the renewals of further workers. The end of this worker's connection must still count.
+        if (over != null || connection == null || !connection.isRenewedByNode()) {
+            connection = over;
+        }
         if (over != null && from != null && !from.equals(source)) {
             if (source == null || evidence.coverage() == PortCoverage.NOT_ALLOWED) {
                 evidence.awaitFirstConnect(now);
@@ -86,6 +89,7 @@ final class TrackedInstance {
         }
         dirty = newDirty;
         hasJustRegistered = over != null;
+        connection = over;
         renewed(from, over, now);
     }
 

@@ -71,7 +71,11 @@ class PythonAndGoTest {
         }
 
         private GrpcClient registered(String version) {
-            GrpcClient client = a.connect(version);
+            return registered(a, version);
+        }
+
+        private GrpcClient registered(NacosNode node, String version) {
+            GrpcClient client = node.connect(version);
             ask(client, "registerInstance");
             return client;
         }
@@ -120,6 +124,24 @@ class PythonAndGoTest {
 
         @ParameterizedTest
         @ValueSource(booleans = {true, false})
+        void killed_workers_at_two_nodes_lose_their_calls_within_seconds(boolean beginsAtA) {
+            List<NacosNode> nodes = beginsAtA ? List.of(a, b) : List.of(b, a);
+            nodes.forEach(node -> node.local.ports.set("127.0.0.1", 1, PortConnector.Result.ACCEPTED));
+            GrpcClient first = registered(nodes.get(0), PYTHON);
+            a.pass(2, first);
+            GrpcClient second = registered(nodes.get(1), PYTHON);
+            a.pass(12, first, second);
+
+            nodes.forEach(node -> node.local.ports.set("127.0.0.1", 1, PortConnector.Result.REFUSED));
+            nodes.get(0).disconnect(List.of(first));
+            nodes.get(1).disconnect(List.of(second));
+            a.pass(4);
+
+            assertThat(offered()).isEmpty();
+        }
+
+        @ParameterizedTest
+        @ValueSource(booleans = {true, false})
         void a_silent_host_loses_its_calls_before_its_lease_ends_if_the_node_hears_other_clients(boolean hearsOthers) {
             withPort(PYTHON, PortConnector.Result.ACCEPTED);
             a.local.ports.set("127.0.0.1", 1, PortConnector.Result.UNANSWERED);
@@ -151,11 +173,15 @@ class PythonAndGoTest {
         private final List<GrpcClient> workers = new ArrayList<>();
         private final AtomicBoolean wasMissing = new AtomicBoolean();
 
-        private void startDrained(NacosNode... nodes) {
+        private void start(NacosNode... nodes) {
             for (NacosNode node : nodes) {
                 workers.add(provider(node, PYTHON, ""));
                 pass(6);
             }
+        }
+
+        private void startDrained(NacosNode... nodes) {
+            start(nodes);
             a.local.override(ORDERS, InstanceStatus.OUT_OF_SERVICE);
             pass(1);
             for (NacosNode node : List.of(a, b)) {
@@ -229,6 +255,31 @@ class PythonAndGoTest {
             a.disconnect(List.of(workers.remove(0)));
             workers.add(b.connect(PYTHON));
             assertAllEndTogether();
+        }
+
+        @Test
+        void the_last_worker_ends_the_instance_although_a_node_does_not_answer() {
+            start(a, b);
+            workers.remove(0).deregister("orders", 1, "");
+            pass(2);
+            cluster.isolate(cluster.member("a"));
+            workers.remove(0).deregister("orders", 1, "");
+            pass(2);
+            cluster.heal();
+            pass(10);
+            assertThat(a.ids("ORDERS")).isEmpty();
+            assertThat(b.ids("ORDERS")).isEmpty();
+        }
+
+        @Test
+        void a_worker_at_a_node_that_did_not_answer_brings_the_instance_back() {
+            start(a, b);
+            cluster.isolate(cluster.member("a"));
+            workers.remove(1).deregister("orders", 1, "");
+            pass(2);
+            cluster.heal();
+            pass(10);
+            assertStatus(InstanceStatus.UP);
         }
 
         @Test
@@ -329,6 +380,32 @@ class PythonAndGoTest {
 
         @ParameterizedTest
         @ValueSource(booleans = {true, false})
+        void a_reconnected_subscriber_that_looks_up_a_further_service_still_delays_a_drain(boolean moves) {
+            a.disconnect(List.of(caller));
+            GrpcClient again = (moves ? b : a).connect(PYTHON);
+            a.pass(3, again);
+            again.subscribe("pay");
+            drainOrders();
+
+            a.pass(20, again);
+            assertThat(isDelivered("ORDERS")).isFalse();
+            a.pass(11, again);
+            assertThat(isDelivered("ORDERS")).isTrue();
+        }
+
+        @Test
+        void the_successor_of_an_exited_subscriber_delays_no_drain() {
+            a.disconnect(List.of(caller));
+            GrpcClient successor = b.connect(PYTHON);
+            successor.subscribe("pay");
+            drainOrders();
+
+            a.pass(9, successor);
+            assertThat(isDelivered("ORDERS")).isTrue();
+        }
+
+        @ParameterizedTest
+        @ValueSource(booleans = {true, false})
         void a_subscriber_that_leaves_after_a_drain_delays_it_only_without_the_change(boolean hasChange) {
             drainOrders();
             a.pass(1);
@@ -372,7 +449,7 @@ class PythonAndGoTest {
             assertThat(isDelivered("ORDERS")).isFalse();
 
             again.subscribe("orders");
-            b.pass(3, again);
+            b.pass(4, again);
             assertThat(isDelivered("ORDERS")).isTrue();
         }
 

@@ -196,7 +196,7 @@ public final class GrpcRequests {
             if (!instance.ephemeral()) {
                 return logged(() -> naming.register(service, instance, sender.caller), Messages.REGISTERED);
             }
-            session.subscriber.clientRepeats();
+            session.subscriber.noteRequest();
             session.instances.replace(service, List.of(instance), sender.caller);
             return completedFuture(Messages.REGISTERED);
         }
@@ -231,7 +231,7 @@ public final class GrpcRequests {
         if (!instances.stream().allMatch(NacosInstance::ephemeral)) {
             throw new NacosException(Code.INVALID, "a batch takes only ephemeral instances");
         }
-        session.subscriber.clientRepeats();
+        session.subscriber.noteRequest();
         session.instances.replace(service(request), instances, sender.caller);
         return completedFuture(Messages.BATCH_REGISTERED);
     }
@@ -241,7 +241,7 @@ public final class GrpcRequests {
                 new ServiceQuery(service(request), request.text("clusters"), false, false).by(session.kind);
         naming.requireRightToRead(sender.caller, query.service().namespace());
         if (request.flag("subscribe", true)) {
-            session.subscriber.clientRepeats();
+            session.subscriber.noteRequest();
             try {
                 listings.requireKnown(query.service());
             } catch (NacosException restarted) {

@@ -193,11 +193,12 @@ public final class ConnectionInstances {
                 key,
                 isShared,
                 others -> attempt(key, () -> {
-                    if (others == SharedInstances.Others.NONE) {
-                        leases.naming.cancelEphemeral(key, caller);
-                    } else if (others == SharedInstances.Others.UNKNOWN) {
-                        // This keeps the drain, and a node that still renews the instance brings it back.
+                    if (others == SharedInstances.Others.UNKNOWN && leases.naming.isChangedByOperator(key)) {
+                        // This keeps the drain, but any node that has renewed the instance lately brings it back.
                         leases.naming.disconnect(key, listed, caller);
+                    } else if (others != SharedInstances.Others.SOME) {
+                        // A worker at a silent node registers the instance again when that node gets the cancel.
+                        leases.naming.cancelEphemeral(key, caller);
                     }
                 }));
     }

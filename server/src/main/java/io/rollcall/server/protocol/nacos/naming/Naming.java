@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.nacos.naming;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.request.RegistrationKind;
 import io.rollcall.replication.replica.state.LiveInstance;
@@ -163,6 +164,16 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
     public OptionalLong ephemeralVersion(InstanceKey key) {
         LiveInstance stored = registry.registered(key);
         return stored != null && stored.kind().isPersistent() ? OptionalLong.empty() : OptionalLong.of(version(stored));
+    }
+
+    /** Whether an instance has an override or an operator's values, which a cancel would end. */
+    public boolean isChangedByOperator(InstanceKey key) {
+        LiveInstance stored = registry.registered(key);
+        LiveInstance shown = registry.own(key);
+        return stored != null
+                && shown != null
+                && (stored.overriddenStatus() != InstanceStatus.UNKNOWN
+                        || !stored.encoded().equals(shown.encoded()));
     }
 
     /** Removes an instance whose connection has closed, unless another registration has replaced it. */

@@ -36,6 +36,9 @@ public final class AbsentSubscribers {
     /** A client repeats all its requests within this time after the first. */
     private static final int REPEAT_TICKS = 2;
 
+    /** The period of the timer on which a reconnected client repeats its requests. */
+    private static final int TIMER_TICKS = 30;
+
     /** What a node tells its peers. */
     private enum State {
         SETTLED,
@@ -55,14 +58,25 @@ public final class AbsentSubscribers {
         }
     }
 
+    /** A new connection, which may lack its subscriptions until the tick {@code until}. */
+    private record Arrival(long at, long until) {
+        /**
+         * A new client sends its first request at once. A later request may be for a further service of a reconnected
+         * client, so only the end of the timer's period proves that the client has repeated the others.
+         */
+        Arrival afterRequest(long now) {
+            long repeatedAt = now - at <= REPEAT_TICKS ? now : Math.max(now, at + TIMER_TICKS);
+            return new Arrival(at, Math.min(until, repeatedAt + REPEAT_TICKS));
+        }
+    }
+
     private final ClientMemory memory;
     private final BooleanSupplier mayBeRead;
 
     /** By the stored name of the application. Only {@link #concerns} reads it without the lock. */
     private final Map<String, Departures> departures = new ConcurrentHashMap<>();
 
-    /** The new connections, and until when each may lack its subscriptions. */
-    private final Map<Subscriber, Long> reconnecting = new HashMap<>();
+    private final Map<Subscriber, Arrival> reconnecting = new HashMap<>();
 
     /** When a subscriber last left whose applications did not fit into the heap budget. */
     private long unrecordedAt = -RETURN_TICKS;
@@ -96,7 +110,7 @@ public final class AbsentSubscribers {
         if (!isReadable) {
             unreadableAt = ticks;
         }
-        reconnecting.values().removeIf(until -> until <= ticks);
+        reconnecting.values().removeIf(arrival -> arrival.until <= ticks);
         departures.forEach((application, left) -> {
             if (ticks - left.lastAt >= RETURN_TICKS) {
                 departures.remove(application);
@@ -130,11 +144,11 @@ public final class AbsentSubscribers {
     }
 
     synchronized void connected(Subscriber subscriber) {
-        reconnecting.put(subscriber, ticks + RETURN_TICKS);
+        reconnecting.put(subscriber, new Arrival(ticks, ticks + RETURN_TICKS));
     }
 
-    synchronized void repeats(Subscriber subscriber) {
-        reconnecting.computeIfPresent(subscriber, (same, until) -> Math.min(until, ticks + REPEAT_TICKS));
+    synchronized void requested(Subscriber subscriber) {
+        reconnecting.computeIfPresent(subscriber, (same, arrival) -> arrival.afterRequest(ticks));
     }
 
     /**

@@ -67,10 +67,10 @@ public final class Subscriber {
         }
     }
 
-    /** Notes a registration or a subscription. The client is then new, or its timer has run. */
-    public void clientRepeats() {
+    /** Notes a registration or a subscription. */
+    public void noteRequest() {
         if (repeatsLate) {
-            hub.absent().repeats(this);
+            hub.absent().requested(this);
         }
     }
 
