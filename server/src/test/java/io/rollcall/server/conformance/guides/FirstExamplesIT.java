@@ -49,6 +49,7 @@ class FirstExamplesIT {
             entry("migration.md", "MigrationGuideIT"),
             entry("monitoring.md", "ReleaseArchiveIT"),
             entry("nacos-configuration.md", "a Nacos server"),
+            entry("nacos-python-go.md", "the Nacos clients for Python and Go"),
             entry("production.md", "three machines"),
             entry("proxy.md", "the tests that use Nginx"),
             entry("runbook.md", "RunbookTest"),
