@@ -388,7 +388,7 @@
                     <!-- These set only what Git has not set. -->
                     <property name="commit.hash" value=""/>
                     <property name="commit.date" value=""/>
-                    <echo file="${project.build.outputDirectory}/io/rollcall/server/platform/config/commit.txt"
+                    <echo file="${project.build.outputDirectory}/io/rollcall/server/platform/release/commit.txt"
                           message="${commit.hash} ${commit.date}"/>
                   </target>
                 </configuration>

@@ -518,3 +518,19 @@ tests:
             exp_annotations:
               summary: a cannot write its log
               runbook: docs/runbook.md#the-log-is-blocked
+
+  - name: settings differ at all nodes, and a changed file is applied in time
+    interval: 1m
+    input_series:
+      - { series: 'registry_settings_not_in_effect{job="rollcall", instance="a", cause="differs"}', values: '1x20' }
+      - { series: 'registry_settings_not_in_effect{job="rollcall", instance="b", cause="differs"}', values: '1x20' }
+      - { series: 'registry_settings_not_in_effect{job="rollcall", instance="a", cause="changed_file"}', values: '1x10 0x10' }
+    alert_rule_test:
+      - { eval_time: 14m, alertname: RollcallSettingNotInEffect, exp_alerts: [] }
+      - eval_time: 15m
+        alertname: RollcallSettingNotInEffect
+        exp_alerts:
+          - exp_labels: { severity: warning, job: rollcall, cause: differs }
+            exp_annotations:
+              summary: "A setting or health check of rollcall has no effect: differs"
+              runbook: docs/runbook.md#a-setting-has-no-effect

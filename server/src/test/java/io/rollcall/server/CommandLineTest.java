@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.replication.wire.Releases;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.node.LocalNode;
-import io.rollcall.server.platform.config.Commit;
+import io.rollcall.server.platform.release.Commit;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.Instances;

@@ -46,6 +46,11 @@ public record CommandRun(int code, String out, String err) {
         return run(Map.of("ROLLCALL_AT", node.url()), node.time, () -> 0, pause -> {}, null, arguments);
     }
 
+    /** Same as {@link #at}, but each pause of the command advances the node's clock. */
+    public static CommandRun inTimeOf(LocalNode node, String... arguments) {
+        return run(Map.of("ROLLCALL_AT", node.url()), node.time, node.time::nanos, node::pass, null, arguments);
+    }
+
     /** Same as {@link #at}, but at a terminal: {@code person} answers the command's prompts. */
     public static CommandRun atTerminal(LocalNode node, Console.Prompt person, String... arguments) {
         return run(Map.of("ROLLCALL_AT", node.url()), node.time, () -> 0, pause -> {}, person, arguments);

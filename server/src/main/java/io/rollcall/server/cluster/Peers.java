@@ -2,6 +2,7 @@ package io.rollcall.server.cluster;
 
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.server.registry.watch.DeliveryTracker;
+import java.util.Map;
 import java.util.Optional;
 
 /** The other nodes of the cluster. Thread-safe. */
@@ -10,6 +11,11 @@ public interface Peers extends DeliveryTracker.Others {
     ClusterView view();
 
     PeerQuestions questions();
+
+    /** Returns HMACs by which peers can compare a text with secrets; empty on a node without a cluster secret. */
+    default Map<String, String> digests(String topic, String text) {
+        return Map.of();
+    }
 
     /** The name of the synchronized node from which this one has copied the registry at its start. */
     default Optional<String> copiedFrom() {

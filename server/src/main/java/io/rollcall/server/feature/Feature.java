@@ -3,6 +3,7 @@ package io.rollcall.server.feature;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cluster.ClusterReport;
 import io.rollcall.server.cluster.Peers;
+import io.rollcall.server.cluster.settings.IneffectiveSetting;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.http.NotReadyReason;
@@ -108,6 +109,11 @@ public interface Feature {
         /** Returns the report with this feature's part. May wait for a second. */
         default ClusterReport addTo(ClusterReport report) {
             return report;
+        }
+
+        /** What the feature has accepted and does not do. Any thread may call. */
+        default List<IneffectiveSetting> notInEffect() {
+            return List.of();
         }
 
         /** The other nodes, if this feature replicates with them. */

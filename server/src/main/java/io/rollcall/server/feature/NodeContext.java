@@ -1,11 +1,14 @@
 package io.rollcall.server.feature;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cluster.ClusterHolds;
 import io.rollcall.server.cluster.ClusterReport;
 import io.rollcall.server.cluster.OwnStanding;
 import io.rollcall.server.cluster.Peers;
 import io.rollcall.server.cluster.ReceiptRelay;
 import io.rollcall.server.cluster.drains.ClusterDrains;
+import io.rollcall.server.cluster.settings.IneffectiveSetting;
+import io.rollcall.server.cluster.settings.SharedValue;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Config;
@@ -24,12 +27,15 @@ import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.restart.RestartGrace;
 import io.rollcall.server.registry.verdict.Verdicts;
 import io.rollcall.server.registry.watch.DeliveryTracker;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a {@link Feature} gets from its node. The methods of {@link NodeState}, {@link #port}, {@link #peers},
- * {@link #report} and {@link #metrics} need the other features, so {@link Feature#open} must not call them yet.
+ * {@link #report}, {@link #notInEffect} and {@link #metrics} need the other features, so {@link Feature#open} must not call them yet.
  */
 public interface NodeContext extends NodeState {
     Config config();
@@ -97,6 +103,12 @@ public interface NodeContext extends NodeState {
 
     /** Builds the report of the cluster. It reads every lease, and may wait for a second. */
     ClusterReport report();
+
+    /** Lists what the node has accepted and does not do. It reads the configuration file, and visits each persistent entry. */
+    List<IneffectiveSetting> notInEffect(Predicate<Namespace> mayRead);
+
+    /** The values of the keys that all nodes must share, by their names. */
+    Map<String, SharedValue> sharedSettings();
 
     /** Adds the metrics of all features. */
     void metrics(MetricPage page);

@@ -1,6 +1,7 @@
 package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.server.cluster.ClusterHolds;
@@ -13,6 +14,8 @@ import io.rollcall.server.cluster.Peers;
 import io.rollcall.server.cluster.ReceiptRelay;
 import io.rollcall.server.cluster.StartSequence;
 import io.rollcall.server.cluster.drains.ClusterDrains;
+import io.rollcall.server.cluster.settings.IneffectiveSetting;
+import io.rollcall.server.cluster.settings.SharedValue;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.feature.http.ProblemMapper;
@@ -54,9 +57,11 @@ import java.net.BindException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -95,6 +100,7 @@ public final class Node implements NodeContext, AutoCloseable {
     private final Restart restart;
     private final Referral referral;
     private final Readiness readiness;
+    private final IneffectiveSettings settings;
     private final HttpServer server;
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -201,6 +207,8 @@ public final class Node implements NodeContext, AutoCloseable {
         drainPeers.answerWith(deliveries);
         receipts.answerPeers();
         holds.answerPeers();
+        settings = new IneffectiveSettings(this, parts, peers);
+        settings.exchange().answerPeers();
         drains.load();
         sequence = new StartSequence(peers, !config.get(Keys.PEERS).isEmpty(), listLoop);
         restart = new Restart(this, parts, listLoop);
@@ -289,6 +297,7 @@ public final class Node implements NodeContext, AutoCloseable {
     /** Logs from now on what only the operator of a server needs: when the node is ready, and what its store lacks. */
     public void logForOperator() {
         persistence.warnOfFirstWrite();
+        settings.warnOfOtherData();
         readiness.watch();
     }
 
@@ -303,6 +312,7 @@ public final class Node implements NodeContext, AutoCloseable {
         ClusterView view = peers.view();
         if (!config.get(Keys.PEERS).isEmpty()) {
             drainPeers.check(view);
+            settings.exchange().check(view);
             if (isSynchronized()) {
                 standing.check(view, entries.staleBecause());
             }
@@ -342,6 +352,16 @@ public final class Node implements NodeContext, AutoCloseable {
             report = part.addTo(report);
         }
         return report;
+    }
+
+    @Override
+    public List<IneffectiveSetting> notInEffect(Predicate<Namespace> mayRead) {
+        return settings.list(mayRead);
+    }
+
+    @Override
+    public Map<String, SharedValue> sharedSettings() {
+        return settings.exchange().own();
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * One entry of the setting {@code remotes}.
@@ -53,6 +54,19 @@ record Remote(
                         source.isExternal(),
                         source.nodeHosts()))
                 .orElseGet(() -> Objects.hash(urls, nacosNamespace, nacosGroups));
+    }
+
+    /** What all nodes must share. It omits logins and files. Each node may list the servers in its own order. */
+    String sharedForm() {
+        List<?> selection = kubernetes
+                .<List<?>>map(source -> List.of(
+                        source.namespaces(),
+                        new TreeSet<>(source.labels()),
+                        source.isExternal(),
+                        new TreeSet<>(source.nodeHosts()),
+                        source.isShared()))
+                .orElseGet(() -> List.of(nacosNamespace, new TreeSet<>(nacosGroups)));
+        return name + "=" + new TreeSet<>(urls()) + selection;
     }
 
     /** The URLs without their credentials. */

@@ -3,6 +3,7 @@ package io.rollcall.server.remotes;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cluster.ClusterReport;
 import io.rollcall.server.cluster.RemoteReport;
+import io.rollcall.server.cluster.settings.IneffectiveSetting;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.feature.ServerReader;
@@ -73,6 +74,21 @@ record Remotes(NodeContext node, List<Mirror> mirrors) implements Feature.Part {
     @Override
     public ClusterReport addTo(ClusterReport report) {
         return report.withRemotes(reports());
+    }
+
+    @Override
+    public List<IneffectiveSetting> notInEffect() {
+        return node.config().get(RemotesFeature.REMOTES).stream()
+                .map(Remote::name)
+                .filter(name -> !node.reader().isRemote(name))
+                .map(name -> new IneffectiveSetting(
+                        IneffectiveSetting.Cause.HIDDEN_REMOTE,
+                        RemotesFeature.REMOTES,
+                        "Callers get no instances of remote " + name
+                                + ", because a namespace with instances has its name.",
+                        "Rename the remote in 'remotes' and 'fallback', or remove those instances: rollcall ls --namespace "
+                                + name))
+                .toList();
     }
 
     @Override

@@ -17,15 +17,21 @@ import java.util.stream.Stream;
  */
 public record RemotesFeature(ServerReader.Factory nacos) implements Feature {
     static final Key<List<Remote>> REMOTES = Key.parts(
-            "remotes",
-            "",
-            RemoteSyntax.FORM,
-            "Other registries that the node shows as read-only namespaces. See docs/regions.md and docs/kubernetes-services.md.",
-            Key.Kind.ENTRIES,
-            RemoteSyntax::parse);
+                    "remotes",
+                    "",
+                    RemoteSyntax.FORM,
+                    "Other registries that the node shows as read-only namespaces. See docs/regions.md and docs/kubernetes-services.md.",
+                    Key.Kind.ENTRIES,
+                    RemoteSyntax::parse)
+            .shared(Key.eachOf(Remote::sharedForm));
 
     static final Key<Duration> KEEP = Key.duration(
-            "remotes-keep", "15m", "30s", "168h", "How long the node keeps its copy of a remote that it cannot read.");
+                    "remotes-keep",
+                    "15m",
+                    "30s",
+                    "168h",
+                    "How long the node keeps its copy of a remote that it cannot read.")
+            .shared();
 
     static final Key<Duration> POLL = Key.duration(
             "remotes-poll", "5s", "100ms", "1m", "Time between two polls of a remote that the node cannot watch.");
@@ -37,6 +43,10 @@ public record RemotesFeature(ServerReader.Factory nacos) implements Feature {
 
     @Override
     public boolean isOn(Config config) {
+        return hasRemotes(config);
+    }
+
+    public static boolean hasRemotes(Config config) {
         return !config.get(REMOTES).isEmpty();
     }
 

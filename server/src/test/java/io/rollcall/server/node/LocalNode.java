@@ -37,6 +37,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -102,6 +103,7 @@ public class LocalNode implements HttpTarget, AutoCloseable {
         private boolean inRealTime;
         private boolean onDisk;
         private Map<String, String> variables = Map.of();
+        private Optional<Path> file = Optional.empty();
 
         private TestEnvironment.@Nullable Simulation simulation;
 
@@ -128,6 +130,11 @@ public class LocalNode implements HttpTarget, AutoCloseable {
 
         public Setup variables(String... environment) {
             variables = settings(environment);
+            return this;
+        }
+
+        public Setup file(Path config) {
+            file = Optional.of(config);
             return this;
         }
 
@@ -207,9 +214,7 @@ public class LocalNode implements HttpTarget, AutoCloseable {
         resolver = environment.dns();
         ports = environment.ports;
         node = new Node(
-                Config.resolve(Features.keys(features), Optional.empty(), setup.variables, settings),
-                environment,
-                features);
+                Config.resolve(Features.keys(features), setup.file, setup.variables, settings), environment, features);
         budget = node.budget();
         replica = node.core().replica();
         entries = node.core().entries();

@@ -1,13 +1,19 @@
 package io.rollcall.server.cli.doctor;
 
 import io.rollcall.server.feature.Finding;
+import io.rollcall.server.protocol.v1.document.AddressesDocument;
+import io.rollcall.server.protocol.v1.findings.AddressFindings;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Judges each running node, and compares what they say about their cluster. */
-record ClusterCheck(List<RunningNode> nodes, List<Finding> addresses) implements Check {
+/**
+ * Judges each running node, and compares what they say about their cluster.
+ *
+ * @param earlier the nodes whose release does not report addresses
+ */
+record ClusterCheck(List<RunningNode> nodes, List<AddressesDocument> addresses, List<String> earlier) implements Check {
     @Override
     public List<Finding> run() {
         Set<Finding> found = new LinkedHashSet<>(new IsolationCheck(nodes).run());
@@ -21,9 +27,11 @@ record ClusterCheck(List<RunningNode> nodes, List<Finding> addresses) implements
                 compare(one, other, found);
             }
         }
-        found.addAll(new AccessCheck(nodes).run());
+        SettingsCheck settings = new SettingsCheck(nodes, addresses);
+        found.removeAll(settings.repeated());
+        found.addAll(settings.run());
         found.addAll(new CoverageCheck(nodes).run());
-        found.addAll(addresses);
+        found.addAll(AddressFindings.of(addresses, earlier));
         if (!nodes.isEmpty() && found.stream().noneMatch(Finding::isProblem)) {
             found.add(Finding.ok("The nodes that were asked know of no problem: " + nodes.size() + "."));
         }

@@ -78,10 +78,10 @@ public record Doctor(Config config, InstantSource wall, RandomGenerator random) 
         return found;
     }
 
-    /** Compares the answers and clocks of running nodes, and adds the findings about their addresses. */
-    public List<Finding> examineNodes(List<RunningNode> nodes, List<Finding> addresses, List<ClockReading> clocks) {
-        List<Finding> found = new ArrayList<>(new ClusterCheck(nodes, addresses).run());
-        found.addAll(new MemberCheck(config, nodes).run());
+    /** Compares the answers and clocks of running nodes. */
+    List<Finding> examineNodes(ClusterCheck cluster, List<ClockReading> clocks) {
+        List<Finding> found = new ArrayList<>(cluster.run());
+        found.addAll(new MemberCheck(config, cluster.nodes()).run());
 
         found.addAll(new ClockCheck(config, clocks).run());
         return found;

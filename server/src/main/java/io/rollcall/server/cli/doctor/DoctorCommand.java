@@ -13,14 +13,15 @@ import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.serve.NodeProcess;
 import io.rollcall.server.cli.serve.SettingsCommand;
 import io.rollcall.server.feature.Finding;
+import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.config.CommandVariable;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.AddressesDocument;
 import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.document.IdentityDocument;
 import io.rollcall.server.protocol.v1.document.VerdictDocument;
-import io.rollcall.server.protocol.v1.findings.AddressFindings;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -79,12 +80,15 @@ public final class DoctorCommand extends SettingsCommand {
         Optional<OptionValue> at = OptionValue.of(urls, CommandVariable.AT, console);
         if (found.isEmpty() && (at.isEmpty() || isConfigured(config))) {
             found.addAll(doctor.examineConfig());
+            if (at.isEmpty()) {
+                found.addAll(new OwnNodeCheck(config, () -> access.open(console)).run());
+            }
         }
         if (at.isPresent()) {
             found.addAll(
                     examineNodes(doctor, NodeClient.of(access.open(console), at.get(), NodeClient.TIMEOUT), console));
         }
-        print(found, console);
+        print(found.stream().distinct().toList(), console);
         return found.stream().anyMatch(Finding::isProblem) ? PROBLEMS : 0;
     }
 
@@ -112,6 +116,9 @@ public final class DoctorCommand extends SettingsCommand {
                         .ifPresentOrElse(addresses::add, () -> earlier.add(running.name()));
                 node.findIfServed("verdicts/trouble", VerdictDocument.Listing.class)
                         .ifPresent(listing -> inTrouble.addAll(listing.applications()));
+                node.findIfServed("identity", IdentityDocument.class)
+                        .flatMap(DoctorCommand::limitedLogin)
+                        .ifPresent(found::add);
                 MaintenanceNotes rules = MaintenanceNotes.ofAllNamespaces(node);
                 rules.problems().forEach(problem -> maintenance.add(Finding.problem(problem)));
                 maintenance.addAll(rules.describe(Finding::note));
@@ -126,11 +133,22 @@ public final class DoctorCommand extends SettingsCommand {
                 unanswered.accept(failed.getMessage());
             }
         }
-        found.addAll(doctor.examineNodes(reports, AddressFindings.of(addresses, earlier), clocks));
+        found.addAll(doctor.examineNodes(new ClusterCheck(reports, addresses, earlier), clocks));
         found.addAll(new ListCheck(ready, console::sleep).run());
         found.addAll(new ApplicationCheck(inTrouble).run());
         found.addAll(maintenance);
         return found;
+    }
+
+    private static Optional<Finding> limitedLogin(IdentityDocument login) {
+        boolean isLimited = login.role().equalsIgnoreCase(Role.OPERATE.name())
+                && !login.namespaces().isEmpty()
+                && !login.namespaces().contains("*");
+        return isLimited
+                ? Optional.of(Finding.note(
+                        "This login reads only some namespaces, so its drain --host exits with 0 although the host may have instances in others.",
+                        "Drain hosts with --all-namespaces, and with a login whose role has no @."))
+                : Optional.empty();
     }
 
     private void print(List<Finding> found, Console console) {

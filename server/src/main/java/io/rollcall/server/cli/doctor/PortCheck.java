@@ -9,6 +9,7 @@ import io.rollcall.server.node.HttpAddress;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.network.PortOwner;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramSocket;
@@ -89,7 +90,7 @@ record PortCheck(Config config) implements Check {
                 : Finding.problem(used + ".", change.apply(freeAfter(port)));
     }
 
-    private static boolean isInUse(IOException failed) {
+    static boolean isInUse(IOException failed) {
         return String.valueOf(failed.getMessage()).contains("in use");
     }
 

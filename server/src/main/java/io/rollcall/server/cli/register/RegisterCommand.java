@@ -125,8 +125,10 @@ public final class RegisterCommand implements Subcommand {
                 .withMetadata(metadata);
         if (isPersistent) {
             store(instance, node, console);
+            new CheckWarnings(console).ofEntry(node, instance);
             return 0;
         }
+        new CheckWarnings(console).ofEphemeral(metadata);
         requirePermission(node, key, console);
         NodeProcess.setLogLevel(Logger.ROOT_LOGGER_NAME, Level.WARN);
         ClientSettings settings =

@@ -47,7 +47,8 @@ public record AccessControl(
         AccessFile first = read(file);
         Set<String> sources = sources(config);
         String variable = Keys.ISSUERS.environmentName();
-        if (config.droppedVariables().contains(variable)
+        if (config.ignoredVariables().stream()
+                        .anyMatch(ignored -> ignored.name().equals(variable))
                 && !first.unknownSources(file, sources).isEmpty()) {
             // A rollout would otherwise succeed, and lock out all clients with tokens.
             throw new InvalidConfigException("access.file needs the issuers of the invalid environment variable "

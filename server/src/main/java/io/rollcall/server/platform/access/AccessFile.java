@@ -1,8 +1,11 @@
 package io.rollcall.server.platform.access;
 
+import io.rollcall.client.settings.ApplicationPattern;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.proof.Condition;
 import io.rollcall.server.platform.access.proof.Proof;
 import io.rollcall.server.platform.config.InvalidConfigException;
+import io.rollcall.server.platform.config.rules.ApplicationPatterns;
 import io.rollcall.server.platform.files.SyncedFile;
 import io.rollcall.server.platform.files.TextFile;
 import java.io.IOException;
@@ -12,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -84,6 +88,16 @@ public final class AccessFile {
         /** The most that this line can permit, with each placeholder replaced by a wildcard. */
         Identity widest() {
             return Identity.parse(name, condition.fillWithStars(role));
+        }
+
+        /** Whether a caller can get rights in the default namespace by the value {@code public} of a placeholder. */
+        boolean takesPublicByName() {
+            String[] scope = role.split("=", 2)[0].split("@", 2);
+            List<String> names = scope.length == 2
+                    ? List.of(scope[1].toLowerCase(Locale.ROOT).split(",", -1))
+                    : List.of();
+            return (names.contains("{ns}") || names.contains("{app}"))
+                    && names.stream().noneMatch(name -> ApplicationPattern.matches(name, Namespace.PUBLIC.name()));
         }
 
         /**
@@ -201,7 +215,7 @@ public final class AccessFile {
 
     /** Returns a warning for each condition whose source the node lacks. It quotes nothing from the file. */
     public List<String> unknownSources(Path file, Set<String> known) {
-        return warnings(file, condition -> Optional.of(condition.source())
+        return warnings(file, Rule.class, rule -> Optional.of(rule.condition.source())
                 .filter(source -> !known.contains(source))
                 .map(source -> "the line matches no caller, because " + whyUnknown(source, known)));
     }
@@ -213,18 +227,39 @@ public final class AccessFile {
                         + (known.isEmpty() ? "no source" : String.join(", ", new TreeSet<>(known)));
     }
 
-    /** Returns the warnings about conditions, each with its line. */
+    /** Returns the warnings about conditions and patterns, each with its line. */
     public List<String> warnings(Path file) {
-        return warnings(file, Condition::warning);
+        List<String> warnings = new ArrayList<>(warnings(file, Rule.class, rule -> rule.condition.warning()));
+        warnings.addAll(warnings(file, Rule.class, rule -> mistakenPattern(rule.widest())));
+        warnings.addAll(warnings(file, Entry.class, entry -> mistakenPattern(entry.identity)));
+        return warnings;
     }
 
-    private List<String> warnings(Path file, Function<Condition, Optional<String>> check) {
+    private static Optional<String> mistakenPattern(Identity identity) {
+        List<String> patterns = identity.grants().get(0).patterns();
+        return patterns.stream().anyMatch(pattern -> pattern.contains("/"))
+                        || !ApplicationPatterns.mistakes(patterns).isEmpty()
+                ? Optional.of(
+                        "a pattern of the role probably matches no application; write register=APP,APP or register@NAMESPACE=APP")
+                : Optional.empty();
+    }
+
+    /** Returns a sentence for each line that gives a group named {@code public} rights in the default namespace. */
+    public List<String> publicByName(Path file) {
+        return warnings(file, Rule.class, rule -> Optional.of(
+                        "a group or Kubernetes namespace named public gets rights in the default namespace")
+                .filter(any -> rule.takesPublicByName()));
+    }
+
+    private <T extends Permit> List<String> warnings(Path file, Class<T> kind, Function<T, Optional<String>> check) {
         List<String> warnings = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
-            if (lines.get(i).permit instanceof Rule rule) {
-                String place = file + ", line " + (i + 1) + ": ";
-                check.apply(rule.condition).ifPresent(why -> warnings.add(place + why));
-            }
+            String place = file + ", line " + (i + 1) + ": ";
+            Optional.ofNullable(lines.get(i).permit)
+                    .filter(kind::isInstance)
+                    .map(kind::cast)
+                    .flatMap(check)
+                    .ifPresent(why -> warnings.add(place + why));
         }
         return warnings;
     }

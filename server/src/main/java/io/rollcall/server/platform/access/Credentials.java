@@ -38,10 +38,10 @@ public final class Credentials {
         known = known.replacedBy(next);
         proofs.replace(next);
         file = next;
-        fileDigests = AccessFileDigests.of(next, clusterSecrets);
+        fileDigests = SecretDigests.of(next, clusterSecrets);
     }
 
-    /** See {@link AccessFileDigests}. Empty on a node without a cluster secret. */
+    /** See {@link SecretDigests}. Empty on a node without a cluster secret. */
     public Map<String, String> fileDigests() {
         return fileDigests;
     }
@@ -147,7 +147,7 @@ public final class Credentials {
     public void useClusterSecrets(List<byte[]> secrets) {
         tokens.signWith(secrets);
         clusterSecrets = secrets;
-        fileDigests = AccessFileDigests.of(file, secrets);
+        fileDigests = SecretDigests.of(file, secrets);
     }
 
     /** Decides on a request that has neither a password nor a token. */

@@ -5,27 +5,29 @@ import io.rollcall.client.settings.Settings;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.raft.model.Member;
 import io.rollcall.server.platform.config.checks.CheckRules;
+import io.rollcall.server.platform.config.rules.ApplicationPatterns;
 import io.rollcall.server.platform.discovery.AddressForm;
 import io.rollcall.server.platform.logging.Secrets;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The effective configuration: for each key a value and its source. A flag overrides the environment, which overrides
- * the file, which overrides the default. Immutable.
+ * The effective configuration: for each key a value and its source. {@link SettingSources} has the precedence. Immutable.
  */
 public final class Config {
     private static final Logger log = LoggerFactory.getLogger(Config.class);
@@ -34,7 +36,8 @@ public final class Config {
     private static final Pattern WORD = Pattern.compile("//[^\\s;]+");
 
     private final Map<Key<?>, Value> settings;
-    private final List<String> droppedVariables;
+    private final SettingSources sources;
+    private final List<IgnoredVariable> ignoredVariables;
     private @Nullable InetAddress bindAddress;
 
     /**
@@ -44,9 +47,11 @@ public final class Config {
      */
     public record Value(String text, Object value, String source) {}
 
-    private Config(Map<Key<?>, Value> settings, List<String> droppedVariables) {
+    private Config(SettingSources sources, Map<Key<?>, Value> settings, List<IgnoredVariable> conflicting) {
+        this.sources = sources;
         this.settings = settings;
-        this.droppedVariables = List.copyOf(droppedVariables);
+        this.ignoredVariables =
+                Stream.concat(sources.ignored().stream(), conflicting.stream()).toList();
     }
 
     /**
@@ -68,71 +73,100 @@ public final class Config {
             Map<String, String> environment,
             Map<String, String> flags,
             Consumer<Config> checks) {
+        SettingSources sources = new SettingSources(keys, file, environment, flags);
+        Config given = new Config(sources, sources.values(List.of(), log::warn, log::info), List.of());
+        given.requireGuards();
+        Config config;
         try {
-            return read(keys, file, environment, flags, List.of()).checked(checks);
+            config = given.checked(checks);
         } catch (InvalidConfigException wrong) {
-            // Earlier releases started without these variables, so their expansion must not stop a node.
-            List<String> expanded = EnvironmentVariables.needingExpansion(keys, environment);
-            if (expanded.isEmpty()) {
-                throw wrong;
+            config = given.withoutConflictingVariables(checks).orElseThrow(() -> wrong);
+        }
+        config.logWarnings();
+        return config;
+    }
+
+    /** Throws if an ignored variable should have set a guard. A node would then allow more than its operator meant. */
+    private void requireGuards() {
+        for (IgnoredVariable variable : ignoredVariables) {
+            Key<?> meant = variable.meant();
+            if (meant != null && meant.isGuardIn().test(this) && !sources.overrides(meant)) {
+                throw new InvalidConfigException(variable.why());
             }
-            Map<String, String> rest = new HashMap<>(environment);
-            expanded.forEach(rest::remove);
-            Config config = read(keys, file, rest, flags, expanded).checked(checks);
-            log.warn("ignored: {}, because {}", String.join(", ", expanded), wrong.getMessage());
-            return config;
         }
     }
 
-    private static Config read(
-            KeyTable keys,
-            Optional<Path> file,
-            Map<String, String> environment,
-            Map<String, String> flags,
-            List<String> removed) {
-        List<String> warnings = new ArrayList<>();
-        List<String> dropped = new ArrayList<>(removed);
-        Map<String, RawValue> found = new LinkedHashMap<>(EurekaVariables.read(environment, warnings, dropped));
-        Optional<Path> path = file.map(ConfigFile::locate);
-        path.ifPresent(named -> found.putAll(ConfigFile.read(keys, named, warnings)));
-        EnvironmentVariables.read(keys, environment, warnings, dropped).forEach((name, variable) -> {
-            RawValue overridden = found.put(name, variable);
-            if (overridden != null
-                    && overridden.isFromFile()
-                    && overridden.text() != null
-                    && !flags.containsKey(name)
-                    && !ValueExpansion.meanTheSame(keys.get(name), overridden, variable, environment)) {
-                // The warning omits both values, because they may contain secrets.
-                warnings.add(name + " (from " + overridden.source() + ") has no effect, because the "
-                        + variable.source() + " overrides it with another value");
+    /**
+     * Ignores each expanded variable that fails the checks and guards nothing, because earlier releases started with it.
+     * Empty if the checks fail without these variables too.
+     */
+    private Optional<Config> withoutConflictingVariables(Consumer<Config> checks) {
+        List<Key<?>> doubtful = sources.withExpandedVariables().stream()
+                .filter(key -> !key.isGuardIn().test(this))
+                .toList();
+        Set<Key<?>> without = new HashSet<>(doubtful);
+        List<IgnoredVariable> conflicting = new ArrayList<>();
+        if (doubtful.isEmpty() || errorWithout(without, checks).isPresent()) {
+            return Optional.empty();
+        }
+        for (Key<?> key : doubtful) {
+            without.remove(key);
+            errorWithout(without, checks).ifPresent(error -> {
+                without.add(key);
+                conflicting.add(new IgnoredVariable(key.environmentName(), key, error));
+            });
+        }
+        return Optional.of(new Config(sources, valuesWithout(without), conflicting));
+    }
+
+    private Optional<String> errorWithout(Set<Key<?>> variables, Consumer<Config> checks) {
+        try {
+            new Config(sources, valuesWithout(variables), List.of()).checked(checks);
+            return Optional.empty();
+        } catch (InvalidConfigException wrong) {
+            return Optional.of(String.valueOf(wrong.getMessage()));
+        }
+    }
+
+    private Map<Key<?>, Value> valuesWithout(Set<Key<?>> variables) {
+        return sources.values(variables, logged -> {}, logged -> {});
+    }
+
+    private void logWarnings() {
+        ignoredVariables.forEach(variable -> log.warn("ignored: {}, because {}", variable.name(), variable.why()));
+        mistakenPatterns().forEach((key, mistakes) -> mistakes.forEach(what -> log.warn("{}: {}", named(key), what)));
+        List<Member> members = get(Keys.RAFT_MEMBERS);
+        if (members.size() > 1 && get(Keys.RAFT_KEY_FILE).isPresent()) {
+            members.stream()
+                    .filter(member -> member.host().contains("_"))
+                    .forEach(member -> log.warn(
+                            "raft.members: the other members cannot connect to {}: the host name has an underscore,"
+                                    + " which Java refuses with TLS. Give the host an alias without one, or write its IP"
+                                    + " address",
+                            member.address()));
+        }
+    }
+
+    /**
+     * Returns the settings that a file has, as text for a YAML file. It does not check or expand them.
+     *
+     * @throws InvalidConfigException if the file cannot be read, or has an unknown key
+     */
+    public static Map<Key<?>, String> writtenIn(KeyTable keys, Path file) {
+        Map<String, RawValue> found = ConfigFile.read(keys, file, new ArrayList<>());
+        UnknownKeys.requireNone(keys, found);
+        Map<Key<?>, String> written = new LinkedHashMap<>();
+        found.forEach((name, given) -> {
+            if (given.text() != null) {
+                written.put(keys.get(name), ValueExpansion.forYaml(keys.get(name), given));
             }
         });
-        flags.forEach((name, text) -> found.put(name, RawValue.ofFlag(text, "flag --" + name)));
-        UnknownKeys.requireNone(keys, found);
-        ValueExpansion expansion = new ValueExpansion(environment, warnings);
-        found.replaceAll((name, given) -> expansion.replace(keys.get(name), given));
-        LegacyValues.keepWhereNeeded(keys, found, warnings);
-        warnings.forEach(log::warn);
-        path.ifPresent(named -> found.replaceAll((name, given) ->
-                given.isFromFile() ? NamedPaths.besideConfig(keys.get(name), given, named, log::info) : given));
-        return new Config(withDefaults(keys, found), dropped);
+        return written;
     }
 
     /** Returns the defaults, overridden by the given values of core keys. For tests and embedding. */
     public static Config of(Map<String, String> values) {
         return resolve(KeyTable.CORE, Optional.empty(), Map.of(), values);
-    }
-
-    private static Map<Key<?>, Value> withDefaults(KeyTable keys, Map<String, RawValue> found) {
-        Map<Key<?>, Value> settings = new LinkedHashMap<>();
-        for (Key<?> key : keys.all()) {
-            RawValue given = found.get(key.name());
-            String written = given == null ? null : given.text();
-            String text = written == null ? key.fallback() : written;
-            String source = given == null || written == null ? "default" : given.source();
-            settings.put(key, new Value(text, key.read(text, source), source));
-        }
-        return settings;
     }
 
     /**
@@ -162,45 +196,61 @@ public final class Config {
                     + " gives public a fallback, and the Eureka servers of " + named(Keys.EUREKA_PEERS)
                     + " would copy borrowed instances as their own; remove one of the two");
         }
-        List<Member> members = get(Keys.RAFT_MEMBERS);
-        if (members.size() > 1 && get(Keys.RAFT_KEY_FILE).isPresent()) {
-            members.stream()
-                    .filter(member -> member.host().contains("_"))
-                    .forEach(member -> log.warn(
-                            "raft.members: the other members cannot connect to {}: the host name has an underscore,"
-                                    + " which Java refuses with TLS. Give the host an alias without one, or write its IP"
-                                    + " address",
-                            member.address()));
-        }
         more.accept(this);
         return this;
     }
 
-    /** The names of the environment variables that are ignored, because their values are invalid or their names misspelled. */
-    public List<String> droppedVariables() {
-        return droppedVariables;
+    public List<IgnoredVariable> ignoredVariables() {
+        return ignoredVariables;
     }
 
-    /** Throws {@link InvalidConfigException} if the variable of a guard is dropped, unless a flag overrides it. */
-    public void requireUsableVariable(Key<?> guard) {
-        if (droppedVariables.contains(guard.environmentName())
-                && !setting(guard).source().startsWith("flag ")) {
-            throw new InvalidConfigException(guard.name() + " (from environment variable " + guard.environmentName()
-                    + ") is invalid; use " + guard.allowed());
+    /** Explains the patterns that cannot be what their author meant. A key may have none. */
+    public Map<Key<?>, List<String>> mistakenPatterns() {
+        Map<Key<?>, List<String>> mistakes = new LinkedHashMap<>();
+        for (Key<List<String>> key :
+                List.of(Keys.PERSISTENT_APPLICATIONS, Keys.OUTAGES_REQUIRED, Keys.OUTAGES_OPTIONAL)) {
+            mistakes.put(key, ApplicationPatterns.mistakes(get(key)));
         }
+        mistakes.put(
+                Keys.HEALTH_CHECKS,
+                ApplicationPatterns.mistakes(get(Keys.HEALTH_CHECKS).patterns()));
+        mistakes.put(Keys.FALLBACK_EXCEPT, fallbacks().mistakenExceptions());
+        return mistakes;
     }
 
-    /** One sentence for each dropped variable. It leaves out the value, which may have a secret. */
-    public List<String> warnings() {
-        return droppedVariables.stream()
-                .map(name -> "the environment variable " + name
-                        + " is ignored; rollcall config and the log of the start say why")
-                .toList();
+    /** The configuration file, if there is one. */
+    public Optional<Path> file() {
+        return sources.path();
     }
 
-    /** The rules of {@code fallback} with the exceptions of {@code fallback-except}. */
+    /** Says which parts of the file the node ignores or may misread. No warning has a secret. */
+    public List<String> fileWarnings() {
+        return sources.fileWarnings();
+    }
+
+    /**
+     * Reads the file again, and returns the keys that have another value there now.
+     *
+     * @throws InvalidConfigException if the file cannot be read, or has an unknown key or an invalid value
+     */
+    public List<Key<?>> changedInFile() {
+        return sources.changedInFile();
+    }
+
+    /** Whether a flag or a variable sets the key, so that the file does not count. */
+    public boolean isOverridden(Key<?> key) {
+        return sources.overrides(key);
+    }
+
+    /** The rules of {@code fallback} with all exceptions. */
     public Fallbacks fallbacks() {
-        return get(Keys.FALLBACK).except(get(Keys.FALLBACK_EXCEPT));
+        Fallbacks rules = get(Keys.FALLBACK).except(get(Keys.FALLBACK_EXCEPT));
+        return get(Keys.FALLBACK_EXCEPT_PERSISTENT) ? rules.exceptPersistent() : rules;
+    }
+
+    /** Returns the text by which nodes compare a shared key; empty for other keys. */
+    public <T> Optional<String> sharedForm(Key<T> key) {
+        return Optional.ofNullable(key.sharedForm()).map(form -> form.apply(get(key)));
     }
 
     /** Whether only this machine can reach the node. */

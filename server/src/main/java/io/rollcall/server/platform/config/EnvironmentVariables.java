@@ -25,13 +25,12 @@ final class EnvironmentVariables {
     private EnvironmentVariables() {}
 
     /**
-     * Returns the values by key name, and adds warnings about ignored variables.
+     * Returns the values by key name, and adds warnings about the variables of other programs.
      *
-     * @param dropped receives the names of the ignored variables that were probably meant as settings
+     * @param ignored receives the invalid and the misspelled variables that do not always stop the start
      */
     static Map<String, RawValue> read(
-            KeyTable table, Map<String, String> environment, List<String> warnings, List<String> dropped) {
-        ValueExpansion expansion = new ValueExpansion(environment, warnings);
+            KeyTable table, Map<String, String> environment, List<String> warnings, List<IgnoredVariable> ignored) {
         Map<String, Key<?>> keys = new LinkedHashMap<>();
         table.all().forEach(key -> keys.put(key.environmentName(), key));
         Map<String, RawValue> found = new LinkedHashMap<>();
@@ -49,13 +48,13 @@ final class EnvironmentVariables {
                 links.add(variable);
             } else if (key != null) {
                 RawValue given = RawValue.typed(text, "environment variable " + variable);
-                if (MisspelledVariables.isStrict(key) || expansion.fits(key, given)) {
-                    found.put(key.name(), given);
-                } else {
-                    dropped.add(variable);
-                }
+                ValueExpansion.error(key, given, environment)
+                        .filter(error -> !MisspelledVariables.isStrict(key))
+                        .ifPresentOrElse(
+                                error -> ignored.add(new IgnoredVariable(variable, key, error)),
+                                () -> found.put(key.name(), given));
             } else {
-                ignore(table, variable, others, warnings, dropped);
+                misspelled(table, variable).ifPresentOrElse(ignored::add, () -> others.add(variable));
             }
         });
         warnOfServiceLinks(links, warnings);
@@ -64,22 +63,6 @@ final class EnvironmentVariables {
                     + "; rollcall config lists the settings");
         }
         return found;
-    }
-
-    /** Returns the variables that a node may ignore, and whose values are valid only after their expansion. */
-    static List<String> needingExpansion(KeyTable table, Map<String, String> environment) {
-        ValueExpansion expansion = new ValueExpansion(environment, new ArrayList<>());
-        List<String> variables = new ArrayList<>();
-        for (Key<?> key : table.all()) {
-            String text = environment.get(key.environmentName());
-            if (text != null && !MisspelledVariables.isStrict(key)) {
-                RawValue given = RawValue.typed(text, "");
-                if (!key.allows(given.withoutComment()) && expansion.fits(key, given)) {
-                    variables.add(key.environmentName());
-                }
-            }
-        }
-        return variables;
     }
 
     static void warnOfServiceLinks(List<String> links, List<String> warnings) {
@@ -94,18 +77,20 @@ final class EnvironmentVariables {
                 || (variable.endsWith("_PORT") && SERVICE_ADDRESS.matcher(text).matches());
     }
 
-    private static void ignore(
-            KeyTable table, String variable, List<String> others, List<String> warnings, List<String> dropped) {
-        Optional<String> message = MisspelledVariables.hint(variable, table.names())
-                .map(hint -> "environment variable " + variable + " sets nothing; " + hint
-                        + ". Rename the variable if it belongs to another program");
-        if (message.isEmpty()) {
-            others.add(variable);
-        } else if (MisspelledVariables.isStrict(variable)) {
-            throw new InvalidConfigException(message.get());
-        } else {
-            warnings.add(message.get());
-            dropped.add(variable);
-        }
+    /** Empty if the variable resembles no setting. */
+    private static Optional<IgnoredVariable> misspelled(KeyTable table, String variable) {
+        return MisspelledVariables.hint(variable, table.names()).map(hint -> {
+            String message = "environment variable " + variable + " sets nothing; " + hint
+                    + ". Rename the variable if it belongs to another program";
+            if (MisspelledVariables.isStrict(variable)) {
+                throw new InvalidConfigException(message);
+            }
+            return new IgnoredVariable(
+                    variable,
+                    MisspelledVariables.meant(variable, table.names())
+                            .map(table::find)
+                            .orElse(null),
+                    message);
+        });
     }
 }

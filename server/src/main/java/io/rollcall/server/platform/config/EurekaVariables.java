@@ -27,7 +27,8 @@ final class EurekaVariables {
     private EurekaVariables() {}
 
     /** Works like {@link EnvironmentVariables#read}. No warning has a secret. */
-    static Map<String, RawValue> read(Map<String, String> environment, List<String> warnings, List<String> dropped) {
+    static Map<String, RawValue> read(
+            Map<String, String> environment, List<String> warnings, List<IgnoredVariable> ignored) {
         Map<String, RawValue> found = new LinkedHashMap<>();
         if (!"true".equals(environment.get(SWITCH))) {
             return found;
@@ -44,7 +45,7 @@ final class EurekaVariables {
             if (EnvironmentVariables.isServiceLink(variable, text)) {
                 links.add(variable);
             } else if (!text.isBlank()) {
-                take(variable, text, found, new ValueExpansion(environment, warnings), dropped);
+                take(variable, environment, found, warnings, ignored);
             }
         }
         EnvironmentVariables.warnOfServiceLinks(links, warnings);
@@ -52,19 +53,24 @@ final class EurekaVariables {
     }
 
     private static void take(
-            String variable, String text, Map<String, RawValue> found, ValueExpansion expansion, List<String> dropped) {
-        List<String> warnings = expansion.warnings();
-        RawValue given = RawValue.typed(text, "environment variable " + variable);
+            String variable,
+            Map<String, String> environment,
+            Map<String, RawValue> found,
+            List<String> warnings,
+            List<IgnoredVariable> ignored) {
+        RawValue given = RawValue.typed(environment.getOrDefault(variable, ""), "environment variable " + variable);
         String name = keyOf(variable);
         RawValue first = found.get(name);
         if (name.isEmpty()) {
             warnings.add("ignored: " + given.source() + "; " + advice(variable));
         } else if (first != null) {
             warnings.add("ignored: " + given.source() + "; the " + first.source() + " already sets " + name);
-        } else if (expansion.fits(KeyTable.CORE.get(name), given)) {
-            found.put(name, given);
         } else {
-            dropped.add(variable);
+            Key<?> key = KeyTable.CORE.get(name);
+            ValueExpansion.error(key, given, environment)
+                    .ifPresentOrElse(
+                            error -> ignored.add(new IgnoredVariable(variable, key, error)),
+                            () -> found.put(name, given));
         }
     }
 

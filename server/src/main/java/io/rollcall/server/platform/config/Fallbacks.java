@@ -1,6 +1,7 @@
 package io.rollcall.server.platform.config;
 
 import io.rollcall.client.settings.ApplicationPattern;
+import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.config.rules.NamespacePattern;
 import java.util.ArrayList;
@@ -9,21 +10,39 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The value of {@code fallback}: where namespaces borrow applications. The first rule that matches applies. Immutable. */
 public final class Fallbacks {
-    public static final Fallbacks NONE = new Fallbacks(List.of(), List.of());
+    public static final Fallbacks NONE = new Fallbacks(List.of(), List.of(), false);
 
     private final List<Rule> rules;
     private final List<String> exceptions;
+    private final boolean exceptsPersistent;
     private final Set<Namespace> lenders = new TreeSet<>();
 
     /** @param lenders begins with those that are {@code joined} */
     private record Rule(NamespacePattern pattern, List<Namespace> lenders, List<Namespace> joined) {}
 
-    private Fallbacks(List<Rule> rules, List<String> exceptions) {
+    /**
+     * What one namespace must not borrow.
+     *
+     * @param patterns of applications, without their part for the namespace
+     * @param persistent see {@link #exceptsPersistent}
+     */
+    public record Exceptions(List<String> patterns, boolean persistent) {
+        public static final Exceptions NONE = new Exceptions(List.of(), false);
+
+        /** Takes a name in upper case, without a namespace. */
+        public boolean matches(String application) {
+            return patterns.stream().anyMatch(pattern -> ApplicationPattern.matches(pattern, application));
+        }
+    }
+
+    private Fallbacks(List<Rule> rules, List<String> exceptions, boolean exceptsPersistent) {
+        this.exceptsPersistent = exceptsPersistent;
         this.exceptions = List.copyOf(exceptions);
         this.rules = List.copyOf(rules);
         rules.forEach(rule -> lenders.addAll(rule.lenders));
@@ -44,17 +63,21 @@ public final class Fallbacks {
             rules.forEach(earlier -> rule.pattern.requireNotCoveredBy(earlier.pattern));
             rules.add(rule);
         }
-        return new Fallbacks(rules, List.of());
-    }
-
-    /** Parses application patterns. Blanks and semicolons separate too, as they do in {@code fallback}. */
-    static List<String> patterns(String text) {
-        return ApplicationPattern.list(text.replaceAll("[\\s,;]+", " ").strip().replace(' ', ','));
+        return new Fallbacks(rules, List.of(), false);
     }
 
     /** Returns these rules with exceptions: patterns in upper case, as {@link Namespace#matches} takes them. */
     public Fallbacks except(List<String> patterns) {
-        return new Fallbacks(rules, patterns);
+        return new Fallbacks(rules, patterns, exceptsPersistent);
+    }
+
+    public Fallbacks exceptPersistent() {
+        return new Fallbacks(rules, exceptions, true);
+    }
+
+    /** Whether no source lends its persistent entries, and an application with an own one never fails over. */
+    public boolean exceptsPersistent() {
+        return exceptsPersistent;
     }
 
     private static Rule rule(String text) {
@@ -127,21 +150,40 @@ public final class Fallbacks {
      * @param application in upper case; a prefix of any namespace is ignored
      */
     public boolean excepts(Namespace borrower, String application) {
-        return exceptions(borrower).stream()
-                .anyMatch(pattern -> ApplicationPattern.matches(pattern, Namespace.shown(application)));
+        return exceptions(borrower).matches(Namespace.shown(application));
     }
 
-    /** The patterns of the applications that a namespace must not borrow, without their part for the namespace. */
-    public List<String> exceptions(Namespace borrower) {
+    public Exceptions exceptions(Namespace borrower) {
         if (exceptions.isEmpty()) {
-            return exceptions;
+            return new Exceptions(exceptions, exceptsPersistent);
         }
         String name = borrower.name().toUpperCase(Locale.ROOT);
-        return exceptions.stream()
-                .filter(pattern -> !pattern.contains("/")
-                        || ApplicationPattern.matches(pattern.substring(0, pattern.indexOf('/')), name))
-                .map(Namespace::shown)
-                .toList();
+        return new Exceptions(
+                exceptions.stream()
+                        .filter(pattern -> !pattern.contains("/")
+                                || ApplicationPattern.matches(pattern.substring(0, pattern.indexOf('/')), name))
+                        .map(Namespace::shown)
+                        .toList(),
+                exceptsPersistent);
+    }
+
+    /** Explains each exception that cannot apply, although it is a valid pattern. */
+    List<String> mistakenExceptions() {
+        List<String> mistakes = new ArrayList<>();
+        for (String pattern : isEmpty() ? List.<String>of() : exceptions) {
+            String start = pattern.split("[/:]", 2)[0];
+            if (start.equals(pattern) || !Namespace.isName(start)) {
+                continue;
+            }
+            boolean borrows = !of(new Namespace(start)).isEmpty();
+            String quoted = "the pattern '" + Excerpt.of(pattern, 80) + "' ";
+            if (pattern.contains("/") && !borrows) {
+                mistakes.add(quoted + "names a namespace without a fallback. Write the borrower before the slash");
+            } else if (!pattern.contains("/") && namedBorrowers().anyMatch(new Namespace(start)::equals)) {
+                mistakes.add(quoted + "has a colon after a namespace. Write NAMESPACE/APP");
+            }
+        }
+        return mistakes;
     }
 
     /** The namespaces that have a rule without a star. */
@@ -167,8 +209,13 @@ public final class Fallbacks {
         return rules.stream().anyMatch(rule -> rule.joined.contains(namespace));
     }
 
+    /** The same text for every spelling of the same rules, without the exceptions. */
     @Override
     public String toString() {
-        return rules.toString();
+        return rules.stream()
+                .map(rule -> rule.lenders.stream()
+                        .map(lender -> (rule.joined.contains(lender) ? "+" : "") + lender.name())
+                        .collect(Collectors.joining(" ", rule.pattern + "=", "")))
+                .collect(Collectors.joining("; "));
     }
 }

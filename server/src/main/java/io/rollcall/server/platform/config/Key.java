@@ -4,11 +4,16 @@ import io.rollcall.client.settings.Durations;
 import io.rollcall.client.settings.Setting;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A configuration key: its name, type, default and documentation.
@@ -18,9 +23,18 @@ import java.util.regex.Pattern;
  * @param allowed the allowed values, in words
  * @param meaning one sentence for the table in the documentation
  * @param reading parses the text; throws IllegalArgumentException if the value is not allowed
+ * @param sharedForm null if nodes may have different values; see {@link #shared(Function)}
+ * @param isGuardIn see {@link #guardIf}
  */
 public record Key<T>(
-        String name, String fallback, String allowed, String meaning, Function<String, T> reading, Kind kind) {
+        String name,
+        String fallback,
+        String allowed,
+        String meaning,
+        Function<String, T> reading,
+        Kind kind,
+        @Nullable Function<T, String> sharedForm,
+        Predicate<Config> isGuardIn) {
 
     /** How a file may write a value. */
     public enum Kind {
@@ -62,6 +76,10 @@ public record Key<T>(
 
     public Key(String name, String fallback, String allowed, String meaning, Function<String, T> reading) {
         this(name, fallback, allowed, meaning, reading, Kind.TEXT);
+    }
+
+    public Key(String name, String fallback, String allowed, String meaning, Function<String, T> reading, Kind kind) {
+        this(name, fallback, allowed, meaning, reading, kind, null, config -> false);
     }
 
     /** Underscores that group digits, as in 1_000_000. */
@@ -167,6 +185,51 @@ public record Key<T>(
             return number(setting.key(), Integer.parseInt(setting.value()), min, max, setting.meaning());
         }
         return duration(setting.key(), setting.value(), setting.min(), setting.max(), setting.meaning());
+    }
+
+    /** Marks a key that all nodes must share. The order of a collection does not count. */
+    public Key<T> shared() {
+        return shared(value -> value instanceof Collection<?> items
+                ? sorted(items.stream().map(String::valueOf))
+                : String.valueOf(value));
+    }
+
+    /**
+     * Marks a key that all nodes must share.
+     *
+     * @param form returns what the nodes compare. It must be the same text for each spelling and in each release, and
+     *     must omit secrets and the paths of files
+     */
+    public Key<T> shared(Function<T, String> form) {
+        return new Key<>(name, fallback, allowed, meaning, reading, kind, form, isGuardIn);
+    }
+
+    /** The shared form of a file or port that each node must have, but may choose by itself. */
+    public static String presence(Optional<?> value) {
+        return value.isPresent() ? "given" : "";
+    }
+
+    /** The shared form of a list whose order does not count. */
+    public static <E> Function<List<E>, String> eachOf(Function<E, String> form) {
+        return items -> sorted(items.stream().map(form));
+    }
+
+    private static String sorted(Stream<String> items) {
+        return items.distinct().sorted().collect(Collectors.joining(","));
+    }
+
+    public boolean isShared() {
+        return sharedForm != null;
+    }
+
+    /** Marks a key that restricts something. An invalid or misspelled variable of such a key stops the start. */
+    public Key<T> guard() {
+        return guardIf(config -> true);
+    }
+
+    /** Like {@link #guard}, for a key that restricts something only in some configurations. */
+    public Key<T> guardIf(Predicate<Config> restricts) {
+        return new Key<>(name, fallback, allowed, meaning, reading, kind, sharedForm, restricts);
     }
 
     // These two methods use only the name, for speed. Requests look up settings, and the generated hashCode would read

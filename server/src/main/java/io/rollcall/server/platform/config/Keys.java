@@ -7,6 +7,7 @@ import io.rollcall.replication.ReplicatorSettings;
 import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.server.platform.config.checks.CheckRules;
 import io.rollcall.server.platform.config.rules.AddressRules;
+import io.rollcall.server.platform.config.rules.ApplicationPatterns;
 import io.rollcall.server.platform.config.rules.Issuer;
 import io.rollcall.server.platform.config.rules.IssuerSyntax;
 import io.rollcall.server.platform.discovery.AddressForm;
@@ -25,7 +26,8 @@ import java.util.regex.Pattern;
 
 /**
  * The configuration keys of every node; a feature declares its own. Settings of the
- * replication are declared in {@link ReplicatorSettings} and {@link ReplicaSettings}.
+ * replication are declared in {@link ReplicatorSettings} and {@link ReplicaSettings}. Each declaration says whether the key is
+ * {@link Key#shared() shared}, and whether it is a {@link Key#guard guard}.
  */
 public final class Keys {
     private static final List<Key<?>> ALL = new ArrayList<>();
@@ -45,89 +47,105 @@ public final class Keys {
     public static final Key<Integer> PORT =
             add(Key.number("port", 8761, 0, 65_535, "Port to listen on; 0 picks a free one and prints it."));
     public static final Key<String> CONTEXT_PATH = add(new Key<>(
-            "http.context-path",
-            "",
-            "a path such as /registry, of letters, digits, dots, dashes, underscores and tildes",
-            "Path prefix of all routes. The routes also stay at the root. See docs/proxy.md.",
-            Keys::contextPath));
+                    "http.context-path",
+                    "",
+                    "a path such as /registry, of letters, digits, dots, dashes, underscores and tildes",
+                    "Path prefix of all routes. The routes also stay at the root. See docs/proxy.md.",
+                    Keys::contextPath)
+            .shared());
     public static final Key<Boolean> INSECURE = add(
             Key.flag(
                     "insecure",
                     false,
                     "Lets the node listen beyond loopback without `access.file` or `tls.*`. Configured protection still applies."));
     public static final Key<Optional<Path>> ACCESS_FILE =
-            file("access.file", "File with the logins, which clients then need. See docs/security.md.");
+            add(file("access.file", "File with the logins, which clients then need. See docs/security.md.")
+                    .shared(Key::presence));
     public static final Key<String> ACCESS_ANONYMOUS = add(Key.word(
-            "access.anonymous",
-            "none",
-            "none or all",
-            "With `all`, clients without a valid login may do everything. Use it only while you introduce logins.",
-            "none",
-            "all"));
+                    "access.anonymous",
+                    "none",
+                    "none or all",
+                    "With `all`, clients without a valid login may do everything. Use it only while you introduce logins.",
+                    "none",
+                    "all")
+            .shared());
     public static final Key<Boolean> ACCESS_STRICT_VIPS = add(Key.flag(
-            "access.strict-vips",
-            false,
-            "Whether a login with the role `register` may use only virtual addresses that match its patterns."));
+                    "access.strict-vips",
+                    false,
+                    "Whether a login with the role `register` may use only virtual addresses that match its patterns.")
+            .shared()
+            .guard());
     public static final Key<List<Issuer>> ISSUERS = add(Key.parts(
-            "issuers",
-            "",
-            IssuerSyntax.FORM,
-            "Providers whose tokens the conditions of the access file can match. See docs/identity.md.",
-            Key.Kind.ENTRIES,
-            IssuerSyntax::parse));
+                    "issuers",
+                    "",
+                    IssuerSyntax.FORM,
+                    "Providers whose tokens the conditions of the access file can match. See docs/identity.md.",
+                    Key.Kind.ENTRIES,
+                    IssuerSyntax::parse)
+            .shared(Key.eachOf(Issuer::sharedForm)));
     public static final Key<Optional<Path>> TLS_KEY_FILE =
-            file("tls.key-file", "This node's private key (PEM, unencrypted). Turns TLS on.");
-    public static final Key<Optional<Path>> TLS_CERTIFICATES_FILE = file(
-            "tls.certificates-file",
-            "This node's certificate chain (PEM). The certificate must name every host at which clients call the node.");
+            add(file("tls.key-file", "This node's private key (PEM, unencrypted). Turns TLS on.")
+                    .shared(Key::presence));
+    public static final Key<Optional<Path>> TLS_CERTIFICATES_FILE = add(
+            file(
+                    "tls.certificates-file",
+                    "This node's certificate chain (PEM). The certificate must name every host at which clients call the node."));
     public static final Key<Boolean> TLS_REQUIRED = add(Key.flag(
-            "tls.required",
-            true,
-            "Whether a node with TLS answers plain HTTP with 403, except for probes such as `/health/ready`."));
-    public static final Key<Optional<Path>> TLS_TRUSTED_FILE = file(
-            "tls.trusted-file",
-            "CA certificate (PEM) for the peers, in place of Java's trust store. Turns https on for `dns:` and `srv:` peers.");
-    public static final Key<Optional<Path>> TLS_CLIENT_TRUSTED_FILE = file(
-            "tls.client-trusted-file",
-            "CA certificates (PEM) whose client certificates the conditions of the access file can match.");
+                    "tls.required",
+                    true,
+                    "Whether a node with TLS answers plain HTTP with 403, except for probes such as `/health/ready`.")
+            .shared());
+    public static final Key<Optional<Path>> TLS_TRUSTED_FILE = add(
+            file(
+                    "tls.trusted-file",
+                    "CA certificate (PEM) for the peers, in place of Java's trust store. Turns https on for `dns:` and `srv:` peers."));
+    public static final Key<Optional<Path>> TLS_CLIENT_TRUSTED_FILE = add(file(
+                    "tls.client-trusted-file",
+                    "CA certificates (PEM) whose client certificates the conditions of the access file can match.")
+            .shared(Key::presence));
     public static final Key<String> TLS_PROVIDER = add(Key.word(
-            "tls.provider",
-            "auto",
-            "auto, native or jdk",
-            "With `jdk`, the node loads no native cryptography. With `native`, it uses native TLS also for client certificates.",
-            "auto",
-            "native",
-            "jdk"));
+                    "tls.provider",
+                    "auto",
+                    "auto, native or jdk",
+                    "With `jdk`, the node loads no native cryptography. With `native`, it uses native TLS also for client certificates.",
+                    "auto",
+                    "native",
+                    "jdk")
+            .guard());
     public static final Key<List<String>> BROWSER_ORIGINS = add(Key.parts(
-            "browser.origins",
-            "",
-            "http://host, https://host or either with a port, separated by commas",
-            "Further origins whose web pages may change the registry, such as the address of a proxy.",
-            Key.Kind.COMMAS,
-            Keys::origins));
+                    "browser.origins",
+                    "",
+                    "http://host, https://host or either with a port, separated by commas",
+                    "Further origins whose web pages may change the registry, such as the address of a proxy.",
+                    Key.Kind.COMMAS,
+                    Keys::origins)
+            .shared());
     public static final Key<String> NAME = add(Key.text(
             "name",
             "rollcall",
             "1 to 64 letters, digits, dots, dashes and underscores",
             "Name of this node, the same at each start.",
             text -> text.matches("[A-Za-z0-9._-]{1,64}")));
-    public static final Key<List<PeerSource>> PEERS = peers(
+    public static final Key<List<PeerSource>> PEERS = add(peers(
             "peers",
             AddressForm.NODE,
-            "The nodes of the cluster. The list may include this node. Needs `cluster-secret-file`.");
-    public static final Key<Optional<Path>> CLUSTER_SECRET_FILE = file(
-            "cluster-secret-file",
-            "File with the cluster secret, of at least 32 characters. The node also accepts secrets on further lines.");
-    public static final Key<List<PeerSource>> EUREKA_PEERS = peers(
-            "eureka-peers",
-            AddressForm.EUREKA,
-            "Eureka servers to replicate with, in both directions. A URL may contain `NAME:PASSWORD@`.");
-    public static final Key<Optional<Path>> EUREKA_PEERS_CREDENTIALS = file(
-            "eureka-peers-credentials-file",
-            "File with the line `NAME:PASSWORD`. The node sends this login to Eureka servers. Without `access.file`, it also accepts it from them.");
-    public static final Key<Optional<Path>> EUREKA_PEERS_CERTIFICATES = file(
+            "The nodes of the cluster. The list may include this node. Needs `cluster-secret-file`."));
+    public static final Key<Optional<Path>> CLUSTER_SECRET_FILE = add(
+            file(
+                    "cluster-secret-file",
+                    "File with the cluster secret, of at least 32 characters. The node also accepts secrets on further lines."));
+    public static final Key<List<PeerSource>> EUREKA_PEERS = add(peers(
+                    "eureka-peers",
+                    AddressForm.EUREKA,
+                    "Eureka servers to replicate with, in both directions. A URL may contain `NAME:PASSWORD@`.")
+            .shared(Key.eachOf(PeerSource::sharedForm)));
+    public static final Key<Optional<Path>> EUREKA_PEERS_CREDENTIALS = add(
+            file(
+                    "eureka-peers-credentials-file",
+                    "File with the line `NAME:PASSWORD`. The node sends this login to Eureka servers. Without `access.file`, it also accepts it from them."));
+    public static final Key<Optional<Path>> EUREKA_PEERS_CERTIFICATES = add(file(
             "eureka-peers-certificates-file",
-            "Certificates (PEM) to trust for Eureka servers, in place of Java's trust store.");
+            "Certificates (PEM) to trust for Eureka servers, in place of Java's trust store."));
     public static final Key<Duration> EUREKA_PEERS_DELAY = add(Key.duration(
             "eureka-peers-delay",
             "500ms",
@@ -147,61 +165,77 @@ public final class Keys {
             },
             Key.Kind.DIRECTORY));
     public static final Key<List<String>> PERSISTENT_APPLICATIONS = add(new Key<>(
-            "persistent.applications",
-            "",
-            "names of applications, `*` for any part of one, separated by commas",
-            "Applications whose instances are persistent unless the registration says otherwise.",
-            ApplicationPattern::list,
-            Key.Kind.COMMAS));
+                    "persistent.applications",
+                    "",
+                    "names of applications, `*` for any part of one, separated by commas",
+                    "Applications whose instances are persistent unless the registration says otherwise.",
+                    ApplicationPattern::list,
+                    Key.Kind.COMMAS)
+            .shared());
     public static final Key<Fallbacks> FALLBACK = add(Key.parts(
-            "fallback",
-            "",
-            "rules such as `public=west north` or `dev-*=dev`, separated by semicolons",
-            "The fallbacks from which a namespace borrows the applications that it lacks. With `+NAME`, it lists the instances of that source beside its own. See docs/regions.md.",
-            Key.Kind.ENTRIES,
-            Fallbacks::parse));
-    public static final Key<List<String>> FALLBACK_EXCEPT = add(new Key<>(
-            "fallback-except",
-            "",
-            PERSISTENT_APPLICATIONS.allowed(),
-            "Applications that no namespace borrows, such as databases.",
-            Fallbacks::patterns,
-            Key.Kind.COMMAS));
+                    "fallback",
+                    "",
+                    "rules such as `public=west north` or `dev-*=dev`, separated by semicolons",
+                    "The fallbacks from which a namespace borrows the applications that it lacks. With `+NAME`, it lists the instances of that source beside its own. See docs/regions.md.",
+                    Key.Kind.ENTRIES,
+                    Fallbacks::parse)
+            .shared());
+    public static final Key<List<String>> FALLBACK_EXCEPT = add(Key.parts(
+                    "fallback-except",
+                    "",
+                    "APP or NAMESPACE/APP, with `*` for any part of a name, separated by commas",
+                    "Applications that no namespace borrows, such as databases.",
+                    Key.Kind.COMMAS,
+                    ApplicationPatterns::parseStrictly)
+            .shared()
+            .guard());
+    public static final Key<Boolean> FALLBACK_EXCEPT_PERSISTENT = add(Key.flag(
+                    "fallback-except-persistent",
+                    false,
+                    "Whether persistent entries stay in their own namespace and region. It also applies to Eureka's `regions=`. See docs/regions.md#exceptions.")
+            .shared()
+            .guard());
     public static final Key<List<String>> OUTAGES_REQUIRED = add(new Key<>(
-            "outages.required",
-            "",
-            PERSISTENT_APPLICATIONS.allowed(),
-            "Applications that must run, so that even a clean stop is an outage. See docs/outages.md.",
-            Fallbacks::patterns,
-            Key.Kind.COMMAS));
+                    "outages.required",
+                    "",
+                    PERSISTENT_APPLICATIONS.allowed(),
+                    "Applications that must run, so that even a clean stop is an outage. See docs/outages.md.",
+                    ApplicationPatterns::parse,
+                    Key.Kind.COMMAS)
+            .shared());
     public static final Key<List<String>> OUTAGES_OPTIONAL = add(new Key<>(
-            "outages.optional",
-            "",
-            PERSISTENT_APPLICATIONS.allowed(),
-            "Applications that may stop without an alert, such as jobs.",
-            Fallbacks::patterns,
-            Key.Kind.COMMAS));
+                    "outages.optional",
+                    "",
+                    PERSISTENT_APPLICATIONS.allowed(),
+                    "Applications that may stop without an alert, such as jobs.",
+                    ApplicationPatterns::parse,
+                    Key.Kind.COMMAS)
+            .shared());
     public static final Key<AddressRules> ADDRESSES_ALLOW = add(Key.parts(
-            "addresses.allow",
-            "",
-            "rules such as `prod=10.0.0.0/16` or `test-*=10.8.0.0/16, loopback`, separated by semicolons",
-            "The networks in which a namespace's ephemeral instances must be. See docs/addresses.md.",
-            Key.Kind.ENTRIES,
-            AddressRules::parse));
+                    "addresses.allow",
+                    "",
+                    "rules such as `prod=10.0.0.0/16` or `test-*=10.8.0.0/16, loopback`, separated by semicolons",
+                    "The networks in which a namespace's ephemeral instances must be. See docs/addresses.md.",
+                    Key.Kind.ENTRIES,
+                    AddressRules::parse)
+            .shared()
+            .guard());
 
     public static final Key<List<Member>> RAFT_MEMBERS = add(Key.parts(
-            "raft.members",
-            "",
-            "name@host:port for each, separated by commas",
-            "The members of the Raft group, including this node, with their Raft ports. A single node needs no list.",
-            Key.Kind.COMMAS,
-            Keys::members));
+                    "raft.members",
+                    "",
+                    "name@host:port for each, separated by commas",
+                    "The members of the Raft group, including this node, with their Raft ports. A single node needs no list.",
+                    Key.Kind.COMMAS,
+                    Keys::members)
+            .shared(Key.eachOf(member -> member.id() + "@" + member.address())));
     public static final Key<String> RAFT_CLUSTER = add(Key.text(
-            "raft.cluster",
-            "rollcall",
-            "1 to 255 characters",
-            "Name of the Raft group. All members must use the same name.",
-            text -> !text.isBlank() && text.length() <= 255));
+                    "raft.cluster",
+                    "rollcall",
+                    "1 to 255 characters",
+                    "Name of the Raft group. All members must use the same name.",
+                    text -> !text.isBlank() && text.length() <= 255)
+            .shared());
     public static final Key<Optional<String>> RAFT_BIND = add(new Key<>(
             "raft.bind",
             "",
@@ -209,11 +243,11 @@ public final class Keys {
             "Address on which the Raft port listens, if it differs from the address in `raft.members`.",
             text -> text.isBlank() ? Optional.empty() : Optional.of(text.strip())));
     public static final Key<Optional<Path>> RAFT_KEY_FILE =
-            file("raft.tls-key-file", "This member's private key (PEM, unencrypted), for TLS between members.");
+            add(file("raft.tls-key-file", "This member's private key (PEM, unencrypted), for TLS between members."));
     public static final Key<Optional<Path>> RAFT_CERTIFICATES_FILE =
-            file("raft.tls-certificates-file", "This member's certificate chain (PEM).");
-    public static final Key<Optional<Path>> RAFT_TRUSTED_FILE =
-            file("raft.tls-trusted-file", "Certificate (PEM) of the CA that signs only the members' certificates.");
+            add(file("raft.tls-certificates-file", "This member's certificate chain (PEM)."));
+    public static final Key<Optional<Path>> RAFT_TRUSTED_FILE = add(
+            file("raft.tls-trusted-file", "Certificate (PEM) of the CA that signs only the members' certificates."));
     public static final Key<Duration> RAFT_ELECTION = add(Key.duration(
             "raft.election-timeout",
             "300ms",
@@ -253,45 +287,52 @@ public final class Keys {
                     "Whether the node saves its last list for a restart. `auto` means true with peers, Eureka servers, DNS, the catalog, Nacos, an issuer's `grace`, or a `bind` beyond loopback."));
 
     static {
-        addAll(ReplicatorSettings.class);
-        addAll(ReplicaSettings.class);
+        keysOf(ReplicatorSettings.class).forEach(Keys::add);
+        // Each node applies these to the same instances.
+        keysOf(ReplicaSettings.class).forEach(key -> add(key.shared()));
     }
 
     public static final Key<Boolean> SKIP_HELD = add(Key.flag(
-            "self-preservation.skip-held",
-            true,
-            "Whether the node may stop offering a held instance to callers. See docs/dead-hosts.md."));
-    public static final Key<Duration> MAINTENANCE_DELAY = add(
-            Key.duration(
+                    "self-preservation.skip-held",
+                    true,
+                    "Whether the node may stop offering a held instance to callers. See docs/dead-hosts.md.")
+            .shared());
+    public static final Key<Duration> MAINTENANCE_DELAY = add(Key.duration(
                     "maintenance.delay",
                     "70s",
                     "0s",
                     "1h",
-                    "How long `rollcall maintenance on` waits for the caches of callers. If it is not set, a longer `dns.ttl` replaces the default."));
+                    "How long `rollcall maintenance on` waits for the caches of callers. If it is not set, a longer `dns.ttl` replaces the default.")
+            .shared());
 
-    public static final Key<Boolean> DELTA_ENABLED = add(
-            Key.flag("delta.enabled", true, "Whether the node serves `apps/delta`. If not, that route answers 403."));
+    public static final Key<Boolean> DELTA_ENABLED =
+            add(Key.flag("delta.enabled", true, "Whether the node serves `apps/delta`. If not, that route answers 403.")
+                    .shared());
     public static final Key<Duration> DELTA_RETENTION =
-            add(Key.duration("delta.retention", "3m", "1s", "1h", "How long a change stays in the deltas."));
-    public static final Key<Integer> LIMIT_INSTANCES = add(
-            Key.number(
+            add(Key.duration("delta.retention", "3m", "1s", "1h", "How long a change stays in the deltas.")
+                    .shared());
+    public static final Key<Integer> LIMIT_INSTANCES = add(Key.number(
                     "limits.instances",
                     1_000_000,
                     1,
                     10_000_000,
-                    "Most instances, including persistent entries. Further registrations get 503. The heap budget (docs/production.md) may allow fewer."));
+                    "Most instances, including persistent entries. Further registrations get 503. The heap budget (docs/production.md) may allow fewer.")
+            .shared());
     public static final Key<Integer> LIMIT_NAMESPACE_INSTANCES = add(Key.number(
-            "limits.instances-per-namespace",
-            0,
-            0,
-            10_000_000,
-            "Most instances in each namespace except `public`. Further registrations get 503. 0 means no limit."));
+                    "limits.instances-per-namespace",
+                    0,
+                    0,
+                    10_000_000,
+                    "Most instances in each namespace except `public`. Further registrations get 503. 0 means no limit.")
+            .shared()
+            .guard());
     public static final Key<Integer> LIMIT_DOCUMENT = add(Key.number(
-            "limits.document-kib",
-            1_024,
-            1,
-            65_536,
-            "Largest uncompressed request body, and largest instance. A larger body gets 413."));
+                    "limits.document-kib",
+                    1_024,
+                    1,
+                    65_536,
+                    "Largest uncompressed request body, and largest instance. A larger body gets 413.")
+            .shared());
     public static final Key<Integer> LIMIT_BATCH = add(Key.number(
             "limits.batch-kib",
             8_192,
@@ -342,25 +383,29 @@ public final class Keys {
             1_048_576,
             "Most memory for cached answers, within the heap budget. 0 means a quarter of the heap."));
     public static final Key<Boolean> HEALTH_ENABLED =
-            add(Key.flag("health.enabled", true, "Whether the nodes check persistent entries over the network."));
-    public static final Key<Optional<Boolean>> HEALTH_EPHEMERAL = add(
-            Key.autoFlag(
+            add(Key.flag("health.enabled", true, "Whether the nodes check persistent entries over the network.")
+                    .shared());
+    public static final Key<Optional<Boolean>> HEALTH_EPHEMERAL = add(Key.autoFlag(
                     "health.ephemeral",
-                    "Whether a node connects to ephemeral instances to detect crashes; auto follows health.enabled. See docs/dead-hosts.md."));
+                    "Whether a node connects to ephemeral instances to detect crashes; auto follows health.enabled. See docs/dead-hosts.md.")
+            .shared()
+            .guard());
     public static final Key<CheckRules> HEALTH_CHECKS = add(Key.parts(
-            "health.checks",
-            "",
-            CheckRules.FORM,
-            "The health checks of persistent entries, by application. See docs/persistent-entries.md#health-checks.",
-            Key.Kind.SEMICOLONS,
-            CheckRules::parse));
+                    "health.checks",
+                    "",
+                    CheckRules.FORM,
+                    "The health checks of persistent entries, by application. See docs/persistent-entries.md#health-checks.",
+                    Key.Kind.SEMICOLONS,
+                    CheckRules::parse)
+            .shared(CheckRules::withoutSecrets));
     public static final Key<AllowList> HEALTH_ALLOW = add(Key.parts(
-            "health.allow",
-            "loopback, registrar",
-            AllowList.FORMS,
-            "The addresses that health checks and crash detection may connect to. See docs/persistent-entries.md#permitted-targets.",
-            Key.Kind.COMMAS,
-            AllowList::parse));
+                    "health.allow",
+                    "loopback, registrar",
+                    AllowList.FORMS,
+                    "The addresses that health checks and crash detection may connect to. See docs/persistent-entries.md#permitted-targets.",
+                    Key.Kind.COMMAS,
+                    AllowList::parse)
+            .shared(AllowList::sorted));
     public static final Key<Integer> HEALTH_PARALLEL =
             add(Key.number("health.parallel", 64, 1, 1_000, "Most health checks that run at once."));
     public static final Key<Duration> SHUTDOWN_GRACE = add(Key.duration(
@@ -425,17 +470,17 @@ public final class Keys {
     }
 
     private static Key<Optional<Path>> file(String name, String meaning) {
-        return add(new Key<>(
+        return new Key<>(
                 name,
                 "",
                 "the path of a file",
                 meaning,
                 text -> text.isBlank() ? Optional.empty() : Optional.of(Path.of(text)),
-                Key.Kind.FILE));
+                Key.Kind.FILE);
     }
 
     private static Key<List<PeerSource>> peers(String name, AddressForm form, String meaning) {
-        return add(Key.parts(name, "", form.forms(), meaning, Key.Kind.PEERS, text -> PeerSource.parse(text, form)));
+        return Key.parts(name, "", form.forms(), meaning, Key.Kind.PEERS, text -> PeerSource.parse(text, form));
     }
 
     private static <T> Key<T> add(Key<T> key) {
@@ -443,14 +488,16 @@ public final class Keys {
         return key;
     }
 
-    /** Adds the settings that a record of another module declares. */
-    private static void addAll(Class<? extends Record> settings) {
+    /** Returns the settings that a record of another module declares. */
+    private static List<Key<?>> keysOf(Class<? extends Record> settings) {
+        List<Key<?>> keys = new ArrayList<>();
         for (RecordComponent component : settings.getRecordComponents()) {
             Setting setting = component.getAnnotation(Setting.class);
             if (!setting.key().isEmpty()) {
-                add(Key.of(setting, component.getType()));
+                keys.add(Key.of(setting, component.getType()));
             }
         }
+        return keys;
     }
 
     static List<Key<?>> core() {

@@ -1,8 +1,8 @@
 package io.rollcall.server.platform.config;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Finds the setting that an unknown {@code ROLLCALL_} variable probably means. */
 final class MisspelledVariables {
@@ -24,15 +24,11 @@ final class MisspelledVariables {
             limits.watchers-per-address limits.watcher-lag workers cache-mib health.enabled health.checks
             health.allow health.parallel shutdown.grace log.level log.format log.requests""";
 
-    /** Later keys that restrict something. A node that ignored their variable would allow more than its operator meant. A feature checks its own guards, because they restrict nothing while it is off. */
-    private static final Set<String> GUARDS =
-            Set.of("access.strict-vips", "addresses.allow", "fallback-except", "limits.instances-per-namespace");
-
     private MisspelledVariables() {}
 
-    /** Whether a variable with a value that the key does not allow stops the start.  */
+    /** Whether a variable with a value that the key does not allow always stops the start. */
     static boolean isStrict(Key<?> key) {
-        return GUARDS.contains(key.name()) || List.of(STRICT_KEYS.split("\\s")).contains(key.name());
+        return List.of(STRICT_KEYS.split("\\s")).contains(key.name());
     }
 
     /** Whether a variable that sets nothing is certainly a mistake. */
@@ -40,13 +36,21 @@ final class MisspelledVariables {
         return hint(variable, List.of(STRICT_KEYS.split("\\s"))).isPresent();
     }
 
+    /** Returns the key whose variable differs in one or two letters, or in a plural such as {@code _EXCEPTIONS}. */
+    static Optional<String> meant(String variable, List<String> keys) {
+        String singular = variable.replaceFirst("(?<=_EXCEPT)IONS?$", "");
+        return keys.stream()
+                .min(Comparator.comparingInt(key -> NearNames.distance(singular, Key.environmentName(key))))
+                .filter(key -> NearNames.distance(singular, Key.environmentName(key)) <= NearNames.MAX_DISTANCE);
+    }
+
     /** Returns a clause that names the setting; empty if the variable resembles none. */
     static Optional<String> hint(String variable, List<String> keys) {
-        List<String> names = keys.stream().map(key -> Key.environmentName(key)).toList();
-        String nearest = NearNames.closest(variable, names);
-        if (NearNames.distance(variable, nearest) <= NearNames.MAX_DISTANCE) {
-            return Optional.of(nearest + " is probably meant");
+        Optional<String> meant = meant(variable, keys);
+        if (meant.isPresent()) {
+            return Optional.of(Key.environmentName(meant.get()) + " is probably meant");
         }
+        List<String> names = keys.stream().map(key -> Key.environmentName(key)).toList();
         return group(variable, keys, names).map(group -> {
             List<String> members =
                     names.stream().filter(name -> name.startsWith(group)).toList();

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * Finds the file paths in the value of a setting. A path is the whole value, a {@code file:} entry in the list of
  * peers, or the value of an option such as {@code token-file=}.
  */
-final class NamedPaths {
+public final class NamedPaths {
     private static final Pattern PEER_FILE = Pattern.compile("(?i)((?:^|,)\\s*file:(?://)?)([^,]*[^,\\s])");
 
     private static final Pattern OPTION_FILE =
@@ -21,7 +21,7 @@ final class NamedPaths {
 
     private NamedPaths() {}
 
-    static List<String> of(Key<?> key, String text) {
+    public static List<String> of(Key<?> key, String text) {
         List<String> paths = new ArrayList<>();
         String unused = map(key, text, path -> {
             paths.add(path);
@@ -62,6 +62,7 @@ final class NamedPaths {
                     + ", beside its configuration");
             return beside.toString();
         });
-        return located.equals(text) ? given : RawValue.of(located, given.source());
+        // An option cannot have a path with a blank.
+        return located.equals(text) || !key.allows(located) ? given : RawValue.of(located, given.source());
     }
 }

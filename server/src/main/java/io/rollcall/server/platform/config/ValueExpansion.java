@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,14 +28,6 @@ record ValueExpansion(Map<String, String> environment, List<String> warnings) {
     /** Any text is valid here, and stored data or other servers depend on each character. */
     private static final Set<Key<?>> FREE_TEXT = Set.of(Keys.RAFT_CLUSTER, Keys.HEALTH_CHECKS);
 
-    /**
-     * The names in these lists may contain any character. A stray bracket or quote is therefore no error, and would go
-     * unnoticed without a warning.
-     */
-    private static final Set<Key<?>> NAME_LISTS = Set.of(Keys.FALLBACK_EXCEPT, Keys.PERSISTENT_APPLICATIONS);
-
-    private static final Pattern LIST_MARK = Pattern.compile("[\\[\\]\"']");
-
     RawValue replace(Key<?> key, RawValue given) {
         String literal = given.text();
         if (literal == null) {
@@ -46,9 +39,6 @@ record ValueExpansion(Map<String, String> environment, List<String> warnings) {
         if (unset.find()) {
             warn(key, given, "the variable " + unset.group(1) + " is not set");
             return given;
-        }
-        if (NAME_LISTS.contains(key) && LIST_MARK.matcher(meant).find()) {
-            warn(key, given, "a bracket or quote counts as part of a name. Write the list as A, B");
         }
         if (meant.equals(literal)) {
             return given;
@@ -62,26 +52,34 @@ record ValueExpansion(Map<String, String> environment, List<String> warnings) {
         return onlyComment ? RawValue.none(given.source()) : RawValue.of(meant, given.source());
     }
 
-    /** Whether the key allows the expanded value. If not, adds a warning that the value is ignored. */
-    boolean fits(Key<?> key, RawValue given) {
-        // A value that fits is expanded again later, and gets its warnings then.
-        String text = new ValueExpansion(environment, new ArrayList<>())
-                .replace(key, given)
-                .text();
+    /** Returns why the key does not allow the expanded value. */
+    static Optional<String> error(Key<?> key, RawValue given, Map<String, String> environment) {
         try {
-            var unused = key.read(text == null ? key.fallback() : text, given.source());
-            return true;
+            var unused = key.read(quietly(key, given, environment), given.source());
+            return Optional.empty();
         } catch (InvalidConfigException wrong) {
-            warnings.add("ignored: " + wrong.getMessage());
-            return false;
+            return Optional.of(String.valueOf(wrong.getMessage()));
         }
+    }
+
+    /** Expands a value without warnings, which it gets when it is used. */
+    private static String quietly(Key<?> key, RawValue given, Map<String, String> environment) {
+        return Objects.requireNonNullElse(
+                new ValueExpansion(environment, new ArrayList<>())
+                        .replace(key, given)
+                        .text(),
+                key.fallback());
+    }
+
+    /** Returns a value as a YAML file must have it to mean the same. Its variables stay. */
+    static String forYaml(Key<?> key, RawValue given) {
+        return FREE_TEXT.contains(key) ? String.valueOf(given.text()) : given.withoutComment();
     }
 
     /** Whether two values are equal after their expansion, such as {@code 60s} and {@code 1m}. They may be invalid. */
     static boolean meanTheSame(Key<?> key, RawValue one, RawValue other, Map<String, String> environment) {
-        ValueExpansion quiet = new ValueExpansion(environment, new ArrayList<>());
-        String first = Objects.requireNonNullElse(quiet.replace(key, one).text(), key.fallback());
-        String second = Objects.requireNonNullElse(quiet.replace(key, other).text(), key.fallback());
+        String first = quietly(key, one, environment);
+        String second = quietly(key, other, environment);
         return first.equals(second)
                 || (key.allows(first)
                         && key.allows(second)

@@ -13,6 +13,11 @@ public sealed interface PeerSource {
     /** The entry as written in the configuration, without credentials. */
     String entry();
 
+    /** What nodes compare. It omits logins and the path of a file. */
+    default String sharedForm() {
+        return this instanceof Listed ? "file:" : entry();
+    }
+
     record Fixed(PeerAddress address) implements PeerSource {
         @Override
         public String entry() {

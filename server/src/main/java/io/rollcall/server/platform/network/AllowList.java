@@ -4,10 +4,12 @@ import io.rollcall.client.wire.Excerpt;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,6 +107,30 @@ public record AllowList(List<Entry> entries) {
                 : " is not in health.allow (" + this + ")";
         String who = from == null ? "from an unknown address" : "from " + from.getHostAddress();
         return Optional.of(IpLiteral.withPort(address, port) + why + "; the entry was registered " + who);
+    }
+
+    /** The same text for every order of the same entries. */
+    public String sorted() {
+        return entries.stream().map(Entry::toString).distinct().sorted().collect(Collectors.joining(", "));
+    }
+
+    /**
+     * Returns the entry that permits exactly one target. Empty for a special address, because a node must not advise
+     * its operator to open its own loopback or a cloud's metadata service.
+     */
+    public static Optional<String> entryFor(InetAddress target, int port) {
+        InetAddress address = IpLiteral.plain(target);
+        return SpecialAddresses.of(address).isEmpty()
+                ? Optional.of(IpLiteral.withPort(address, port))
+                : Optional.empty();
+    }
+
+    /** Returns the line of a configuration file that permits these entries too. */
+    public String lineWith(Collection<String> more) {
+        String value = Stream.concat(entries.stream().map(Entry::toString), more.stream())
+                .collect(Collectors.joining(", "));
+        // YAML would read a bracket at the start as a list.
+        return "health.allow: " + (value.startsWith("[") ? '"' + value + '"' : value);
     }
 
     @Override

@@ -13,9 +13,10 @@ import java.util.List;
 public record ConsulFeature() implements Feature {
 
     private static final Key<Boolean> ENABLED = Key.flag(
-            "consul.enabled",
-            false,
-            "Whether the node serves a read-only Consul catalog. See docs/dns-and-catalog.md.");
+                    "consul.enabled",
+                    false,
+                    "Whether the node serves a read-only Consul catalog. See docs/dns-and-catalog.md.")
+            .shared();
 
     @Override
     public List<Key<?>> keys() {

@@ -26,7 +26,9 @@ public record DnsFeature() implements Feature {
     private static final String ALL_NAMESPACES = "*";
 
     public static final Key<Optional<Integer>> PORT = Key.optionalPort(
-            "dns.port", "Turns DNS on at this UDP and TCP port. 0 picks a free port. See docs/dns-and-catalog.md.");
+                    "dns.port",
+                    "Turns DNS on at this UDP and TCP port. 0 picks a free port. See docs/dns-and-catalog.md.")
+            .shared(Key::presence);
 
     public static final Key<String> BIND = Key.text(
             "dns.bind",
@@ -36,43 +38,52 @@ public record DnsFeature() implements Feature {
             text -> !text.isBlank());
 
     static final Key<Networks> ALLOW = Key.parts(
-            "dns.allow",
-            "loopback",
-            Networks.FORMS,
-            "The networks whose clients may query DNS. DNS never asks for a login.",
-            Key.Kind.COMMAS,
-            Networks::parse);
+                    "dns.allow",
+                    "loopback",
+                    Networks.FORMS,
+                    "The networks whose clients may query DNS. DNS never asks for a login.",
+                    Key.Kind.COMMAS,
+                    Networks::parse)
+            .shared()
+            .guardIf(DnsFeature::hasPort);
 
     private static final Key<Set<String>> NAMESPACES = Key.parts(
-            "dns.namespaces",
-            "",
-            "names of namespaces separated by commas, or * for all",
-            "The namespaces that DNS shows. By default DNS shows all, or only `public` on a node with `access.file`.",
-            Key.Kind.COMMAS,
-            DnsFeature::namespaces);
+                    "dns.namespaces",
+                    "",
+                    "names of namespaces separated by commas, or * for all",
+                    "The namespaces that DNS shows. By default DNS shows all, or only `public` on a node with `access.file`.",
+                    Key.Kind.COMMAS,
+                    DnsFeature::namespaces)
+            .shared()
+            .guardIf(DnsFeature::hasPort);
 
     public static final Key<String> DOMAIN = new Key<>(
-            "dns.domain",
-            "rollcall",
-            "a domain name of at most 100 characters",
-            "The domain of all names that DNS answers.",
-            DnsFeature::domain,
-            Key.Kind.TEXT);
+                    "dns.domain",
+                    "rollcall",
+                    "a domain name of at most 100 characters",
+                    "The domain of all names that DNS answers.",
+                    DnsFeature::domain,
+                    Key.Kind.TEXT)
+            .shared();
 
-    static final Key<Duration> TTL =
-            Key.duration("dns.ttl", "1s", "0s", "1h", "How long resolvers may cache an answer, in whole seconds.");
+    static final Key<Duration> TTL = Key.duration(
+                    "dns.ttl", "1s", "0s", "1h", "How long resolvers may cache an answer, in whole seconds.")
+            .shared();
 
     static final Key<Boolean> RESOLVE_HOSTS = Key.flag(
-            "dns.resolve-hosts",
-            true,
-            "Whether the node resolves the host name of an instance without an IP address. If not, DNS answers with a CNAME.");
+                    "dns.resolve-hosts",
+                    true,
+                    "Whether the node resolves the host name of an instance without an IP address. If not, DNS answers with a CNAME.")
+            .shared()
+            .guardIf(DnsFeature::hasPort);
 
     static final Key<Integer> CONNECTIONS = Key.number(
-            "dns.connections",
-            1_000,
-            1,
-            100_000,
-            "Most TCP connections of DNS clients. A further connection replaces the longest idle connection.");
+                    "dns.connections",
+                    1_000,
+                    1,
+                    100_000,
+                    "Most TCP connections of DNS clients. A further connection replaces the longest idle connection.")
+            .guardIf(DnsFeature::hasPort);
 
     private static Set<String> namespaces(String text) {
         return text.isBlank()
@@ -129,12 +140,16 @@ public record DnsFeature() implements Feature {
 
     @Override
     public boolean isOn(Config config) {
+        return hasPort(config);
+    }
+
+    private static boolean hasPort(Config config) {
         return config.get(PORT).isPresent();
     }
 
     @Override
     public void validate(Config config) {
-        List.of(ALLOW, NAMESPACES, CONNECTIONS, RESOLVE_HOSTS).forEach(config::requireUsableVariable);
+
         if (!address(config).isLoopbackAddress()
                 && config.setting(ALLOW).source().equals("default")) {
             throw new InvalidConfigException(given(config, BIND) + " can be reached by others, and DNS has no login;"

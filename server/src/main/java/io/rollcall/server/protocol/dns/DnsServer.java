@@ -1,6 +1,7 @@
 package io.rollcall.server.protocol.dns;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.server.cluster.settings.IneffectiveSetting;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.config.Config;
@@ -43,6 +44,8 @@ public final class DnsServer implements Feature.Part {
 
     private volatile @Nullable Listening listening;
 
+    private volatile boolean bindsAll;
+
     private record Listening(TcpListener tcp, CompletableFuture<Void> ended) {}
 
     private DnsServer(NodeContext node) {
@@ -75,6 +78,14 @@ public final class DnsServer implements Feature.Part {
         return new DnsServer(node);
     }
 
+    @Override
+    public List<IneffectiveSetting> notInEffect() {
+        return bindsAll
+                ? WildcardBind.finding(config.get(Keys.NAME), WildcardBind.ownAddresses()).stream()
+                        .toList()
+                : List.of();
+    }
+
     private InetAddress addressFor(InetAddress client) {
         DnsPort bound = port;
         return bound == null ? InetAddress.getLoopbackAddress() : bound.addressFor(client);
@@ -83,8 +94,9 @@ public final class DnsServer implements Feature.Part {
     /** CoreDNS passes SERVFAIL on to its clients, but asks the next node if a port is closed. */
     @Override
     public synchronized void start() throws IOException {
-        DnsPort bound = DnsPort.bind(
-                DnsFeature.address(config), config.get(DnsFeature.PORT).orElseThrow());
+        InetAddress address = DnsFeature.address(config);
+        bindsAll = address.isAnyLocalAddress();
+        DnsPort bound = DnsPort.bind(address, config.get(DnsFeature.PORT).orElseThrow());
         port = bound;
         if (config.get(Keys.PEERS).isEmpty() || node.mayBeRead()) {
             listen(bound);

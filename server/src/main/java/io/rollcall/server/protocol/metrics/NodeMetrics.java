@@ -1,8 +1,7 @@
 package io.rollcall.server.protocol.metrics;
 
+import io.rollcall.server.cluster.settings.IneffectiveSetting;
 import io.rollcall.server.feature.NodeContext;
-import io.rollcall.server.platform.config.Commit;
-import io.rollcall.server.platform.config.Release;
 import io.rollcall.server.platform.http.route.RequestTimes;
 import io.rollcall.server.platform.http.route.RouteTimes;
 import io.rollcall.server.platform.logging.LogState;
@@ -12,12 +11,15 @@ import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.platform.release.Commit;
+import io.rollcall.server.platform.release.Release;
 import io.rollcall.server.platform.tls.TlsReport;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
 
-/** The node itself: its version, readiness, requests, certificates and heap budget. */
+/** The node itself: its version, readiness, settings, requests, certificates and heap budget. */
 record NodeMetrics(NodeContext node) implements MetricGroup {
     @Override
     public void read(MetricPage page) {
@@ -36,10 +38,22 @@ record NodeMetrics(NodeContext node) implements MetricGroup {
                         "registry_unresolved_hosts",
                         "Host names of peers, Raft members, Eureka servers and remotes whose look-up fails or hangs")
                 .add(node.environment().hosts().failures().size());
+        readSettings(page);
         readRequests(page, node.http().times());
         readCertificates(page, node.report().tls());
         readHeap(page, node.budget());
         readLog(page, StandardStreams.state());
+    }
+
+    private void readSettings(MetricPage page) {
+        Metric gauge = page.gauge(
+                "registry_settings_not_in_effect",
+                "Findings about settings and health checks that have no effect",
+                "cause");
+        List<IneffectiveSetting> found = node.notInEffect(namespace -> true);
+        for (IneffectiveSetting.Cause cause : IneffectiveSetting.Cause.values()) {
+            gauge.add(found.stream().filter(each -> each.cause() == cause).count(), cause.label());
+        }
     }
 
     private static void readRequests(MetricPage page, RequestTimes times) {

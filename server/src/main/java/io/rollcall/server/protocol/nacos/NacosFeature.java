@@ -17,12 +17,15 @@ import java.util.stream.IntStream;
 /** The naming service of Nacos. A node without {@code nacos.port} loads no other class of this package. */
 public final class NacosFeature implements Feature {
     public static final Key<Optional<Integer>> PORT = Key.optionalPort(
-            "nacos.port", "Port for Nacos clients, usually 8848. gRPC uses this port plus 1000. See docs/nacos.md.");
+                    "nacos.port",
+                    "Port for Nacos clients, usually 8848. gRPC uses this port plus 1000. See docs/nacos.md.")
+            .shared(Key::presence);
 
     public static final Key<Boolean> REFUSE_CONFIG_READS = Key.flag(
-            "nacos.refuse-config-reads",
-            true,
-            "Whether Nacos clients that read configuration get error 403. If not, they start without their configuration.");
+                    "nacos.refuse-config-reads",
+                    true,
+                    "Whether Nacos clients that read configuration get error 403. If not, they start without their configuration.")
+            .shared();
 
     /** Clients add this to the port that they are configured with. */
     public static final int GRPC_OFFSET = 1_000;

@@ -18,6 +18,7 @@ import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.access.AccessControl;
+import io.rollcall.server.platform.access.SecretDigests;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.discovery.AddressForm;
@@ -71,6 +72,7 @@ final class Membership implements Feature.Part, Peers {
     private final Environment environment;
     private final Loop loop;
     private final Config config;
+    private final List<byte[]> secrets;
     private final Replica replica;
     private final PeerTransport transport;
     private final PeerReplicator replicator;
@@ -88,9 +90,10 @@ final class Membership implements Feature.Part, Peers {
         TlsFiles tls = node.tls();
         ClusterSecret secret =
                 config.get(Keys.CLUSTER_SECRET_FILE).map(ClusterSecret::read).orElse(null);
+        secrets = secret == null ? List.of() : secret.all();
         AccessControl access = node.access();
         if (secret != null && access != null) {
-            access.credentials().useClusterSecrets(secret.all());
+            access.credentials().useClusterSecrets(secrets);
         }
         transport = transport(secret, tls);
         replicator = new PeerReplicator(
@@ -175,6 +178,11 @@ final class Membership implements Feature.Part, Peers {
         if (begun.compareAndSet(false, true)) {
             replicator.start();
         }
+    }
+
+    @Override
+    public Map<String, String> digests(String topic, String text) {
+        return SecretDigests.of(topic, text, secrets);
     }
 
     @Override

@@ -68,6 +68,7 @@ public record ClusterResource(NodeContext node) {
         ClusterView view = report.view();
         List<ClusterReport.Missing> missing = report.missing();
         Predicate<Namespace> mayRead = namespace -> sender == null || sender.mayRead(namespace);
+        boolean readsAll = sender == null || sender.mayReadAll();
         boolean showsCallers = mayRead.test(Namespace.PUBLIC);
         FallbackRisks risks = new FallbackRisks(node.config().fallbacks(), node.reader(), mayRead);
         return new ClusterDocument(
@@ -103,6 +104,14 @@ public record ClusterResource(NodeContext node) {
                         .toList(),
                 risks.unknown(),
                 risks.persistent(),
+                node.notInEffect(mayRead).stream()
+                        .map(each -> new ClusterDocument.NotInEffect(
+                                each.cause().label(),
+                                textOrNull(each.setting()),
+                                readsAll ? each.withDetail() : each.what(),
+                                each.remedy()))
+                        .toList(),
+                readsAll ? node.sharedSettings() : Map.of(),
                 new TreeMap<>(view.counters()));
     }
 
@@ -141,7 +150,7 @@ public record ClusterResource(NodeContext node) {
             access.warning().ifPresent(warnings::add);
         }
         node.issuers().map(Issuers::warnings).ifPresent(warnings::addAll);
-        warnings.addAll(node.config().warnings());
+        node.config().ignoredVariables().forEach(variable -> warnings.add(variable.warning()));
         warnings.addAll(node.unsavedFiles().problems());
         return warnings;
     }

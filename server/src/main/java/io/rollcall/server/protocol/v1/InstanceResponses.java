@@ -147,6 +147,8 @@ public final class InstanceResponses {
                 findings == null ? null : findings.goods(),
                 findings == null ? null : findings.bads(),
                 findings == null ? null : findings.verdictFor().toMillis(),
-                findings == null ? null : findings.delay().toMillis());
+                findings == null ? null : findings.delay().toMillis(),
+                check.isPending(),
+                check.permittedBy());
     }
 }

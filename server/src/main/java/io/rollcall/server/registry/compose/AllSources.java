@@ -2,8 +2,8 @@ package io.rollcall.server.registry.compose;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.StatusCounts;
-import io.rollcall.client.settings.ApplicationPattern;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.registry.compose.Borrowing.Choice;
 import io.rollcall.server.registry.view.ApplicationView;
 import io.rollcall.server.registry.view.RegistryView;
@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * namespace. Immutable.
  *
  * @param joined how many views at the start of {@code lent} are joined
- * @param exceptions patterns of the applications that are never borrowed
  * @param filtered the applications that the readiness of their pods changes
  */
 record AllSources(
@@ -34,7 +33,7 @@ record AllSources(
         List<RegistryView> lent,
         int joined,
         Doubts doubts,
-        List<String> exceptions,
+        Fallbacks.Exceptions exceptions,
         HostRules hostRules,
         Map<String, ReadinessFilter> filtered) {
 
@@ -43,7 +42,7 @@ record AllSources(
             List<RegistryView> lent,
             int joined,
             Doubts doubts,
-            List<String> exceptions,
+            Fallbacks.Exceptions exceptions,
             HostRules hostRules) {
         this(own, lent, joined, doubts, exceptions, hostRules, Map.of());
     }
@@ -99,7 +98,7 @@ record AllSources(
     /** Whether a joined source adds to the list or the deltas of an application. */
     boolean joins(String name) {
         return joined > 0
-                && !isExcepted(name)
+                && !exceptions.matches(name)
                 && lent.subList(0, joined).stream()
                         .anyMatch(view -> !view.part(name).isEmpty());
     }
@@ -119,10 +118,6 @@ record AllSources(
         return Stream.concat(Stream.of(own), lent.stream())
                 .flatMap(view -> Stream.ofNullable(view.applications().get(name)))
                 .toList();
-    }
-
-    private boolean isExcepted(String name) {
-        return exceptions.stream().anyMatch(pattern -> ApplicationPattern.matches(pattern, name));
     }
 
     private List<Source> fallbacks(String name) {
@@ -180,7 +175,8 @@ record AllSources(
                         .filter(each -> served.test(each) || hasLiving(each))
                         .collect(Collectors.toUnmodifiableSet()),
                 fallbacks.isEmpty() || hasLiving(name) ? Set.of() : inMaintenance.apply(fallbacks),
-                isExcepted(name));
+                exceptions.matches(name),
+                exceptions.persistent());
     }
 
     /** Returns the chosen instances of an application, together with the deltas of the source that they come from. */

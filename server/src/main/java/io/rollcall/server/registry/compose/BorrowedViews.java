@@ -41,7 +41,7 @@ final class BorrowedViews {
     /** Deltas no longer include earlier switches. Guarded by this. */
     private long oldestNanos;
 
-    private record Rule(List<Namespace> lenders, int joined, List<String> exceptions) {}
+    private record Rule(List<Namespace> lenders, int joined, Fallbacks.Exceptions exceptions) {}
 
     /** @param lent the current instances of a fallback, marked with their origin */
     BorrowedViews(
@@ -67,7 +67,10 @@ final class BorrowedViews {
     }
 
     synchronized Ranking explain(Namespace borrower, String application) {
-        return update(borrower).explain(application);
+        boolean lendersHaveEntries = fallbacks.of(borrower).stream()
+                .map(lender -> publisher.own(lender).applications().get(application))
+                .anyMatch(listed -> listed != null && listed.hasPersistent());
+        return update(borrower).explain(application, lendersHaveEntries);
     }
 
     synchronized @Nullable ApplicationView joined(Namespace borrower, String application) {

@@ -32,7 +32,8 @@ record Borrowing(
         List<Source> fallbacks,
         Set<String> served,
         Set<InstanceKey> inMaintenance,
-        boolean isExcepted) {
+        boolean isExcepted,
+        boolean exceptsPersistent) {
     /**
      * The instances that callers get.
      *
@@ -66,13 +67,18 @@ record Borrowing(
     Choice choose() {
         Choice best = first();
         for (Source fallback : fallbacks) {
-            if (isExcepted || best.rank.compareTo(Rank.CURRENT_FALLBACK) <= 0) {
+            if (isExcepted || best.rank.compareTo(Rank.CURRENT_FALLBACK) <= 0 || keepsOwnEntries()) {
                 break;
             }
             Choice offered = offer(fallback);
             best = offered.rank.compareTo(best.rank) < 0 ? offered : best;
         }
         return best;
+    }
+
+    /** The other region may have the same database as an ephemeral instance, which its list does not omit. */
+    private boolean keepsOwnEntries() {
+        return exceptsPersistent && own != null && own.application().hasPersistent();
     }
 
     private Choice first() {
@@ -129,15 +135,17 @@ record Borrowing(
                 .distinct();
     }
 
-    Ranking explain() {
+    /** @param lendersHaveEntries whether a source has persistent entries of the application, even if it omits them */
+    Ranking explain(boolean lendersHaveEntries) {
         Choice choice = choose();
-        List<Source> considered = isExcepted || choice.rank == Rank.OWN ? List.of() : fallbacks;
+        List<Source> considered = isExcepted || keepsOwnEntries() || choice.rank == Rank.OWN ? List.of() : fallbacks;
         return new Ranking(
                 choice.rank.name(),
                 choice.shown == null
                         ? null
                         : Namespace.ofStored(choice.shown.name()).name(),
                 isExcepted,
+                keepsOwnEntries() || (exceptsPersistent && lendersHaveEntries),
                 own == null ? 0 : own.held().all().size(),
                 (int) considered.stream().flatMap(this::drainedHere).count(),
                 (int) considered.stream().flatMap(this::servedHere).count(),

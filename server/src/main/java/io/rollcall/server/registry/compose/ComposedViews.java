@@ -50,10 +50,10 @@ public final class ComposedViews {
     private ComposedViews(ViewPublisher publisher, Fallbacks fallbacks) {
         this.publisher = publisher;
         this.fallbacks = fallbacks;
-        this.lent = new LentViews(publisher.budget());
+        this.lent = new LentViews(publisher.budget(), fallbacks.exceptsPersistent());
         this.skipping = new SkippingViews(publisher, lent::current);
         this.borrowed = new BorrowedViews(publisher, fallbacks, this::lent, skipping::own);
-        this.unions = new RegionUnions(this::forEureka, publisher::own);
+        this.unions = new RegionUnions(this::forEureka, this::lent, fallbacks.exceptsPersistent());
     }
 
     /** Becomes the publisher's only {@link Composition}. With fallbacks, the publisher must still be empty. */
@@ -135,7 +135,10 @@ public final class ComposedViews {
 
     /** A fallback as its borrowers see it. The copies of a remote have their {@link Origin} already. */
     public RegistryView lent(Namespace namespace) {
-        return remotes.containsKey(namespace) ? publisher.own(namespace) : skipping.lent(namespace);
+        if (!remotes.containsKey(namespace)) {
+            return skipping.lent(namespace);
+        }
+        return fallbacks.exceptsPersistent() ? lent.current(namespace) : publisher.own(namespace);
     }
 
     /** The views whose blocks may keep rendered forms. */
@@ -299,14 +302,18 @@ public final class ComposedViews {
 
         @Override
         public void published(Namespace namespace, LiveInstance changed) {
-            if (fallbacks.lends(namespace) && !remotes.containsKey(namespace)) {
+            if (remotes.containsKey(namespace)) {
+                if (fallbacks.exceptsPersistent()) {
+                    lent.addCopy(namespace, changed);
+                }
+            } else if (fallbacks.lends(namespace)) {
                 lent.add(namespace, changed);
             }
         }
 
         @Override
         public void droppedFromDeltas(Namespace namespace, List<InstanceKey> keys) {
-            if (fallbacks.lends(namespace)) {
+            if (fallbacks.lends(namespace) || remotes.containsKey(namespace)) {
                 lent.dropFromDeltas(namespace, keys);
             }
         }

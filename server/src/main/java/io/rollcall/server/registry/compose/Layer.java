@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.compose;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.compose.Borrowing.Choice;
@@ -77,7 +78,13 @@ final class Layer {
         this.joined = new AliasTable(budget);
         RegistryView none = RegistryView.EMPTY;
         this.state = new State(
-                new AllSources(none, Collections.nCopies(fallbacks, none), 0, Doubts.NONE, List.of(), HostRules.NONE),
+                new AllSources(
+                        none,
+                        Collections.nCopies(fallbacks, none),
+                        0,
+                        Doubts.NONE,
+                        Fallbacks.Exceptions.NONE,
+                        HostRules.NONE),
                 none,
                 none);
     }
@@ -95,8 +102,8 @@ final class Layer {
         return state;
     }
 
-    Ranking explain(String name) {
-        return borrowing(name, state.sources, union(name)).explain();
+    Ranking explain(String name, boolean lendersHaveEntries) {
+        return borrowing(name, state.sources, union(name)).explain(lendersHaveEntries);
     }
 
     Join.@Nullable Result union(String name) {

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param rank the name of a {@link Rank}; newer nodes may know more
  * @param origin the namespace or remote whose instances callers get, the first of several; null if they get none
  * @param excepted whether {@code fallback-except} matches the application
+ * @param persistentExcepted whether {@code fallback-except-persistent} applies to it, because a source has such entries
  * @param held own instances that are held, at any node
  * @param drainedHere instances of fallbacks that are left out, because their address and port, or their host, is drained here
  * @param servedHere those that are left out, because a living own instance serves their name or virtual address
@@ -19,6 +20,7 @@ public record Ranking(
         String rank,
         @Nullable String origin,
         boolean excepted,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean persistentExcepted,
         int held,
         int drainedHere,
         int servedHere,

@@ -23,6 +23,7 @@ final class RegionUnions {
 
     private final Function<Namespace, RegistryView> listed;
     private final Function<Namespace, RegistryView> copies;
+    private final boolean exceptsPersistent;
     private final Cache<Key, Union> unions =
             Caffeine.newBuilder().maximumSize(MOST_KEPT).executor(Runnable::run).build();
 
@@ -30,7 +31,11 @@ final class RegionUnions {
 
     private record Union(List<RegistryView> sources, RegistryView view) {}
 
-    RegionUnions(Function<Namespace, RegistryView> listed, Function<Namespace, RegistryView> copies) {
+    RegionUnions(
+            Function<Namespace, RegistryView> listed,
+            Function<Namespace, RegistryView> copies,
+            boolean exceptsPersistent) {
+        this.exceptsPersistent = exceptsPersistent;
         this.listed = listed;
         this.copies = copies;
     }
@@ -61,7 +66,7 @@ final class RegionUnions {
         List.copyOf(unions.asMap().keySet()).forEach(key -> view(key.namespace, key.regions));
     }
 
-    private static Union next(@Nullable Union known, List<RegistryView> sources) {
+    private Union next(@Nullable Union known, List<RegistryView> sources) {
         Map<String, Part> parts = new HashMap<>();
         for (int i = 0; i < sources.size(); i++) {
             sources.get(i)
@@ -73,7 +78,11 @@ final class RegionUnions {
                 sources, (known == null ? RegistryView.EMPTY : known.view).withParts(parts, version, sources.get(0)));
     }
 
-    private static Part union(String name, List<RegistryView> sources) {
+    private Part union(String name, List<RegistryView> sources) {
+        Part local = sources.get(0).part(name);
+        if (exceptsPersistent && local.listed() != null && local.listed().hasPersistent()) {
+            return local;
+        }
         ApplicationView all = sources.stream()
                 .flatMap(source -> Stream.ofNullable(source.applications().get(name)))
                 .distinct()

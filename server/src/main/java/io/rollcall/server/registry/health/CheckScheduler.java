@@ -50,6 +50,9 @@ public final class CheckScheduler {
     /** Changes of entries wait this long for others, so that a stream of changes does not wake the loop for each. */
     private static final Duration CHANGES_WAIT = Duration.ofMillis(10);
 
+    /** A node resolves the hosts that other nodes check this often, so that each node can say which checks cannot run. */
+    private static final Duration FOLLOW_INTERVAL = Duration.ofMinutes(1);
+
     private final Loop loop;
     private final RandomGenerator random;
     private final Dialer dialer;
@@ -121,21 +124,34 @@ public final class CheckScheduler {
 
     /** Adds or updates an entry. Decodes it only if a check may be configured, because that is expensive. */
     public void entryIs(InstanceKey key, byte[] members, Supplier<Instance> decoded) {
+        EntryCheck outdated = entries.get(key);
+        if (outdated != null) {
+            outdated.queuedChanges.incrementAndGet();
+        }
         change(() -> {
-            CheckPlan plan = settings.enabled() ? CheckPlan.of(key, members, decoded, settings.rules()) : CheckPlan.OFF;
-            EntryCheck entry = entries.get(key);
-            if (entry != null && entry.plan().equals(plan)) {
-                return;
+            try {
+                update(key, settings.enabled() ? CheckPlan.of(key, members, decoded, settings.rules()) : CheckPlan.OFF);
+            } finally {
+                if (outdated != null) {
+                    outdated.queuedChanges.decrementAndGet();
+                }
             }
-            if (entry == null) {
-                entry = new EntryCheck(key, plan, settings.allowed());
-                entries.put(key, entry);
-            } else {
-                awaitingFirstDial.remove(entry);
-                entry.plan(plan, settings.allowed());
-            }
-            assign(List.of(entry));
         });
+    }
+
+    private void update(InstanceKey key, CheckPlan plan) {
+        EntryCheck entry = entries.get(key);
+        if (entry != null && entry.plan().equals(plan)) {
+            return;
+        }
+        if (entry == null) {
+            entry = new EntryCheck(key, plan, settings.allowed());
+            entries.put(key, entry);
+        } else {
+            awaitingFirstDial.remove(entry);
+            entry.plan(plan, settings.allowed());
+        }
+        assign(List.of(entry));
     }
 
     /** Removes an entry. The caller removes its verdict. */
@@ -199,11 +215,15 @@ public final class CheckScheduler {
 
     private void assign(Collection<EntryCheck> some) {
         List<EntryCheck> added = new ArrayList<>();
+        List<EntryCheck> followed = new ArrayList<>();
         for (EntryCheck entry : some) {
             String responsible = Rendezvous.responsible(ready, entry.hash);
             if (!self.equals(responsible)) {
                 awaitingFirstDial.remove(entry);
                 entry.assignTo(responsible);
+                if (entry.hasHostName()) {
+                    followed.add(entry);
+                }
             } else if (!entry.isMine()) {
                 entry.take(self, verdicts.get(entry.key), loop.nanos());
                 withdrawIfUnchecked(entry);
@@ -213,8 +233,10 @@ public final class CheckScheduler {
             }
         }
         awaitingFirstDial.addAll(added);
+        added.addAll(followed);
         for (EntryCheck entry : added) {
-            Duration spread = SPREAD_PER_ENTRY.multipliedBy(awaitingFirstDial.size());
+            Duration spread =
+                    SPREAD_PER_ENTRY.multipliedBy(entry.isMine() ? awaitingFirstDial.size() : followed.size());
             Duration window = Collections.min(List.of(spread, entry.delay()));
             schedule(entry, Duration.ofNanos((long) (window.toNanos() * random.nextDouble())));
         }
@@ -296,7 +318,9 @@ public final class CheckScheduler {
     /** Dials exactly the address that the allow list has permitted, so a second answer of DNS cannot redirect it. */
     private void resolved(ScheduledDial dial, CheckPlan.Checked checked, List<InetAddress> found) {
         Optional<InetAddress> address = dial.entry.choose(checked, found, settings.allowed());
-        if (address.isPresent()) {
+        if (!dial.entry.isMine()) {
+            schedule(dial.entry, FOLLOW_INTERVAL);
+        } else if (address.isPresent()) {
             connect(dial, checked.targetAt(address.get()));
         } else if (dial.entry.isRefused()) {
             refuse(dial.entry);
@@ -352,14 +376,14 @@ public final class CheckScheduler {
     }
 
     public Optional<CheckState> state(InstanceKey key) {
-        return Optional.ofNullable(entries.get(key)).map(entry -> entry.state(loop.nanos()));
+        return Optional.ofNullable(entries.get(key)).map(entry -> entry.state(loop.nanos(), settings.allowed()));
     }
 
     /** Returns the entries whose configured check never runs, each with the reason. It visits every entry. */
-    public Map<InstanceKey, String> problems() {
-        Map<InstanceKey, String> problems = new HashMap<>();
+    public Map<InstanceKey, CheckProblem> problems() {
+        Map<InstanceKey, CheckProblem> problems = new HashMap<>();
         entries.forEach((key, entry) -> {
-            String problem = entry.problem();
+            CheckProblem problem = entry.problem();
             if (problem != null) {
                 problems.put(key, problem);
             }

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param check what is checked, such as {@code http GET /health, expecting 200-299}; empty if nothing is
  * @param says why the entry is not checked, or the last result
+ * @param isPending whether the node has yet to apply a change of the entry, or to look up its host
+ * @param permittedBy the line of a configuration that would permit a refused target
  */
 public record CheckState(
         Standing standing,
@@ -16,7 +18,9 @@ public record CheckState(
         @Nullable String target,
         @Nullable String node,
         String says,
-        @Nullable Findings findings) {
+        @Nullable Findings findings,
+        boolean isPending,
+        @Nullable String permittedBy) {
 
     /** Whether a check is configured that never runs, so that the entry stays up whatever happens to it. */
     public boolean cannotRun() {

@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one entry's health check. Only the loop changes it; {@link #state} may run on any thread. */
@@ -27,8 +28,14 @@ final class EntryCheck {
     private AdaptiveInterval interval = AdaptiveInterval.of(CheckTiming.DEFAULT.interval());
     private long verdictSince;
     private @Nullable Event last;
-    /** Why the allow list refuses the target; null if it does not. For a host name, only the responsible node knows it. */
-    private @Nullable String refusal;
+    /** Why the allow list refuses the target; null if it does not. */
+    private @Nullable CheckProblem refusal;
+
+    /** Whether the plan has a host name that this node has not looked up yet. */
+    private boolean awaitsLookup;
+
+    /** The changes of the entry that the loop has yet to apply. */
+    final AtomicInteger queuedChanges = new AtomicInteger();
 
     /** Why the last look-up of the host name has failed; null if it has not. */
     private @Nullable String lookupFailure;
@@ -42,14 +49,27 @@ final class EntryCheck {
         this.key = key;
         this.hash = Rendezvous.hash(key);
         this.plan = plan;
-        this.refusal = refusal(plan, allowed);
+        judgeTarget(allowed);
     }
 
-    private static @Nullable String refusal(CheckPlan plan, AllowList allowed) {
-        return plan instanceof CheckPlan.Checked checked && checked.address() != null
-                ? allowed.refusal(checked.address(), checked.port(), checked.registrar())
-                        .orElse(null)
+    private void judgeTarget(AllowList allowed) {
+        lookupFailure = null;
+        awaitsLookup = hasHostName();
+        refusal = plan instanceof CheckPlan.Checked checked && checked.address() != null
+                ? refusal(checked, checked.address(), allowed)
                 : null;
+    }
+
+    private static @Nullable CheckProblem refusal(CheckPlan.Checked checked, InetAddress address, AllowList allowed) {
+        return allowed.refusal(address, checked.port(), checked.registrar())
+                .map(why -> new CheckProblem(
+                        why, AllowList.entryFor(address, checked.port()).orElse(null)))
+                .orElse(null);
+    }
+
+    /** Whether each check must resolve the host. */
+    boolean hasHostName() {
+        return plan instanceof CheckPlan.Checked checked && checked.address() == null;
     }
 
     /**
@@ -59,11 +79,11 @@ final class EntryCheck {
     synchronized Optional<InetAddress> choose(CheckPlan.Checked checked, List<InetAddress> found, AllowList allowed) {
         lookupFailure = found.isEmpty() ? "the node finds no address of its host '" + checked.host() + "'" : null;
         refusal = null;
+        awaitsLookup = false;
         List<InetAddress> candidates = found.isEmpty() && lastAddress != null ? List.of(lastAddress) : found;
         lastAddress = null;
         for (InetAddress address : candidates) {
-            refusal = allowed.refusal(address, checked.port(), checked.registrar())
-                    .orElse(null);
+            refusal = refusal(checked, address, allowed);
             if (refusal == null) {
                 lastAddress = address;
                 return Optional.of(address);
@@ -77,11 +97,11 @@ final class EntryCheck {
     }
 
     /** Returns why a configured check never runs; null if it does, or if there is none. Any thread may call it. */
-    synchronized @Nullable String problem() {
+    synchronized @Nullable CheckProblem problem() {
         if (plan instanceof CheckPlan.Unchecked unchecked) {
-            return unchecked.broken() ? unchecked.why() : null;
+            return unchecked.broken() ? new CheckProblem(unchecked.why(), null) : null;
         }
-        return lookupFailure != null && lastAddress == null ? lookupFailure : refusal;
+        return lookupFailure != null && lastAddress == null ? new CheckProblem(lookupFailure, null) : refusal;
     }
 
     CheckPlan plan() {
@@ -98,7 +118,7 @@ final class EntryCheck {
             lastAddress = null;
         }
         plan = changed;
-        refusal = refusal(changed, allowed);
+        judgeTarget(allowed);
         mine = false;
     }
 
@@ -114,15 +134,15 @@ final class EntryCheck {
         end();
         mine = false;
         node = responsible;
-        if (responsible != null) {
-            // The host may move while another node follows it.
-            lastAddress = null;
-        }
     }
 
     /** Assigns the check to this node, which starts with the stored verdict. */
     synchronized void take(String self, @Nullable InstanceStatus stored, long now) {
         end();
+        if (node != null && !node.equals(self)) {
+            // The host may have moved while another node followed it.
+            lastAddress = null;
+        }
         mine = true;
         node = self;
         verdict = HealthVerdict.startingFrom(stored);
@@ -136,10 +156,6 @@ final class EntryCheck {
     private void end() {
         dialNumber = 0;
         timer.cancel();
-        lookupFailure = null;
-        if (plan instanceof CheckPlan.Checked checked && checked.address() == null) {
-            refusal = null;
-        }
     }
 
     void schedule(long number, Loop.Timer until) {
@@ -175,15 +191,23 @@ final class EntryCheck {
     }
 
     /** @param now by the loop's clock */
-    synchronized CheckState state(long now) {
+    synchronized CheckState state(long now, AllowList allowed) {
+        boolean isPending = awaitsLookup || queuedChanges.get() > 0;
         if (plan instanceof CheckPlan.Unchecked unchecked) {
             Standing standing = unchecked.broken() ? Standing.BROKEN : Standing.UNCHECKED;
-            return new CheckState(standing, "", null, node, unchecked.why(), null);
+            return new CheckState(standing, "", null, node, unchecked.why(), null, isPending, null);
         }
         CheckPlan.Checked checked = (CheckPlan.Checked) plan;
         if (lookupFailure != null && lastAddress == null) {
             return new CheckState(
-                    Standing.BROKEN, checked.spec().toString(), checked.where(), node, lookupFailure, null);
+                    Standing.BROKEN,
+                    checked.spec().toString(),
+                    checked.where(),
+                    node,
+                    lookupFailure,
+                    null,
+                    isPending,
+                    null);
         }
         Standing standing = isRefused() ? Standing.REFUSED : mine ? Standing.CHECKED : Standing.ELSEWHERE;
         return new CheckState(
@@ -192,12 +216,14 @@ final class EntryCheck {
                 checked.where(),
                 node,
                 description(),
-                standing == Standing.CHECKED ? findings(now) : null);
+                standing == Standing.CHECKED ? findings(now) : null,
+                isPending,
+                refusal == null || refusal.permit() == null ? null : allowed.lineWith(List.of(refusal.permit())));
     }
 
     private String description() {
         if (refusal != null) {
-            return refusal;
+            return refusal.why();
         }
         if (!mine) {
             return node == null ? "no node is ready" : "node " + node + " checks it";

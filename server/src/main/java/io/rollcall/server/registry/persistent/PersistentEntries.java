@@ -15,6 +15,7 @@ import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.PersistentKeys;
 import io.rollcall.replication.replica.status.DrainedHosts;
+import io.rollcall.server.registry.health.CheckProblem;
 import io.rollcall.server.registry.health.CheckScheduler;
 import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.history.EntryHistory;
@@ -126,7 +127,7 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
     }
 
     /** Returns the entries whose health check cannot run, each with the reason. */
-    public Map<InstanceKey, String> checkProblems() {
+    public Map<InstanceKey, CheckProblem> checkProblems() {
         return Optional.ofNullable(joined).map(parts -> parts.checks.problems()).orElse(Map.of());
     }
 

@@ -205,6 +205,18 @@ public final class ApplicationView implements ListVersion {
         return counts.of(InstanceStatus.UP) > 0;
     }
 
+    /** Whether one of the instances is a persistent entry, or the copy of one. It may visit each instance. */
+    public boolean hasPersistent() {
+        for (Block block : blocks) {
+            for (LiveInstance shown : block.instances()) {
+                if (shown.kind().isPersistent()) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     /** The distinct lists of virtual addresses, plain and secure, that are not just the application's name. */
     public List<String> otherVips() {
         List<String> found = otherVips;

@@ -4,6 +4,7 @@ import static io.rollcall.server.cli.doctor.FindingsOf.assertNoProblem;
 import static io.rollcall.server.cli.doctor.FindingsOf.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.platform.network.PortOwner;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -143,7 +143,8 @@ class RegisterCommandTest {
     @Test
     void a_persistent_entry_keeps_the_name_of_its_host() {
         try (LocalNode node = new LocalNode()) {
-            CommandRun.at(node, "register", "db", "--id", "d", "--host", "localhost", "--port", "1", "--persistent")
+            CommandRun.inTimeOf(
+                            node, "register", "db", "--id", "d", "--host", "localhost", "--port", "1", "--persistent")
                     .expect(0);
 
             assertThat(node.json("/eureka/apps/DB/d").findValuesAsText("ipAddr"))
@@ -172,7 +173,7 @@ class RegisterCommandTest {
     @CsvSource({"10.0.0.7, 10.0.0.7:5432", "2001:db8::2, [2001:db8::2]:5432"})
     void the_default_id_is_host_and_port(String host, String id) {
         try (LocalNode node = new LocalNode()) {
-            CommandRun.at(node, "register", "db", "--host", host, "--port", "5432", "--persistent")
+            CommandRun.inTimeOf(node, "register", "db", "--host", host, "--port", "5432", "--persistent")
                     .expect(0);
 
             assertThat(node.json("/eureka/apps/DB").findValuesAsText("instanceId"))

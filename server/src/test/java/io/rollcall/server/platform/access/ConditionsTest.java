@@ -113,8 +113,8 @@ class ConditionsTest {
     @Test
     void nodes_notice_that_their_conditions_differ() {
         List<byte[]> secrets = List.of(new byte[32]);
-        assertThat(AccessFileDigests.of(file("read sso:sub=a"), secrets))
-                .isNotEqualTo(AccessFileDigests.of(file("read sso:sub=b"), secrets));
+        assertThat(SecretDigests.of(file("read sso:sub=a"), secrets))
+                .isNotEqualTo(SecretDigests.of(file("read sso:sub=b"), secrets));
     }
 
     @Test

@@ -18,15 +18,16 @@ class ConfigurationTableTest {
 
     private static final String HEAD =
             """
-            | Key | Default | Allowed | Meaning |
-            |---|---|---|---|
+            | Key | Default | Allowed | Shared | Meaning |
+            |---|---|---|---|---|
             """;
 
     private static String table() {
         StringBuilder table = new StringBuilder(HEAD);
         for (Key<?> key : Features.KEYS.all()) {
             String fallback = key.fallback().isEmpty() ? "" : "`" + key.fallback() + "`";
-            table.append("| `%s` | %s | %s | %s |\n".formatted(key.name(), fallback, allowed(key), key.meaning()));
+            table.append("| `%s` | %s | %s | %s | %s |\n"
+                    .formatted(key.name(), fallback, allowed(key), key.isShared() ? "yes" : "", key.meaning()));
         }
         return table.toString();
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EnvironmentVariablesTest {
     private final List<String> warnings = new ArrayList<>();
 
-    private final List<String> dropped = new ArrayList<>();
+    private final List<IgnoredVariable> dropped = new ArrayList<>();
 
     private Map<String, RawValue> read(Map<String, String> environment) {
         return EnvironmentVariables.read(KeyTable.CORE, environment, warnings, dropped);
@@ -72,12 +72,12 @@ class EnvironmentVariablesTest {
     @CsvSource({
         "ROLLCALL_HTTP_PROXY, ROLLCALL_HTTP_CONTEXT_PATH is probably meant",
         "ROLLCALL_HTTP_CONTEXTPATH, ROLLCALL_HTTP_CONTEXT_PATH is probably meant",
-        "ROLLCALL_HTTP_CONTEXT_PATH, ignored: http.context-path"
+        "ROLLCALL_HTTP_CONTEXT_PATH, http.context-path"
     })
     void a_variable_that_earlier_releases_ignored_does_not_stop_the_start(String variable, String warning) {
         assertThat(read(Map.of(variable, "http://proxy:3128/?"))).isEmpty();
-        assertThat(warnings).singleElement().asString().contains(variable, warning);
-        assertThat(dropped).containsExactly(variable);
+        assertThat(dropped).map(IgnoredVariable::name).containsExactly(variable);
+        assertThat(dropped.get(0).why()).contains(variable, warning);
     }
 
     private static Config resolve(String variable, String value) {
@@ -92,9 +92,16 @@ class EnvironmentVariablesTest {
         "ROLLCALL_DNS_ALLOW, office",
         "ROLLCALL_DNS_NAMESPACES, a/b",
         "ROLLCALL_DNS_CONNECTIONS, 0",
-        "ROLLCALL_DNS_RESOLVE_HOSTS, never"
+        "ROLLCALL_DNS_RESOLVE_HOSTS, never",
+        "ROLLCALL_TLS_PROVIDER, java",
+        "ROLLCALL_FALLBACK_EXCEPT, $(DATABASES)",
+        "ROLLCALL_FALLBACK_EXCEPT_PERSISTENT, all",
+        "ROLLCALL_ADDRESS_ALLOW, prod=10.0.0.0/16",
+        "ROLLCALL_FALLBACK_EXCEPTIONS, ORDERS-DB",
+        "ROLLCALL_FALLBACK_EXEPT_PERSISTENT, true",
+        "ROLLCALL_DNS_NAMESPACE, dev"
     })
-    void an_invalid_guard_stops_the_start(String variable, String value) {
+    void an_invalid_or_misspelled_guard_stops_the_start(String variable, String value) {
         assertThatThrownBy(() -> Features.resolve(Optional.empty(), Map.of(variable, value), Map.of("dns.port", "0")))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining(variable);
@@ -110,7 +117,7 @@ class EnvironmentVariablesTest {
         Config config = resolve(Key.environmentName(key), value);
 
         assertThat(config.shown(Features.KEYS.get(key))).isEqualTo(meant);
-        assertThat(config.warnings()).isEmpty();
+        assertThat(config.ignoredVariables()).isEmpty();
     }
 
     @Test
@@ -168,5 +175,44 @@ class EnvironmentVariablesTest {
         assertThat(read(Map.of("ROLLCALL_PORT", "8762\r")))
                 .hasEntrySatisfying("port", port -> assertThat(port.text()).isEqualTo("8762"));
         assertThat(warnings).isEmpty();
+    }
+
+    private static List<String> ignoredIn(Map<String, String> flags, String... environment) {
+        return Features.resolve(Optional.empty(), LocalNode.settings(environment), flags).ignoredVariables().stream()
+                .map(IgnoredVariable::name)
+                .toList();
+    }
+
+    @Test
+    void a_variable_that_drops_no_guard_only_warns() {
+        assertThat(ignoredIn(Map.of(), "ROLLCALL_ADDRESSES=a:1", "ROLLCALL_DNS_ALLOW=office", "ROLLCALL_DNS_ALOW=x"))
+                .containsExactly("ROLLCALL_ADDRESSES", "ROLLCALL_DNS_ALLOW", "ROLLCALL_DNS_ALOW");
+        assertThat(ignoredIn(Map.of(), "ROLLCALL_ADDRESS_ALLOW=x", "ROLLCALL_ADDRESSES_ALLOW=*=loopback"))
+                .containsExactly("ROLLCALL_ADDRESS_ALLOW");
+        assertThat(ignoredIn(Map.of("addresses.allow", "*=loopback"), "ROLLCALL_ADDRESSES_ALLOW=x"))
+                .isEmpty();
+    }
+
+    @Test
+    void an_error_in_one_variable_is_not_blamed_on_a_valid_guard() {
+        assertThatThrownBy(() -> ignoredIn(
+                        Map.of(),
+                        "ROLLCALL_DNS_PORT=53",
+                        "ROLLCALL_DNS_ALLOW=[10.0.0.0/8, loopback]",
+                        "ROLLCALL_NACOS_PORT=8761"))
+                .hasMessageContaining("nacos.port")
+                .hasMessageNotContaining("dns.allow");
+    }
+
+    @Test
+    void an_invalid_guard_stops_the_start_although_its_feature_is_turned_on_by_an_expanded_variable() {
+        assertThatThrownBy(() -> ignoredIn(Map.of(), "ROLLCALL_DNS_PORT=${UNSET:53}", "ROLLCALL_DNS_ALLOW=10.0.0.0/33"))
+                .hasMessageContaining("ROLLCALL_DNS_ALLOW");
+    }
+
+    @Test
+    void of_several_expanded_variables_only_the_conflicting_one_is_ignored() {
+        assertThat(ignoredIn(Map.of(), "ROLLCALL_DNS_PORT=${UNSET:53}", "ROLLCALL_NACOS_PORT=${UNSET:8761}"))
+                .containsExactly("ROLLCALL_NACOS_PORT");
     }
 }

@@ -47,15 +47,15 @@ class EurekaVariablesTest {
 
     @Test
     void a_value_that_does_not_fit_is_ignored_with_a_warning() {
-        List<String> warnings = new ArrayList<>();
-
+        List<IgnoredVariable> ignored = new ArrayList<>();
         Map<String, RawValue> found = EurekaVariables.read(
-                Map.of(EurekaVariables.SWITCH, "true", "SERVER_PORT", "http"), warnings, new ArrayList<>());
+                Map.of(EurekaVariables.SWITCH, "true", "SERVER_PORT", "http"), new ArrayList<>(), ignored);
 
         assertThat(found).isEmpty();
-        assertThat(warnings)
-                .containsExactly("ignored: port: 'http' (from environment variable SERVER_PORT) is not allowed;"
-                        + " use 0 to 65535");
+        assertThat(ignored)
+                .map(IgnoredVariable::why)
+                .containsExactly(
+                        "port: 'http' (from environment variable SERVER_PORT) is not allowed;" + " use 0 to 65535");
     }
 
     @ParameterizedTest

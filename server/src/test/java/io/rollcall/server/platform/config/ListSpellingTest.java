@@ -64,7 +64,7 @@ class ListSpellingTest {
 
         assertThat(config.get(Keys.FALLBACK_EXCEPT)).containsExactly("*-DB", "KAFKA");
         assertThat(config.get(Keys.FALLBACK).isEmpty()).isTrue();
-        assertThat(config.droppedVariables()).containsExactly("ROLLCALL_FALLBACK");
+        assertThat(config.ignoredVariables()).map(IgnoredVariable::name).containsExactly("ROLLCALL_FALLBACK");
     }
 
     @Test

@@ -65,7 +65,6 @@ class ValueExpansionTest {
             delimiter = '|',
             value = {
                 "data-dir|${DISK}/x|the variable DISK is not set",
-                "fallback-except|[*-DB, KAFKA|a bracket or quote counts as part of a name",
                 "persistent.applications|[DB, \"\"]|with its variables replaced and without its comment, brackets",
                 "raft.cluster|east # of the river|this key has no variables, and no comment",
                 "health.checks|A: http header=X-Key:${PORT}|this key has no variables, and no comment"

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.node.LocalNode;
-import io.rollcall.server.platform.config.Commit;
+import io.rollcall.server.platform.release.Commit;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.JsonText;

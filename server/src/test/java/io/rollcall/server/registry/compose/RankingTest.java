@@ -119,7 +119,7 @@ class RankingTest {
                 Skipping.NEVER);
 
         assertThat(reader.ranking(new Namespace("dev-b"), "orders"))
-                .contains(new Ranking("OWN_HELD", "dev-b", false, 1, 0, 0, Map.of()));
+                .contains(new Ranking("OWN_HELD", "dev-b", false, false, 1, 0, 0, Map.of()));
     }
 
     @Test
@@ -130,7 +130,7 @@ class RankingTest {
         put("public", at("CART-V2", "10.0.0.1").withVips(new Vips(null, "cart")));
         assertThat(ids("cart")).isEmpty();
         assertThat(ids("canary")).containsExactly("10.1.0.3");
-        assertThat(ranking("cart")).isEqualTo(new Ranking("NONE", null, false, 0, 0, 1, Map.of()));
+        assertThat(ranking("cart")).isEqualTo(new Ranking("NONE", null, false, false, 0, 0, 1, Map.of()));
 
         ViewFixtures.hold(views, Map.of(new StoredName("CART-V2"), Set.of("10.0.0.1")), Skipping.NEVER);
 
@@ -212,10 +212,26 @@ class RankingTest {
             List<RegistryView> lent = List.of(views.lent(west.name()), views.lent(north.name()));
             Layer offer = new Layer(lent.size(), new HeapBudget(1L << 30));
             Layer.Listener none = key -> {};
-            offer.step(new AllSources(RegistryView.EMPTY, lent, 0, doubts, List.of("DB"), HostRules.NONE), 0, 0, none);
+            offer.step(
+                    new AllSources(
+                            RegistryView.EMPTY,
+                            lent,
+                            0,
+                            doubts,
+                            new Fallbacks.Exceptions(List.of("DB"), false),
+                            HostRules.NONE),
+                    0,
+                    0,
+                    none);
             Layer fresh = new Layer(offer);
             fresh.step(
-                    new AllSources(publisher.own(Namespace.PUBLIC), lent, 0, doubts, List.of("DB"), HostRules.NONE),
+                    new AllSources(
+                            publisher.own(Namespace.PUBLIC),
+                            lent,
+                            0,
+                            doubts,
+                            new Fallbacks.Exceptions(List.of("DB"), false),
+                            HostRules.NONE),
                     0,
                     0,
                     none);

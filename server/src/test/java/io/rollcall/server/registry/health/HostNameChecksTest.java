@@ -7,8 +7,10 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.platform.config.checks.CheckRules;
 import io.rollcall.server.platform.network.AllowList;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -61,7 +63,7 @@ class HostNameChecksTest {
     @Test
     void only_permitted_addresses_are_dialled() {
         moveTo("10.0.1.1");
-        assertThat(checks.problems().get(DB.key())).contains("10.0.1.1:5432 is not in health.allow");
+        assertThat(problemAt(checks)).contains("10.0.1.1:5432 is not in health.allow");
         assertThat(rig.notes.get(DB.key())).isNull();
 
         moveTo("10.0.1.1", "10.0.0.2");
@@ -129,7 +131,7 @@ class HostNameChecksTest {
         rig.passSeconds(300);
 
         assertThat(rig.notes.get(DB.key())).isEqualTo(InstanceStatus.UP);
-        assertThat(checks.problems().get(DB.key())).contains("no address of its host 'new.example'");
+        assertThat(problemAt(checks)).contains("no address of its host 'new.example'");
     }
 
     @Test
@@ -141,6 +143,39 @@ class HostNameChecksTest {
         rig.ready.add("a");
         rig.passSeconds(300);
 
-        assertThat(checks.problems().get(DB.key())).contains("no address of its host 'db.example'");
+        assertThat(problemAt(checks)).contains("no address of its host 'db.example'");
+    }
+
+    private static String problemAt(CheckScheduler node) {
+        return Objects.requireNonNull(node.problems().get(DB.key())).why();
+    }
+
+    @Test
+    void a_node_that_does_not_check_the_entry_knows_of_its_refusal_and_never_connects() {
+        CheckScheduler other = rig.node("b", CheckRig.settings("DB: tcp", 1));
+        other.start();
+        CheckRig.put(other, registered("10.0.0.2", "7"));
+        rig.passSeconds(2);
+
+        assertThat(problemAt(other)).contains("10.0.0.1:7 is not in health.allow");
+
+        moveTo("10.0.0.2");
+        assertThat(other.problems()).isEmpty();
+        assertThat(rig.dialer.to("10.0.0.2:7")).isEmpty();
+    }
+
+    @Test
+    void the_state_is_pending_from_a_change_of_the_entry_until_the_look_up_of_its_host() {
+        List<Runnable> held = new ArrayList<>();
+        rig.lookUps = held::add;
+        CheckRig.put(checks, Instance.of("DB", "d", "new.example", "new.example", DB.port()));
+        assertThat(checks.state(DB.key()).orElseThrow().isPending()).isTrue();
+
+        rig.passSeconds(1);
+        assertThat(checks.state(DB.key()).orElseThrow().isPending()).isTrue();
+
+        held.forEach(Runnable::run);
+        rig.passSeconds(1);
+        assertThat(checks.state(DB.key()).orElseThrow().isPending()).isFalse();
     }
 }

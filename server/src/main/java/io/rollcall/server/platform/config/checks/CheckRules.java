@@ -9,9 +9,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The operator's rules for health checks. The first rule whose pattern matches the application applies. */
 public record CheckRules(List<Rule> rules) {
@@ -118,6 +122,38 @@ public record CheckRules(List<Rule> rules) {
     /** Returns the parts that match, which may contain separators between quotation marks. */
     private static List<String> parts(Pattern part, String text) {
         return part.matcher(text).results().map(MatchResult::group).toList();
+    }
+
+    public List<String> patterns() {
+        return rules.stream().map(Rule::pattern).toList();
+    }
+
+    /** The same text for every spelling of the same rules. It omits the values of headers, which may be secrets. */
+    public String withoutSecrets() {
+        return describe(request -> new TreeSet<>(request.headers().keySet()));
+    }
+
+    /** Like {@link #withoutSecrets}, with the values of the headers. */
+    public String withSecrets() {
+        return describe(request -> new TreeMap<>(request.headers()));
+    }
+
+    private String describe(Function<HttpCheckRequest, Object> headers) {
+        return rules.stream()
+                .map(rule -> rule.pattern + ": "
+                        + rule.check
+                                .map(check -> List.of(
+                                        check.kind(),
+                                        check.port().orElse(0),
+                                        check.request().path(),
+                                        check.request().codes(),
+                                        headers.apply(check.request()),
+                                        check.timing().interval(),
+                                        check.timing().timeout(),
+                                        check.thresholds().healthyAfter(),
+                                        check.thresholds().unhealthyAfter()))
+                                .orElse(List.of()))
+                .collect(Collectors.joining("; "));
     }
 
     public Optional<CheckSpec> forApplication(String name) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,6 +47,19 @@ public record Issuer(
         return Stream.of(keysUrl, keysFile, trustedFile, tokenFile)
                 .map(part -> part.map(Object::toString).orElse(""))
                 .collect(Collectors.joining("\n", url + "\n", ""));
+    }
+
+    /** What all nodes must share. It omits the paths of files. */
+    public String sharedForm() {
+        return List.of(
+                        name,
+                        url,
+                        audience,
+                        nameClaim,
+                        grace,
+                        signIn.map(in -> List.of(in.life, new TreeSet<>(in.scopes)))
+                                .orElse(List.of()))
+                .toString();
     }
 
     /**

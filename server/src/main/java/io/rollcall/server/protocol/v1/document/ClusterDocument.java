@@ -5,6 +5,8 @@ import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.server.cluster.ClusterReport;
 import io.rollcall.server.cluster.ConfigClient;
 import io.rollcall.server.cluster.RemoteReport;
+import io.rollcall.server.cluster.settings.IneffectiveSetting;
+import io.rollcall.server.cluster.settings.SharedValue;
 import io.rollcall.server.platform.logging.LogState;
 import io.rollcall.server.registry.compose.FailedOver;
 import java.util.List;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param release null at nodes up to release 7
  * @param access null on a node without access file
+ * @param sharedSettings empty for a caller who may not read all namespaces, and at nodes up to release 7
  * @param tls null on a node without certificate
  */
 public record ClusterDocument(
@@ -46,7 +49,16 @@ public record ClusterDocument(
         List<FailedOver> failovers,
         List<String> unknownFallbacks,
         List<String> persistentWithFallback,
+        List<NotInEffect> notInEffect,
+        Map<String, SharedValue> sharedSettings,
         Map<String, Long> counters) {
+    /** See {@link IneffectiveSetting}. */
+    public record NotInEffect(String cause, @Nullable String setting, String what, String remedy) {
+        public boolean has(IneffectiveSetting.Cause other) {
+            return other.label().equals(cause);
+        }
+    }
+
     public record Mesh(boolean whole, String summary, List<ClusterReport.Missing> missing) {}
 
     public record Node(

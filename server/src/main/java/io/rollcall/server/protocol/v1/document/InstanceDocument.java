@@ -61,5 +61,7 @@ public record InstanceDocument(
             @JsonInclude(NON_NULL) @Nullable Integer goods,
             @JsonInclude(NON_NULL) @Nullable Integer bads,
             @JsonInclude(NON_NULL) @Nullable Long verdictMillis,
-            @JsonInclude(NON_NULL) @Nullable Long delayMillis) {}
+            @JsonInclude(NON_NULL) @Nullable Long delayMillis,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean pending,
+            @JsonInclude(NON_NULL) @Nullable String permittedBy) {}
 }

@@ -88,16 +88,6 @@ public final class AddressFindings {
 
     private static List<Finding> ofSetting(List<AddressesDocument> nodes, List<String> earlier) {
         List<Finding> found = new ArrayList<>();
-        if (nodes.stream().map(AddressesDocument::allow).distinct().count() > 1) {
-            found.add(Finding.problem(
-                    "The setting 'addresses.allow' differs, so one node takes what another refuses: "
-                            + nodes.stream()
-                                    .map(node -> node.node() + " has "
-                                            + (hasRules(node) ? "'" + node.allow() + "'" : "none"))
-                                    .collect(Collectors.joining(", "))
-                            + ".",
-                    "Give all nodes the same value, and restart those that change."));
-        }
         if (!earlier.isEmpty() && nodes.stream().anyMatch(AddressFindings::hasRules)) {
             found.add(Finding.note(
                     "The release of node " + String.join(" and ", earlier)

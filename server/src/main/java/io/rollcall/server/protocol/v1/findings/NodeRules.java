@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Judges the readiness, the links, the limits and the heap of a node. */
+/** Judges the readiness, the links, the settings, the limits and the heap of a node. */
 public final class NodeRules {
     private static final Set<String> NO_CONNECTION = Set.of("REFUSED", "CONNECT_TIMEOUT");
 
@@ -34,6 +34,7 @@ public final class NodeRules {
         found.addAll(RemoteRules.ofFallbacks(cluster));
         found.addAll(warnings(cluster));
         found.addAll(otherUnsavedFiles(cluster));
+        cluster.notInEffect().forEach(each -> found.add(notInEffect(cluster, each)));
         found.addAll(ConfigClientRules.of(cluster.node(), cluster.configClients()));
         fullRegistry(cluster).ifPresent(found::add);
         Optional.ofNullable(cluster.log())
@@ -168,10 +169,19 @@ public final class NodeRules {
 
     private static List<Finding> warnings(ClusterDocument cluster) {
         return cluster.warnings().stream()
+                .filter(warning -> cluster.notInEffect().stream()
+                        .noneMatch(each -> each.what().contains(warning)))
                 .map(warning -> Finding.problem(
                         ended("Node " + cluster.node() + " warns: " + warning),
                         lookAt("that file or setting at node " + cluster.node())))
                 .toList();
+    }
+
+    /** Only a note, because scripts depend on the exit code of {@code doctor}. A warning has always been a problem. */
+    public static Finding notInEffect(ClusterDocument cluster, ClusterDocument.NotInEffect found) {
+        return cluster.warnings().stream().anyMatch(found.what()::contains)
+                ? Finding.problem(found.what(), found.remedy())
+                : Finding.note(found.what(), found.remedy());
     }
 
     private static List<Finding> otherUnsavedFiles(ClusterDocument cluster) {

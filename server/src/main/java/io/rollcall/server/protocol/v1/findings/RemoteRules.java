@@ -74,7 +74,7 @@ final class RemoteRules {
                     Finding.note(
                             "These applications have persistent entries, and can be joined or can fail over: "
                                     + Words.printable(String.join(", ", cluster.persistentWithFallback())) + ".",
-                            "If callers must never get another one, as with a database, add it to the setting 'fallback-except'."));
+                            "If callers must never get another one, as with a database, set 'fallback-except-persistent: true', or add the application to 'fallback-except'."));
         }
         return found;
     }

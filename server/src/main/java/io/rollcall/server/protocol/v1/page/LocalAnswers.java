@@ -9,9 +9,9 @@ import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.values.Marks;
 import io.rollcall.server.feature.NodeContext;
-import io.rollcall.server.platform.config.Commit;
 import io.rollcall.server.platform.config.Keys;
-import io.rollcall.server.platform.config.Release;
+import io.rollcall.server.platform.release.Commit;
+import io.rollcall.server.platform.release.Release;
 import io.rollcall.server.protocol.v1.ClusterResource;
 import io.rollcall.server.protocol.v1.HistoryResource;
 import io.rollcall.server.protocol.v1.InstanceReport;
@@ -96,7 +96,7 @@ final class LocalAnswers {
                         .map(problem -> new PageDocuments.CheckProblem(
                                 Namespace.shown(problem.getKey().app()),
                                 problem.getKey().id(),
-                                problem.getValue()))
+                                problem.getValue().why()))
                         .toList(),
                 node.core()
                         .replica()

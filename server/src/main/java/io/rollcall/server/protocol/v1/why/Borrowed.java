@@ -76,6 +76,11 @@ public final class Borrowed {
             return List.of("The setting 'fallback-except' matches the application, so it is never borrowed.");
         }
         List<String> story = new ArrayList<>(List.of(rank(ranking)));
+        if (ranking.persistentExcepted()) {
+            story.add(
+                    "The setting 'fallback-except-persistent' applies: no persistent entry is borrowed, and an application"
+                            + " with an own one does not fail over.");
+        }
         if (ranking.held() > 0) {
             story.add("Own instances that do not count as up, because they are held: " + ranking.held() + ".");
         }

@@ -50,7 +50,7 @@ class EurekaTrustTest {
 
     @Test
     void a_caller_is_recognised_by_its_address_or_its_credentials() {
-        EurekaTrust trust = new EurekaTrust(false);
+        EurekaTrust trust = new EurekaTrust(false, () -> 0);
         trust.update(Set.of(address(1)), List.of("sam:secret"));
 
         assertThat(trust.test(new Sender(address(1), null, null))).isTrue();
@@ -68,7 +68,7 @@ class EurekaTrustTest {
     /** Nodes of the first release send such credentials if their file begins with a byte order mark. */
     @Test
     void credentials_after_a_byte_order_mark_are_accepted() {
-        EurekaTrust trust = new EurekaTrust(false);
+        EurekaTrust trust = new EurekaTrust(false, () -> 0);
         trust.update(Set.of(), List.of("sam:secret"));
 
         assertThat(trust.test(new Sender(null, CredentialsFile.basic("\uFEFFsam:secret"), null)))

@@ -3,10 +3,10 @@ package io.rollcall.server.protocol.v1.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
-import io.rollcall.server.platform.config.Commit;
-import io.rollcall.server.platform.config.Release;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.platform.http.route.Nginx;
+import io.rollcall.server.platform.release.Commit;
+import io.rollcall.server.platform.release.Release;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.rollcall.server.platform.config;
+package io.rollcall.server.platform.release;
 
 import java.util.Objects;
 

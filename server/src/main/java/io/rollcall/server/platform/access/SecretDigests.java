@@ -12,28 +12,33 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * HMACs by which two nodes can compare their access files. Their keys are the cluster secrets, so a reader cannot use
- * them to test guessed passwords. Comments, spacing and the order of the lines do not count.
+ * HMACs by which two nodes can compare texts with secrets, such as their access files. Their keys are the cluster secrets,
+ * so a reader cannot use them to test guessed passwords.
  */
-final class AccessFileDigests {
+public final class SecretDigests {
     private static final String ALGORITHM = "HmacSHA256";
     private static final int ID_BYTES = 4;
     private static final int DIGEST_BYTES = 16;
 
-    private AccessFileDigests() {}
+    private SecretDigests() {}
 
-    /** Returns one digest for each secret, by an id of that secret: during a rotation, nodes share only some. */
+    /** Comments, spacing and the order of the lines do not count. */
     static Map<String, String> of(AccessFile file, List<byte[]> clusterSecrets) {
         String entries = file.permits().stream()
                 .map(AccessFile.Permit::text)
                 .sorted()
                 .distinct()
                 .collect(Collectors.joining("\n"));
+        return of("access file", entries, clusterSecrets);
+    }
+
+    /** Returns one digest for each secret, by an id of that secret: during a rotation, nodes share only some. */
+    public static Map<String, String> of(String topic, String text, List<byte[]> clusterSecrets) {
         Map<String, String> digests = new TreeMap<>();
         for (byte[] secret : clusterSecrets) {
             digests.put(
                     hmac(secret, "rollcall key id", ID_BYTES),
-                    hmac(secret, "rollcall access file\n" + entries, DIGEST_BYTES));
+                    hmac(secret, "rollcall " + topic + "\n" + text, DIGEST_BYTES));
         }
         return Collections.unmodifiableMap(digests);
     }

@@ -1,4 +1,4 @@
-package io.rollcall.server.cli.doctor;
+package io.rollcall.server.platform.network;
 
 import io.rollcall.client.wire.Excerpt;
 import java.io.IOException;
@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A process that listens on a port. Found on Linux only, and only if this user may look at it. */
-record PortOwner(String pid, String command) {
+public record PortOwner(String pid, String command) {
     private static final Path PROC = Path.of("/proc");
     private static final int MAX_COMMAND_LENGTH = 100;
     private static final String LISTENS = "0A";
@@ -25,7 +25,7 @@ record PortOwner(String pid, String command) {
     private static final int STATE = 3;
     private static final int INODE = 9;
 
-    static Optional<PortOwner> of(int port) {
+    public static Optional<PortOwner> of(int port) {
         try (Stream<Path> files = Files.list(PROC)) {
             List<String> sockets = sockets(port);
             for (Path file : files.toList()) {
@@ -54,7 +54,7 @@ record PortOwner(String pid, String command) {
         return sockets;
     }
 
-    static boolean hasOpen(Path process, List<String> sockets) {
+    public static boolean hasOpen(Path process, List<String> sockets) {
         try (Stream<Path> files = Files.list(process.resolve("fd"))) {
             return files.map(PortOwner::target).anyMatch(sockets::contains);
         } catch (IOException | UncheckedIOException endedOrForbidden) {
@@ -77,7 +77,7 @@ record PortOwner(String pid, String command) {
                 .strip();
     }
 
-    boolean isNode() {
+    public boolean isNode() {
         return NODE.matcher(command).find();
     }
 

@@ -1,4 +1,4 @@
-package io.rollcall.server.platform.config;
+package io.rollcall.server.platform.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.rollcall.server.platform.config;
+package io.rollcall.server.platform.release;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -14,13 +14,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class AccessCheckTest {
+class SettingsCheckTest {
     private static final String OLD_SECRET = "o".repeat(32);
     private static final String NEW_SECRET = "n".repeat(32);
 
     private final Path folder;
 
-    AccessCheckTest(@TempDir Path folder) {
+    SettingsCheckTest(@TempDir Path folder) {
         this.folder = folder;
     }
 

@@ -1,0 +1,77 @@
+package io.rollcall.server.cli.register;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.platform.config.checks.CheckSpec;
+import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.protocol.v1.document.InstanceDocument;
+import java.time.Duration;
+import java.util.Map;
+
+/** Warns if the health check of a registration will not run. The registration stands, so the exit code stays 0. */
+record CheckWarnings(Console console) {
+    private static final Duration POLL = Duration.ofMillis(25);
+
+    /** The node may have to look up the host first. */
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    void ofEphemeral(Map<String, String> metadata) {
+        if (asksForCheck(metadata)) {
+            warn("the metadata rollcall.check has no effect on an ephemeral instance; add --persistent");
+        }
+    }
+
+    void ofEntry(NodeClient node, Instance entry) {
+        String path = "instances/" + NodeClient.path(entry.app(), entry.id());
+        long start = console.nanos().getAsLong();
+        for (int polls = 0;
+                polls < PATIENCE.dividedBy(POLL) && console.since(start).compareTo(PATIENCE) < 0;
+                polls++) {
+            InstanceDocument.HealthCheck check;
+            try {
+                check = node.get(path, InstanceDocument.class).check();
+            } catch (CommandFailedException failed) {
+                break;
+            }
+            if (check != null && !check.pending()) {
+                report(check, entry.metadata());
+                return;
+            }
+            console.sleep(POLL);
+        }
+        if (asksForCheck(entry.metadata())) {
+            warn("the node has not said yet whether the health check can run; ask it with rollcall get");
+        }
+    }
+
+    private void report(InstanceDocument.HealthCheck check, Map<String, String> metadata) {
+        boolean cannotRun =
+                switch (check.standing()) {
+                    case "REFUSED", "BROKEN" -> true;
+                    case "UNCHECKED" -> asksForCheck(metadata);
+                    default -> false;
+                };
+        if (!cannotRun) {
+            return;
+        }
+        warn("the health check cannot run, so the entry stays UP whatever happens to its target: " + check.says());
+        if (check.permittedBy() != null) {
+            console.err().println("To permit it, give every node this setting, and restart them one at a time:");
+            console.err().println("  " + Words.printable(check.permittedBy()));
+        } else if (check.standing().equals("REFUSED")) {
+            console.err().println("Register the entry with an address at which the nodes reach it over the network.");
+        }
+    }
+
+    /** The value {@code none} also turns off crash detection, so it has an effect on every instance. */
+    private static boolean asksForCheck(Map<String, String> metadata) {
+        return metadata.keySet().stream().anyMatch(CheckSpec::isSetting)
+                && !"none".equalsIgnoreCase(metadata.get("rollcall.check"));
+    }
+
+    private void warn(String text) {
+        console.err().println("rollcall: " + Words.printable(text));
+    }
+}

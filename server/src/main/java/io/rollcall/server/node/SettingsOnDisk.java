@@ -1,0 +1,112 @@
+package io.rollcall.server.node;
+
+import io.rollcall.server.cluster.settings.IneffectiveSetting;
+import io.rollcall.server.cluster.settings.IneffectiveSetting.Cause;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.InvalidConfigException;
+import io.rollcall.server.platform.config.Key;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.logging.Words;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares what a node has started with to what its disk has now. It reads the disk only when somebody asks. Thread-safe.
+ */
+final class SettingsOnDisk {
+    private final Config config;
+    private final String node;
+
+    /** Null without a file, and for a pipe, which can be read only once. */
+    private final @Nullable Path file;
+
+    /** A disk that hangs blocks only one thread. The others get the last result. */
+    private final Lock reading = new ReentrantLock();
+
+    private volatile List<IneffectiveSetting> last = List.of();
+
+    SettingsOnDisk(Config config) {
+        this.config = config;
+        node = config.get(Keys.NAME);
+        file = config.file().filter(Files::isRegularFile).orElse(null);
+    }
+
+    List<IneffectiveSetting> findings() {
+        if (file != null && reading.tryLock()) {
+            try {
+                last = Stream.concat(changes(file).stream(), otherData().stream())
+                        .toList();
+            } finally {
+                reading.unlock();
+            }
+        }
+        return last;
+    }
+
+    private List<IneffectiveSetting> changes(Path named) {
+        try {
+            return config.changedInFile().stream()
+                    .map(key -> change(key, named))
+                    .toList();
+        } catch (InvalidConfigException wrong) {
+            // The message can quote a secret.
+            return List.of(new IneffectiveSetting(
+                    Cause.CHANGED_FILE,
+                    "",
+                    "The file " + named + " of node " + node
+                            + " is now missing or invalid, so the node's next start would fail.",
+                    "",
+                    "This command names the error: rollcall config --config " + Words.argument(named.toString())));
+        }
+    }
+
+    private IneffectiveSetting change(Key<?> key, Path named) {
+        String what = "The setting '" + key.name() + "' has changed in " + named + " since node " + node + " started";
+        return config.isOverridden(key)
+                ? new IneffectiveSetting(
+                        Cause.CHANGED_FILE,
+                        key,
+                        what + ", but the " + config.setting(key).source() + " overrides the file.",
+                        "Change or remove that " + config.setting(key).source() + ", and restart the node.")
+                : new IneffectiveSetting(
+                        Cause.CHANGED_FILE,
+                        key,
+                        what + ", and the node still uses the old value.",
+                        "Restart the nodes one at a time. See docs/configuration.md#change-a-setting.");
+    }
+
+    /** A relative {@code data-dir} follows the working directory, so a start from another directory finds no data. */
+    Optional<IneffectiveSetting> otherData() {
+        if (file == null) {
+            return Optional.empty();
+        }
+        Path used = config.get(Keys.DATA_DIR).toAbsolutePath().normalize();
+        Path beside =
+                file.toAbsolutePath().resolveSibling(config.get(Keys.DATA_DIR)).normalize();
+        Path list = config.nodeFile("list").getFileName();
+        boolean hasData = Files.exists(beside.resolve(node)) || Files.exists(beside.resolve(list));
+        return hasData && !isSame(used, beside)
+                ? Optional.of(new IneffectiveSetting(
+                        Cause.DATA_DIR,
+                        Keys.DATA_DIR,
+                        "Node " + node + " uses the data directory " + used + ", although " + beside
+                                + " beside its configuration file has data of this node.",
+                        "Give 'data-dir' the absolute path of the right directory, and restart the node."))
+                : Optional.empty();
+    }
+
+    private static boolean isSame(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException oneIsMissing) {
+            return false;
+        }
+    }
+}

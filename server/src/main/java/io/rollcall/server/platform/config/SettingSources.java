@@ -1,0 +1,147 @@
+package io.rollcall.server.platform.config;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * One reading of the flags, the environment and the file of a node. A flag overrides the environment, which overrides
+ * the file, which overrides the default. Immutable.
+ */
+final class SettingSources {
+    private final KeyTable keys;
+    private final Optional<Path> path;
+    private final Map<String, String> environment;
+    private final Map<String, String> flags;
+    private final Map<String, RawValue> eurekaVariables;
+    private final Map<String, RawValue> file;
+    private final Map<String, RawValue> variables;
+    private final List<String> warnings = new ArrayList<>();
+    private final List<String> fileWarnings = new ArrayList<>();
+    private final List<IgnoredVariable> ignored = new ArrayList<>();
+
+    /** @throws InvalidConfigException if the file cannot be read, or a variable is certainly misspelled */
+    SettingSources(KeyTable keys, Optional<Path> named, Map<String, String> environment, Map<String, String> flags) {
+        this.keys = keys;
+        this.path = named.map(ConfigFile::locate);
+        this.environment = environment;
+        this.flags = flags;
+        eurekaVariables = EurekaVariables.read(environment, warnings, ignored);
+        file = path.map(found -> ConfigFile.read(keys, found, fileWarnings)).orElse(Map.of());
+        variables = EnvironmentVariables.read(keys, environment, warnings, ignored);
+        // A value that a flag overrides is not checked.
+        flags.keySet().forEach(name -> ignored.removeIf(each -> each.name().equals(Key.environmentName(name))));
+    }
+
+    Optional<Path> path() {
+        return path;
+    }
+
+    /** Says which parts of the file the node ignores or may misread. No warning has a secret. */
+    List<String> fileWarnings() {
+        return List.copyOf(fileWarnings);
+    }
+
+    List<IgnoredVariable> ignored() {
+        return List.copyOf(ignored);
+    }
+
+    /** Whether a flag or a valid variable sets the key. */
+    boolean overrides(Key<?> key) {
+        return flags.containsKey(key.name()) || variables.containsKey(key.name());
+    }
+
+    /** The keys whose variables are valid only after their expansion. Releases up to 6 ignored these variables. */
+    List<Key<?>> withExpandedVariables() {
+        return keys.all().stream()
+                .filter(key -> {
+                    RawValue given = variables.get(key.name());
+                    return given != null && !MisspelledVariables.isStrict(key) && !key.allows(given.withoutComment());
+                })
+                .toList();
+    }
+
+    /**
+     * Applies the precedence, and parses each value.
+     *
+     * @param withoutVariable the keys whose variables do not count
+     * @param warn gets each warning, also before an exception
+     * @param inform gets a line for each file that is found beside the configuration
+     * @throws InvalidConfigException if a key is unknown or a value is not allowed
+     */
+    Map<Key<?>, Config.Value> values(
+            Collection<Key<?>> withoutVariable, Consumer<String> warn, Consumer<String> inform) {
+        List<String> all = new ArrayList<>(fileWarnings);
+        all.addAll(warnings);
+        Map<String, RawValue> found = new LinkedHashMap<>(eurekaVariables);
+        found.putAll(file);
+        variables.forEach((name, variable) -> {
+            if (!withoutVariable.contains(keys.get(name))) {
+                found.put(name, variable);
+                warnIfOverriding(name, variable, all);
+            }
+        });
+        flags.forEach((name, text) -> found.put(name, RawValue.ofFlag(text, "flag --" + name)));
+        UnknownKeys.requireNone(keys, found);
+        ValueExpansion expansion = new ValueExpansion(environment, all);
+        found.replaceAll((name, given) -> expansion.replace(keys.get(name), given));
+        LegacyValues.keepWhereNeeded(keys, found, all);
+        all.forEach(warn);
+        path.ifPresent(named -> found.replaceAll((name, given) ->
+                given.isFromFile() ? NamedPaths.besideConfig(keys.get(name), given, named, inform) : given));
+        return withDefaults(found);
+    }
+
+    private void warnIfOverriding(String name, RawValue variable, List<String> all) {
+        RawValue overridden = file.get(name);
+        if (overridden != null
+                && overridden.text() != null
+                && !flags.containsKey(name)
+                && !ValueExpansion.meanTheSame(keys.get(name), overridden, variable, environment)) {
+            // The warning omits both values, because they may contain secrets.
+            all.add(name + " (from " + overridden.source() + ") has no effect, because the " + variable.source()
+                    + " overrides it with another value");
+        }
+    }
+
+    private Map<Key<?>, Config.Value> withDefaults(Map<String, RawValue> found) {
+        Map<Key<?>, Config.Value> settings = new LinkedHashMap<>();
+        for (Key<?> key : keys.all()) {
+            RawValue given = found.get(key.name());
+            String written = given == null ? null : given.text();
+            String text = written == null ? key.fallback() : written;
+            String source = given == null || written == null ? "default" : given.source();
+            settings.put(key, new Config.Value(text, key.read(text, source), source));
+        }
+        return settings;
+    }
+
+    /** See {@link Config#changedInFile}. */
+    List<Key<?>> changedInFile() {
+        Map<String, RawValue> now = path.map(named -> ConfigFile.read(keys, named, new ArrayList<>()))
+                .orElse(file);
+        if (now.equals(file)) {
+            return List.of();
+        }
+        UnknownKeys.requireNone(keys, now);
+        RawValue none = RawValue.none("default");
+        List<Key<?>> changed = new ArrayList<>();
+        for (Key<?> key : keys.all()) {
+            RawValue given = now.getOrDefault(key.name(), none);
+            if (!ValueExpansion.meanTheSame(key, file.getOrDefault(key.name(), none), given, environment)) {
+                ValueExpansion.error(key, given, environment)
+                        .filter(error -> !overrides(key))
+                        .ifPresent(error -> {
+                            throw new InvalidConfigException(error);
+                        });
+                changed.add(key);
+            }
+        }
+        return changed;
+    }
+}

@@ -1,0 +1,244 @@
+package io.rollcall.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.server.CommandRun;
+import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.server.platform.network.AllowList;
+import io.rollcall.server.platform.network.IpLiteral;
+import io.rollcall.server.registry.routing.Backends;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each cause reaches {@code doctor} as a note, the page and the gauge. */
+class IneffectiveSettingsTest {
+    private final Path folder;
+    private final Path file;
+
+    IneffectiveSettingsTest(@TempDir Path folder) {
+        this.folder = folder;
+        file = folder.resolve("rollcall.yaml");
+    }
+
+    private static List<String> raisedGauges(LocalNode node) {
+        return node.get("/metrics")
+                .text()
+                .lines()
+                .filter(line -> line.startsWith("registry_settings_not_in_effect{") && !line.endsWith(" 0.0"))
+                .map(line -> line.split("\"", -1)[1])
+                .toList();
+    }
+
+    private static void assertEverywhere(LocalNode node, String cause, String... words) {
+        assertThat(CommandRun.at(node, "doctor").expect(0).out()).contains(words);
+        assertThat(node.get("/page/findings").text()).contains(words);
+        assertThat(raisedGauges(node)).containsExactly(cause);
+    }
+
+    private static CommandRun register(LocalNode node, String... more) {
+        List<String> arguments =
+                new ArrayList<>(List.of("register", "db", "--id", "1", "--port", "5432", "--persistent"));
+        arguments.addAll(List.of(more));
+        return CommandRun.inTimeOf(node, arguments.toArray(String[]::new)).expect(0);
+    }
+
+    @Test
+    void the_check_of_a_database_on_another_machine_has_the_line_that_permits_it() {
+        String line = "health.allow: loopback, registrar, 192.0.2.9:5432";
+        try (LocalNode node = new LocalNode("health.enabled=true")) {
+            assertThat(register(node, "--host", "192.0.2.9").err()).isEmpty();
+            assertThat(raisedGauges(node)).isEmpty();
+
+            assertThat(register(node, "--host", "192.0.2.9", "--metadata", "rollcall.check=tcp")
+                            .err())
+                    .contains("the health check cannot run", line);
+
+            assertEverywhere(node, "health_check", "DB 1 (192.0.2.9:5432 is not in health.allow", line);
+        }
+        assertThat(AllowList.parse(line.replace("health.allow: ", ""))
+                        .refusal(IpLiteral.read("192.0.2.9").orElseThrow(), 5432, null))
+                .isEmpty();
+    }
+
+    @Test
+    void register_waits_for_the_look_up_of_a_host_that_a_rule_checks() {
+        try (LocalNode node = new LocalNode("health.enabled=true", "health.checks=DB: tcp")) {
+            node.resolver.hosts.put("localhost", List.of("192.0.2.9"));
+
+            assertThat(register(node, "--host", "localhost").err()).contains("registrar, 192.0.2.9:5432");
+        }
+    }
+
+    @Test
+    void no_line_permits_a_special_address() {
+        try (LocalNode node = new LocalNode("health.enabled=true", "health.allow=registrar")) {
+            assertThat(register(node, "--host", "127.0.0.1", "--metadata", "rollcall.check=tcp")
+                            .err())
+                    .contains("cannot run", "Register the entry with an address")
+                    .doesNotContain("health.allow:");
+
+            assertEverywhere(node, "health_check", "Register each entry again");
+        }
+    }
+
+    @Test
+    void register_says_that_health_checks_are_off() {
+        try (LocalNode node = new LocalNode("health.enabled=false")) {
+            assertThat(register(node, "--host", "192.0.2.9", "--metadata", "rollcall.check=tcp")
+                            .err())
+                    .contains("health checks are off");
+            assertThat(register(node, "--host", "192.0.2.9", "--metadata", "rollcall.check=none")
+                            .err())
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void a_reader_learns_only_of_the_checks_in_its_namespaces() {
+        try (LocalNode node =
+                new AccessList(folder).add("team", "read").add("ops", "operate").node("health.enabled=true")) {
+            String url = node.url().replace("//", "//ops:ops-secret@");
+            register(
+                    node,
+                    "--at",
+                    url,
+                    "--namespace",
+                    "secret",
+                    "--host",
+                    "192.0.2.9",
+                    "--metadata",
+                    "rollcall.check=tcp");
+
+            assertThat(node.get("/page/findings", "Authorization", AccessList.basic("ops"))
+                            .text())
+                    .contains("DB 1 in secret");
+            assertThat(node.get("/page/findings", "Authorization", AccessList.basic("team"))
+                            .text())
+                    .doesNotContain("DB");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "outages.required=prod=ORDERS|Write NAMESPACE/APP, as in PROD/ORDERS",
+                "fallback-except-persistent=true|there is neither a fallback nor a remote",
+                "dns.ttl=5s|dns.port does not turn it on"
+            })
+    void a_setting_without_an_effect(String setting, String words) {
+        try (LocalNode node = new LocalNode(setting)) {
+            assertEverywhere(node, "ignored", words);
+        }
+    }
+
+    private LocalNode startWith(String yaml, String... flags) throws IOException {
+        return LocalNode.with(flags).file(Files.writeString(file, yaml)).start();
+    }
+
+    @Test
+    void each_setting_that_has_changed_in_the_file_is_named() throws IOException {
+        try (LocalNode node = startWith("delta.retention: 1m\nworkers: 4\nmaintenance.delay: 9s\n", "log.level=info")) {
+            Files.writeString(file, "# ours\ndelta:\n  retention: 60s\nworkers: 4\nmaintenance.delay: 9s\n");
+            assertThat(raisedGauges(node)).isEmpty();
+
+            Files.writeString(file, "delta.retention: 2m\nworkers: 4\nfallback: dev=prod\nlog.level: debug\n");
+
+            assertEverywhere(
+                    node,
+                    "changed_file",
+                    "'delta.retention' has changed in " + file,
+                    "'maintenance.delay' has changed",
+                    "'fallback' has changed",
+                    "but the flag --log.level overrides the file");
+            assertThat(node.get("/page/findings").text()).doesNotContain("workers");
+            assertThat(CommandRun.of("doctor", "--config", file.toString(), "--port", "" + node.port())
+                            .out())
+                    .contains("note    The setting 'delta.retention' has changed");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"workers: hidden", "hidden: 1", "workers: [hidden"})
+    void a_file_with_a_new_error_is_reported_without_its_text(String yaml) throws IOException {
+        try (LocalNode node = startWith("workers: 4")) {
+            Files.writeString(file, yaml);
+
+            assertEverywhere(node, "changed_file", "the node's next start would fail");
+            assertThat(node.get("/page/findings").text()).doesNotContain("hidden");
+        }
+    }
+
+    @Test
+    void a_second_yaml_document() throws IOException {
+        try (LocalNode node = startWith("workers: 4\n---\nfallback: dev=prod\n")) {
+            assertEverywhere(node, "ignored", "has a second YAML document");
+        }
+    }
+
+    @Test
+    void data_beside_the_file_that_a_node_in_another_working_directory_does_not_use() throws IOException {
+        try (LocalNode node = startWith("workers: 4")) {
+            Path beside = Files.createDirectories(folder.resolve("rollcall-data/steered"))
+                    .getParent();
+
+            assertEverywhere(node, "data_dir", beside + " beside its configuration file has data of this node");
+        }
+    }
+
+    @Test
+    void a_namespace_with_the_name_of_a_remote() {
+        try (LocalNode west = new LocalNode();
+                VirtualCluster cluster = new VirtualCluster(folder, 2)) {
+            cluster.member("a").set("remotes=west=" + west.url(), "proxies.restart-grace=0s");
+            LocalNode node = cluster.start().node("a");
+            assertThat(raisedGauges(node)).doesNotContain("hidden_remote");
+
+            cluster.node("b").register(Backends.in("west", LocalNode.instance("SHOP", "1")));
+            cluster.passSecond();
+
+            assertThat(raisedGauges(node)).contains("hidden_remote");
+            assertThat(node.get("/page/findings").text()).contains("Rename the remote");
+        }
+    }
+
+    @Test
+    void replication_that_only_the_loopback_address_permits_is_reported_for_an_hour() {
+        try (LocalNode node = new LocalNode()) {
+            node.post("/eureka/peerreplication/batch/", "{\"replicationList\":[]}")
+                    .expect(200);
+            assertEverywhere(node, "wide_access", "each client of a proxy can replicate");
+
+            node.pass(Duration.ofHours(1));
+            assertThat(raisedGauges(node)).isEmpty();
+        }
+    }
+
+    @Test
+    void doctor_tells_an_operator_of_some_namespaces_what_a_drain_of_a_host_misses() {
+        try (LocalNode node = new AccessList(folder)
+                .add("team", "operate@public,dev")
+                .add("ops", "operate")
+                .node()) {
+            Function<String, String> doctor = name -> CommandRun.of(
+                            "doctor",
+                            "--at",
+                            node.url().replace("//", "//" + name + ":" + AccessList.secret(name) + "@"))
+                    .expect(0)
+                    .out();
+
+            assertThat(doctor.apply("team")).contains("note    This login reads only some namespaces");
+            assertThat(doctor.apply("ops")).doesNotContain("note");
+        }
+    }
+}
