@@ -1,6 +1,7 @@
 package io.rollcall.server.cli.setup;
 
 import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.files.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,6 +71,26 @@ public record Addition(Path folder, SetupPlan before, SetupPlan all, boolean for
                 .findFirst();
     }
 
+    /** Reads the settings of the first node whose folder has a usable file. */
+    Optional<CopiedSettings> settings() {
+        boolean sharesMachine = added().stream().anyMatch(node -> all.nodes().stream()
+                .anyMatch(other -> !other.equals(node)
+                        && ((node.isLoopback() && other.isLoopback())
+                                || node.hosts().get(0).equals(other.hosts().get(0)))));
+        return before.nodes().stream()
+                .flatMap(node -> readSettings(folder.resolve(node.file(NodeConfig.FILE)), sharesMachine).stream())
+                .findFirst();
+    }
+
+    private static Optional<CopiedSettings> readSettings(Path file, boolean sharesMachine) {
+        try {
+            return Optional.of(CopiedSettings.read(file, sharesMachine));
+        } catch (InvalidConfigException unusable) {
+            // The instructions then ask the operator to copy the settings.
+            return Optional.empty();
+        }
+    }
+
     /** Writes the folder of each new node, and records the nodes. Nothing is published before all files are complete. */
     public void write(Setup setup, Function<Path, NewFolder> folders) throws IOException {
         added().forEach(node -> NewFolder.requireFree(folder.resolve(node.name())));
@@ -102,12 +123,24 @@ public record Addition(Path folder, SetupPlan before, SetupPlan all, boolean for
 
     private void writeNodes(Authorities authorities, NewFolder made) throws IOException {
         Optional<Path> source = source();
+        Optional<CopiedSettings> copied = settings();
         for (PlannedNode node : added()) {
             authorities.certify(node, made);
-            made.write(node.file(NodeConfig.FILE), NodeConfig.yaml(node, all));
+            made.write(
+                    node.file(NodeConfig.FILE),
+                    copied.map(each -> NodeConfig.yaml(node, all, each.lines()))
+                            .orElseGet(() -> NodeConfig.yaml(node, all)));
             if (source.isPresent()) {
                 for (String file : shared()) {
                     made.write(node.file(file), Files.readAllBytes(source.get().resolve(file)));
+                }
+            }
+            for (String file : copied.map(CopiedSettings::filesToCopy).orElse(List.of())) {
+                // A setting may name a file that each node has by itself, such as its trusted certificates.
+                if (!Files.exists(made.work().resolve(node.file(file)))) {
+                    made.write(
+                            node.file(file),
+                            Files.readAllBytes(copied.orElseThrow().source().resolveSibling(file)));
                 }
             }
         }

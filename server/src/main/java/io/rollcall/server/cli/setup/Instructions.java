@@ -92,7 +92,7 @@ public record Instructions(Path folder, Launcher launcher) {
                         + ". If the running node has a newer file, replace the copies.")
                 .orElse("1. Copy the file " + NodeConfig.ACCESS + " from the running node into each new directory in "
                         + folder + "."));
-        lines.add("   If you have added settings at " + name + ", such as issuers, add them at the new nodes too.");
+        lines.addAll(aboutSettings(addition));
         lines.add("");
         lines.add("2. Copy the files in " + folder.resolve(addition.supplement()) + " to the directory with the "
                 + NodeConfig.FILE + " of " + name + ".");
@@ -110,6 +110,7 @@ public record Instructions(Path folder, Launcher launcher) {
                         + ". If the running nodes have newer ones, replace them.")
                 .orElse("1. Copy the files " + shared + " from a running node into each new directory in " + folder
                         + "."));
+        lines.addAll(aboutSettings(addition));
         lines.add("");
         lines.add("2. At each of " + addition.before().each(PlannedNode::name) + ", replace these two lines of "
                 + NodeConfig.FILE + " and restart the node.");
@@ -117,6 +118,26 @@ public record Instructions(Path folder, Launcher launcher) {
         lines.add("");
         lines.add(Keys.PEERS.name() + ": " + addition.all().each(PlannedNode::url));
         lines.add(Keys.RAFT_MEMBERS.name() + ": " + addition.all().each(PlannedNode::raftMember));
+        return lines;
+    }
+
+    private static List<String> aboutSettings(Addition addition) {
+        CopiedSettings copied = addition.settings().orElse(null);
+        if (copied == null) {
+            return List.of("   No existing node has a readable " + NodeConfig.FILE + " in " + addition.folder()
+                    + ". If you have added settings, such as issuers, add them at the new nodes too.");
+        }
+        List<String> lines = new ArrayList<>();
+        lines.add("   The new nodes have the settings of " + copied.source()
+                + ". If the running node has others, add them too.");
+        if (!copied.leftOut().isEmpty()) {
+            lines.add("   These settings belong to one machine, so choose them for each new node: "
+                    + String.join(", ", copied.leftOut()));
+        }
+        if (!copied.missingFiles().isEmpty()) {
+            lines.add("   The settings also need these files at each new node: "
+                    + String.join(", ", copied.missingFiles()));
+        }
         return lines;
     }
 

@@ -1,10 +1,12 @@
 package io.rollcall.server.cli.setup;
 
+import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Names of the files in the folder of a node, and the configuration that refers to them. */
 final class NodeConfig {
@@ -18,22 +20,45 @@ final class NodeConfig {
     static final String RAFT_CERTIFICATE = "raft-certificate.pem";
     static final String RAFT_TRUSTED = "raft-trusted.pem";
 
+    /** The keys that {@link #yaml} chooses for each node. */
+    static final Set<Key<?>> OWN_KEYS = Set.of(
+            Keys.NAME,
+            Keys.BIND,
+            Keys.PORT,
+            Keys.ACCESS_FILE,
+            Keys.TLS_KEY_FILE,
+            Keys.TLS_CERTIFICATES_FILE,
+            Keys.TLS_TRUSTED_FILE,
+            Keys.PEERS,
+            Keys.CLUSTER_SECRET_FILE,
+            Keys.RAFT_MEMBERS,
+            Keys.RAFT_BIND,
+            Keys.RAFT_KEY_FILE,
+            Keys.RAFT_CERTIFICATES_FILE,
+            Keys.RAFT_TRUSTED_FILE);
+
     private NodeConfig() {}
 
     static String yaml(PlannedNode node, SetupPlan plan) {
+        return yaml(node, plan, lines(Map.of(Keys.ACCESS_STRICT_VIPS.name(), "true")));
+    }
+
+    /** @param others the lines of all keys except {@link #OWN_KEYS} */
+    static String yaml(PlannedNode node, SetupPlan plan, List<String> others) {
         Map<String, String> settings = new LinkedHashMap<>();
         // A node may be called null, which YAML reads as no value.
         settings.put(Keys.NAME.name(), "\"" + node.name() + "\"");
         settings.put(Keys.BIND.name(), node.bind());
         settings.put(Keys.PORT.name(), Integer.toString(node.port()));
         settings.put(Keys.ACCESS_FILE.name(), ACCESS);
-        settings.put(Keys.ACCESS_STRICT_VIPS.name(), "true");
+
         settings.put(Keys.TLS_KEY_FILE.name(), KEY);
         settings.put(Keys.TLS_CERTIFICATES_FILE.name(), CERTIFICATE);
         List<String> lines = new ArrayList<>(lines(settings));
         if (plan.isCluster()) {
             lines.addAll(clusterLines(node, plan));
         }
+        lines.addAll(others);
         return "# Start the node in this directory: the paths are relative to it.\n" + String.join("\n", lines) + "\n";
     }
 

@@ -6,7 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.CommandProcess;
 import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cluster.settings.IneffectiveSetting;
+import io.rollcall.server.cluster.settings.SettingDifferences;
+import io.rollcall.server.cluster.settings.SharedValue;
+import io.rollcall.server.node.Features;
 import io.rollcall.server.platform.access.AccessFile;
+import io.rollcall.server.platform.config.Config;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
@@ -25,7 +30,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -236,6 +243,40 @@ class InitCommandTest {
         assertThat(added.out().lines()).containsAll(shared).contains("  rollcall raft add 'd@[2001:db8::8]:9761'");
         assertThat(shared).hasSize(2);
         assertThat(init(own, "--add", "d=10.0.0.9").err()).contains("the node d exists already");
+    }
+
+    @Test
+    void a_new_node_gets_the_settings_and_files_of_the_others_except_those_of_one_machine() throws IOException {
+        Path own = copyOfCluster();
+        Path source = own.resolve("a/rollcall.yaml");
+        Files.writeString(own.resolve("a/west.login"), "east:secret");
+        String added =
+                """
+                outages:
+                  optional: ["*-JOB"]
+                health.checks: 'DB: http header="X-Note: a # b"'
+                remotes:
+                  west: {url: "https://west:8761", credentials-file: west.login, trusted-file: /etc/west.pem}
+                nacos.port: 8848
+                workers: ${WORKERS:4}
+                data-dir: /srv/a
+                dns: {port: 53, bind: 10.0.0.5, allow: 10.0.0.0/8}
+                """;
+        Files.writeString(source, Files.readString(source).replace("access.strict-vips: true\n", "") + added);
+
+        String out = init(own, "--add", "d=10.0.0.8").expect(0).out();
+
+        Path written = own.resolve("d/rollcall.yaml");
+        Function<Path, Map<String, SharedValue>> shared =
+                file -> SharedValue.allOf(Config.resolve(Features.KEYS, Optional.of(file), Map.of(), Map.of()));
+        assertThat(SettingDifferences.of(Map.of("a", shared.apply(source), "d", shared.apply(written))))
+                .map(IneffectiveSetting::setting)
+                .containsExactly("raft.members");
+        assertThat(Files.readString(written))
+                .contains("${WORKERS:4}", "X-Note: a # b")
+                .doesNotContain("/srv/a", "dns.bind");
+        assertThat(own.resolve("d/west.login")).hasContent("east:secret");
+        assertThat(out).contains("for each new node: data-dir, dns.bind", "at each new node: /etc/west.pem");
     }
 
     @Test
