@@ -268,4 +268,20 @@ class NamespacesTest {
         assertThat(node.registry.entry(DEV.key("DB", "db-1"))).isNotNull();
         assertThat(ids("/eureka/apps")).isEmpty();
     }
+
+    @Test
+    void a_restore_with_a_prefix_changes_no_other_namespace() throws IOException {
+        register("/ns/dev", "DB", "db-1", "?ephemeral=false").expect(204);
+        String saved = new String(Gzip.unpack(node.get("/api/v1/raft/entries").body()), StandardCharsets.UTF_8);
+        JsonNode entry = JsonText.read(saved.lines().toList().get(1)).findValue("instance");
+        String body = "{\"entries\":[{\"version\":0,\"instance\":" + entry + "}]}";
+        node.delete("/ns/dev/api/v1/instances/DB/db-1").expect(200);
+
+        node.post("/ns/public/api/v1/raft/entries", body).expectProblem(400, "DB/db-1 belongs to the namespace dev");
+        node.post("/ns/test/api/v1/raft/entries", body).expectProblem(400, "send only entries of test");
+        assertThat(node.registry.size()).isZero();
+
+        node.post("/ns/dev/api/v1/raft/entries", body).expect(200);
+        assertThat(node.registry.entry(DEV.key("DB", "db-1"))).isNotNull();
+    }
 }

@@ -51,7 +51,9 @@ public record BackupResource(
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true, worksWithoutEntries = true)
     public Response save(@QueryParam("consistent") @Nullable String consistent, @Context Request request) {
-        requireNoPrefix(request);
+        if (!ContextPath.namespace(request.getRequest()).isPublic()) {
+            throw ProblemException.badRequest("a backup contains all namespaces; repeat the request without one");
+        }
 
         PersistentStore store = RaftResource.store(entries);
         // A diverged member refuses lists, but it may have the only copy of some entries.
@@ -101,9 +103,11 @@ public record BackupResource(
     @POST
     @RoutePolicy(role = Role.ADMIN, pool = WorkerPool.CHANGES, body = BodyLimit.BATCH)
     public CompletionStage<Response> restore(@Context Request request, byte[] body) {
-        requireNoPrefix(request);
         RequestBodies.requireJson(request);
         List<BackupEntry> saved = BackupEntry.readAll(RequestBodies.document(request, body));
+        if (ContextPath.namesNamespace(request.getRequest())) {
+            requireAllIn(ContextPath.namespace(request.getRequest()), saved);
+        }
         AuditedChange audited = Admission.audited(request.getRequest());
         return new EntryRestorer(registry, HttpCallers.client(request.getRequest()))
                 .restore(saved)
@@ -118,9 +122,13 @@ public record BackupResource(
                 });
     }
 
-    private static void requireNoPrefix(Request request) {
-        if (!ContextPath.namespace(request.getRequest()).isPublic()) {
-            throw ProblemException.badRequest("a backup contains all namespaces; repeat the request without one");
+    private static void requireAllIn(Namespace namespace, List<BackupEntry> saved) {
+        for (BackupEntry entry : saved) {
+            if (!namespace.contains(entry.key())) {
+                throw ProblemException.badRequest("nothing was restored, because " + Namespace.shown(entry.key())
+                        + " belongs to the namespace " + Namespace.of(entry.key()) + "; send only entries of "
+                        + namespace + ", or remove /ns/" + namespace + " from the path");
+            }
         }
     }
 }

@@ -89,6 +89,11 @@ public final class ContextPath {
         return named == null ? Namespace.PUBLIC : named;
     }
 
+    /** Whether the path of a request named a namespace, which may be {@code public}. */
+    public static boolean namesNamespace(HttpRequestPacket request) {
+        return NAMESPACE.get(request) != null;
+    }
+
     /** The path of the root as the sender of a request sees it, with a slash at its end. */
     public static String root(HttpRequestPacket request) {
         String removed = REMOVED.get(request);
