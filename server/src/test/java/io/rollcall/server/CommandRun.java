@@ -56,6 +56,11 @@ public record CommandRun(int code, String out, String err) {
         return run(Map.of("ROLLCALL_AT", node.url()), node.time, () -> 0, pause -> {}, person, arguments);
     }
 
+    /** Runs a command at a terminal, with these environment variables. */
+    public static CommandRun atTerminal(Map<String, String> environment, Console.Prompt person, String... arguments) {
+        return run(environment, InstantSource.system(), () -> 0, pause -> {}, person, arguments);
+    }
+
     /** Runs a command whose monotonic clock and pauses the test controls. */
     public static CommandRun onClock(LongSupplier nanos, Console.Sleeper sleeper, String... arguments) {
         return run(Map.of(), InstantSource.system(), nanos, sleeper, null, arguments);

@@ -63,6 +63,7 @@ final class CommandUsage {
             rollcall raft recover rollcall-data/a
             rollcall snapshot save entries.gz
             rollcall snapshot restore entries.gz --dry-run
+            rollcall snapshot restore entries.gz --namespace dev
             rollcall completion bash
             rollcall version
             rollcall help maintenance on

@@ -69,8 +69,15 @@ class NamespaceOptionTest {
 
         assertThat(stored.out()).contains("rollcall cancel DB db-1 --namespace dev");
         assertThat(run("ls").out()).contains("No instance");
-        assertThat(run("snapshot save " + file + " --namespace dev").err()).contains("contains all namespaces");
-        assertThat(run(IN_DEV, node.url(), "snapshot save " + file).out()).contains("Saved 1 entry");
+        run("snapshot save " + file + " --namespace dev").expectFailure(1, "contains all namespaces");
+
+        CommandRun withVariable = run(IN_DEV, node.url(), "snapshot save " + file);
+        CommandRun withPublic = run("snapshot save " + file + " --force --namespace public");
+
+        assertThat(withVariable.expect(0).out()).contains("Saved 1 entry");
+        assertThat(withVariable.err()).contains("all namespaces", "ignores ROLLCALL_NAMESPACE");
+        assertThat(withPublic.expect(0).out()).contains("Saved 1 entry");
+        assertThat(withPublic.err()).contains("all namespaces", "ignores the namespace public");
     }
 
     @Test

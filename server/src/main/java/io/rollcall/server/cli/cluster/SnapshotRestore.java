@@ -3,6 +3,7 @@ package io.rollcall.server.cli.cluster;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.cli.remote.BackupConnection;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.platform.files.TextFile;
@@ -25,13 +26,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /**
  * Restores the persistent entries in a file. Checks the whole file before the first change, and reads it again to send
- * the entries, so that a large one takes little memory.
+ * the entries, so that a large one takes little memory. The command itself selects the entries of a namespace, so that
+ * a node of an earlier release cannot restore others.
  */
 @Command(
         name = "restore",
@@ -51,8 +56,16 @@ final class SnapshotRestore extends NodeCommand {
             description = "Adds the entries that are missing, and leaves those that have changed.")
     private boolean missingOnly;
 
+    @Spec
+    void describeNamespace(CommandSpec command) {
+        SnapshotCommand.describeNamespace(
+                command, "Restores only this namespace. Default: all namespaces. ROLLCALL_NAMESPACE does not apply.");
+    }
+
+    /** @param namespace the only namespace that the counts cover; null for all */
     record Restored(
             String saved,
+            @Nullable String namespace,
             long entries,
             int missing,
             int changed,
@@ -63,13 +76,17 @@ final class SnapshotRestore extends NodeCommand {
 
     @Override
     public int run(Console console) {
-        NodeClient node = at.connectForBackup(console, SnapshotCommand.TIMEOUT);
-        RestorePlan plan = new RestorePlan();
+        BackupConnection connection = at.connectForBackup(console, SnapshotCommand.TIMEOUT);
+        NodeClient node = connection.node();
+        RestoreScope scope = new RestoreScope(connection.chosen(), connection.ignored(), console);
+        scope.warnOfVariable();
+        RestorePlan plan = new RestorePlan(scope::contains);
         Head head = readFile(plan::addSaved);
+        scope.requireEntries(plan, file);
         readPresent(node, plan);
         int changed = plan.changed().size();
         if (!json.isWanted()) {
-            print(head, plan, console.out());
+            print(head, scope, plan, console.out());
         }
         if (missingOnly) {
             plan.keepChanged();
@@ -78,6 +95,7 @@ final class SnapshotRestore extends NodeCommand {
         RestoreSender sender = new RestoreSender(
                 node, console, plan.missing().size() + plan.changed().size());
         if (!dryRun) {
+            scope.confirmOtherNamespaces(plan);
             readFile(entry -> plan.replaced(entry.key()).ifPresent(version -> sender.add(entry.withVersion(version))));
             sender.send();
         }
@@ -85,7 +103,8 @@ final class SnapshotRestore extends NodeCommand {
         if (json.isWanted()) {
             console.printJson(new Restored(
                     head.saved().toString(),
-                    head.entries(),
+                    scope.name(),
+                    plan.saved(),
                     plan.missing().size(),
                     changed,
                     plan.same(),
@@ -143,12 +162,13 @@ final class SnapshotRestore extends NodeCommand {
         }
     }
 
-    private void print(Head head, RestorePlan plan, PrintWriter out) {
-        out.println(file + " was saved at " + head.saved() + " and has " + entries(head.entries()) + ":");
+    private void print(Head head, RestoreScope scope, RestorePlan plan, PrintWriter out) {
+        out.println(
+                file + " was saved at " + head.saved() + " and has " + entries(plan.saved()) + scope.phrase() + ":");
         print(plan.missing(), "missing, to be added", out);
         print(plan.changed(), missingOnly ? "changed since, left as they are" : "changed since, to be set back", out);
         out.println("  " + plan.same() + " the same");
-        out.println("Entries that are not in the file, and stay: " + plan.others());
+        out.println("Entries" + scope.phrase() + " that are not in the file, and stay: " + plan.others());
     }
 
     private static void print(Collection<InstanceKey> keys, String what, PrintWriter out) {

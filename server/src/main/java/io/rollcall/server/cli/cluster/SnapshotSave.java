@@ -1,7 +1,9 @@
 package io.rollcall.server.cli.cluster;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.cli.remote.BackupConnection;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.platform.files.SyncedFile;
@@ -12,11 +14,13 @@ import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Saves all persistent entries of a cluster to a file that only its owner can read. */
-@Command(name = "save", description = "Saves the persistent entries as they are at one moment.")
+@Command(name = "save", description = "Saves the persistent entries of all namespaces as they are at one moment.")
 final class SnapshotSave extends NodeCommand {
     @Parameters(index = "0", paramLabel = "FILE", description = "A file of compressed JSON lines.")
     private Path file = Path.of("");
@@ -29,11 +33,19 @@ final class SnapshotSave extends NodeCommand {
             description = "Saves what this node has, even if it may lack changes because there is no leader.")
     private boolean stale;
 
+    @Spec
+    void describeNamespace(CommandSpec command) {
+        SnapshotCommand.describeNamespace(
+                command, "Selects nothing, because a backup contains all namespaces. Give it to snapshot restore.");
+    }
+
     record Saved(String file, long entries, long seq, int bytes) {}
 
     @Override
     public int run(Console console) {
-        NodeClient node = at.connectForBackup(console, SnapshotCommand.TIMEOUT);
+        BackupConnection connection = at.connectForBackup(console, SnapshotCommand.TIMEOUT);
+        checkNamespace(connection, console);
+        NodeClient node = connection.node();
         requireTarget();
         byte[] content = node.download("raft/entries" + (stale ? "" : "?consistent=true"));
         BackupReader.Head head;
@@ -51,6 +63,20 @@ final class SnapshotSave extends NodeCommand {
                             + (content.length + 1023) / 1024 + " KiB).");
         }
         return 0;
+    }
+
+    /** Accepts {@code public} and the variable with a warning, because scripts rely on these for a complete backup. */
+    private static void checkNamespace(BackupConnection connection, Console console) {
+        Namespace chosen = connection.chosen();
+        if (chosen != null && !chosen.isPublic()) {
+            throw CommandFailedException.refused("a backup contains all namespaces; save it without one, and give"
+                    + " --namespace " + chosen + " to snapshot restore");
+        }
+        if (chosen != null || connection.ignored() != null) {
+            console.err()
+                    .println("rollcall: a backup contains all namespaces, so this command ignores "
+                            + (chosen != null ? "the namespace public" : "ROLLCALL_NAMESPACE"));
+        }
     }
 
     /** Checks the file before a long download. */

@@ -34,12 +34,12 @@ public final class NodeOptions {
 
     /** Creates a client that waits {@code within} for an answer of one node. */
     public NodeClient connect(Console console, Duration within) {
-        return connect(access.open(console), console, within);
+        return NodeClient.of(access.open(console), at(console), within);
     }
 
-    /** Same as {@link #connect}, for backups. They contain all namespaces, so the variable does not apply. */
-    public NodeClient connectForBackup(Console console, Duration within) {
-        return connect(access.open(console).withoutDefaultNamespace(), console, within);
+    /** Same as {@link #connect}, for backups. */
+    public BackupConnection connectForBackup(Console console, Duration within) {
+        return BackupConnection.of(access.open(console), at(console), within);
     }
 
     /**
@@ -88,10 +88,6 @@ public final class NodeOptions {
         }
         words.addAll(access.typedFiles());
         return words.stream().map(Words::argument).collect(Collectors.joining(" ")) + node.namespaceOption();
-    }
-
-    private NodeClient connect(NodeAccess opened, Console console, Duration within) {
-        return NodeClient.of(opened, at(console), within);
     }
 
     private OptionValue at(Console console) {

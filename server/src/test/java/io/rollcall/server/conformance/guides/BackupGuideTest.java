@@ -54,6 +54,7 @@ class BackupGuideTest {
         try (LocalNode other = node("other", "rollcall")) {
             assertThat(run("restore", other.url())).contains("Restored 1 entry.");
             other.get(ENTRY + "?consistent=true").expect(200);
+            assertThat(run("namespace", other.url())).contains("1 entry of the namespace public", "1 the same");
         }
         String cluster = Pattern.compile("raft.cluster: (\\S+)")
                 .matcher(run("recover", "", "--yes"))
@@ -64,6 +65,6 @@ class BackupGuideTest {
         try (LocalNode recovered = node("rollcall-data", cluster)) {
             Eventually.until(() -> recovered.get(ENTRY + "?consistent=true").status() == 200);
         }
-        assertThat(GUIDE.names()).isEqualTo(List.of("save", "restore", "recover"));
+        assertThat(GUIDE.names()).isEqualTo(List.of("save", "restore", "namespace", "recover"));
     }
 }

@@ -1,10 +1,13 @@
 package io.rollcall.server.protocol.v1.backup;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Compares the entries of a backup, which are added first, with those that a registry has. Keeps only a hash of each
@@ -12,6 +15,9 @@ import java.util.Set;
  */
 public final class RestorePlan {
     private record Saved(long hash, long heapBytes) {}
+
+    private final Predicate<InstanceKey> selected;
+    private final Set<Namespace> savedNamespaces = new TreeSet<>();
 
     /** The saved entries that the registry has not shown. */
     private final Map<InstanceKey, Saved> missing = new LinkedHashMap<>();
@@ -21,14 +27,27 @@ public final class RestorePlan {
     /** The heap that the changed entries need beyond their present size. */
     private long growthBytes;
 
+    private int savedCount;
     private int same;
     private int others;
 
+    /** @param selected the plan neither counts nor restores any other entry */
+    public RestorePlan(Predicate<InstanceKey> selected) {
+        this.selected = selected;
+    }
+
     public void addSaved(BackupEntry entry) {
-        missing.put(entry.key(), new Saved(entry.contentHash(), entry.heapBytes()));
+        savedNamespaces.add(Namespace.of(entry.key()));
+        if (selected.test(entry.key())) {
+            savedCount++;
+            missing.put(entry.key(), new Saved(entry.contentHash(), entry.heapBytes()));
+        }
     }
 
     public void addPresent(BackupEntry entry) {
+        if (!selected.test(entry.key())) {
+            return;
+        }
         Saved saved = missing.remove(entry.key());
         if (saved == null) {
             others++;
@@ -38,6 +57,16 @@ public final class RestorePlan {
             changed.put(entry.key(), entry.version());
             growthBytes += Math.max(0, saved.heapBytes - entry.heapBytes());
         }
+    }
+
+    /** Number of selected entries in the backup. */
+    public int saved() {
+        return savedCount;
+    }
+
+    /** All namespaces of the backup in alphabetical order, also those that are not selected. */
+    public Set<Namespace> savedNamespaces() {
+        return savedNamespaces;
     }
 
     /** Saved entries that the registry lacks. */
