@@ -80,6 +80,7 @@ final class SnapshotRestore extends NodeCommand {
         NodeClient node = connection.node();
         RestoreScope scope = new RestoreScope(connection.chosen(), connection.ignored(), console);
         scope.warnOfVariable();
+        requireRegularFile();
         RestorePlan plan = new RestorePlan(scope::contains);
         Head head = readFile(plan::addSaved);
         scope.requireEntries(plan, file);
@@ -142,6 +143,17 @@ final class SnapshotRestore extends NodeCommand {
                     node,
                     room / MIB,
                     HeapBudget.heapMibFor(used + added)));
+        }
+    }
+
+    /** A pipe would be empty at the second reading. A dry run reads only once. */
+    private void requireRegularFile() {
+        boolean isStream = Files.exists(file)
+                ? !dryRun && !Files.isRegularFile(file) && !Files.isDirectory(file)
+                : file.toString().equals("-");
+        if (isStream) {
+            throw new CommandFailedException(
+                    "cannot restore '" + file + "': name a regular file, not standard input, a pipe or a device");
         }
     }
 

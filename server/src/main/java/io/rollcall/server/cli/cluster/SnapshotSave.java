@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -22,6 +23,8 @@ import picocli.CommandLine.Spec;
 /** Saves all persistent entries of a cluster to a file that only its owner can read. */
 @Command(name = "save", description = "Saves the persistent entries of all namespaces as they are at one moment.")
 final class SnapshotSave extends NodeCommand {
+    private static final Set<String> STANDARD_OUTPUT = Set.of("-", "/dev/stdout");
+
     @Parameters(index = "0", paramLabel = "FILE", description = "A file of compressed JSON lines.")
     private Path file = Path.of("");
 
@@ -84,6 +87,10 @@ final class SnapshotSave extends NodeCommand {
         Path folder = file.toAbsolutePath().getParent();
         if (Files.isDirectory(file)) {
             throw new CommandFailedException(file + " is a directory; name a file in it");
+        }
+        if (STANDARD_OUTPUT.contains(file.toString()) || (Files.exists(file) && !Files.isRegularFile(file))) {
+            throw new CommandFailedException(
+                    "cannot save to '" + file + "': name a regular file, not standard output, a pipe or a device");
         }
         if (folder == null || !Files.isDirectory(folder)) {
             throw new CommandFailedException("there is no directory " + folder + " for " + file.getFileName());

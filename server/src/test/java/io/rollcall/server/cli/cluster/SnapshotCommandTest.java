@@ -13,7 +13,9 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.persistent.MemoryStore.Fault;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Gzip;
+import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -236,5 +239,22 @@ class SnapshotCommandTest {
     @Test
     void a_file_that_does_not_exist_is_named() {
         assertThat(run(node, "restore").err()).contains("cannot restore " + file + ": the file does not exist");
+    }
+
+    @Test
+    void a_dash_is_refused_instead_of_a_standard_stream() {
+        CommandRun.at(node, "snapshot", "save", "-").expectFailure(2, "regular file, not standard output");
+        CommandRun.at(node, "snapshot", "restore", "-").expectFailure(2, "regular file, not standard input");
+
+        assertThat(Path.of("-")).doesNotExist();
+    }
+
+    @Test
+    @Tag("system")
+    void a_pipe_is_neither_replaced_nor_restored() {
+        TestProcess.run(Eventually.PATIENCE, List.of("mkfifo", file.toString()));
+
+        run(node, "save", "--force").expectFailure(2, "name a regular file");
+        run(node, "restore").expectFailure(2, "name a regular file");
     }
 }
