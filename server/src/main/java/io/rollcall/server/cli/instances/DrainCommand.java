@@ -89,6 +89,9 @@ public final class DrainCommand extends InstanceOrHostCommand {
             answer = instance.ask("POST", "/drain?wait=" + seconds + "s");
             report = report(instance, answer);
         }
+        if (json.isWanted()) {
+            console.printJson(answer);
+        }
         if (!report.isComplete()) {
             throw CommandFailedException.refused(
                     instance.name() + " is out of service, but not all clients know: " + report.missing()
@@ -97,7 +100,6 @@ public final class DrainCommand extends InstanceOrHostCommand {
         new DeploymentWarnings(console)
                 .ifNoneLives(instance.node(), instance.key().app());
         if (json.isWanted()) {
-            console.printJson(answer);
             return 0;
         }
         boolean isHeld = instance.node()

@@ -13,6 +13,7 @@ import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.PatientMock;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Instances;
+import io.rollcall.testkit.JsonText;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AutoClose;
@@ -70,14 +71,17 @@ class DrainCommandTest {
     }
 
     @Test
-    void a_client_that_does_not_learn_of_it_ends_the_command_with_1() {
+    void a_client_that_does_not_learn_of_it_ends_the_command_with_1_after_the_json() {
         mock.stubFor(post(anyUrl()).willReturn(okJson(BEHIND)));
         LongSupplier nanos = () -> mock.getAllServeEvents().size() * 600_000_000L;
 
         CommandRun run = CommandRun.onClock(
                 nanos, pause -> {}, "drain", "SHOP", "s-1", "--wait", "1s", "--json", "--at", mock.baseUrl());
 
-        run.expectFailure(1, "out of service, but not all clients know: 2 of 12", "rollcall undrain SHOP s-1");
+        assertThat(run.expect(1).err())
+                .hasLineCount(1)
+                .contains("out of service, but not all clients know: 2 of 12", "rollcall undrain SHOP s-1");
+        assertThat(run.json()).isEqualTo(JsonText.read(BEHIND));
     }
 
     @Test
