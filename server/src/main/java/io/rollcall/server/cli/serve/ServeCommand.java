@@ -22,7 +22,10 @@ public final class ServeCommand extends SettingsCommand {
         // The start of a Raft member creates a log, so look first.
         String data = dataDirectory(config);
         Node node = NodeProcess.start(config, new WarmUp(config.get(Keys.WARM_UP)));
-        NodeProcess.closeAtExit(node::close);
+        NodeProcess.closeAtExit(() -> {
+            StopCause.log();
+            node.close();
+        });
         NodeProcess.greet(config, node.port(), console.out());
         console.out().println("Data directory:  " + data);
         node.tls().loadNativeLibraries();
