@@ -14,6 +14,7 @@ import io.rollcall.server.platform.network.Placement;
 import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
 import io.rollcall.server.protocol.v1.document.SelectionDocument;
 import io.rollcall.server.protocol.v1.document.SelectionDocument.Located;
+import io.rollcall.server.protocol.v1.hosts.InstanceSelector;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +73,8 @@ final class InstanceSelection {
                 .toList();
         if (found.isEmpty()) {
             String problem = "no instance of the namespace " + node.namespace() + " matches "
-                    + String.join(" and ", conditions()) + metadataNote();
+                    + String.join(" and ", conditions())
+                    + InstanceSelector.metadataNote(InstanceSelector.metadataKeys(where));
             throw CommandFailedException.refused(
                     Words.printable(notes.stream().reduce(problem, (text, note) -> text + "; " + note)));
         }
@@ -99,15 +101,6 @@ final class InstanceSelection {
         return (rule.app() == null || rule.app().equals(instance.app()))
                 && (rule.id() == null || rule.id().equals(instance.id()))
                 && (rule.zone() == null || rule.zone().equalsIgnoreCase(instance.zone()));
-    }
-
-    private String metadataNote() {
-        return where.stream()
-                .map(condition -> condition.split("=", 2)[0].strip())
-                .filter(name -> !name.equals("host") && !name.equals("zone"))
-                .reduce((one, other) -> one + " and " + other)
-                .map(names -> "; --where looks for " + names + " in the metadata")
-                .orElse("");
     }
 
     private List<Located> find(NodeClient node, @Nullable String app) {

@@ -89,18 +89,19 @@ public record ValuesResource(Registry registry, RegistryReader reader) {
                     .thenAccept(outcome -> record(outcome, key, changed));
         }
         return done.thenApply(all -> changed.isEmpty()
-                ? new Problem(ProblemCode.NO_SUCH_INSTANCE, whyNone(namespace, name, id, matches)).response()
+                ? new Problem(ProblemCode.NO_SUCH_INSTANCE, whyNone(namespace, name, id, where)).response()
                 : Documents.response(new ValuesDocument(changed)));
     }
 
-    private String whyNone(Namespace namespace, String app, @Nullable String id, Predicate<LiveInstance> matches) {
+    private String whyNone(Namespace namespace, String app, @Nullable String id, List<String> where) {
         return reader.list(namespace).instances(app).stream()
                 .filter(each -> id == null || each.key().id().equals(id))
-                .filter(matches)
+                .filter(InstanceSelector.parse(where))
                 .filter(each -> Origin.isPod(each.encoded().instance().metadata()))
                 .findFirst()
                 .map(pod -> app + " " + pod.key().id() + " " + Origin.POD_ADVICE)
-                .orElse("no instance of '" + app + "' matches");
+                .orElse("no instance of '" + app + "' matches"
+                        + InstanceSelector.metadataNote(InstanceSelector.metadataKeys(where)));
     }
 
     /** Only a request without parameters means all instances, so that a mistyped selector changes none. */

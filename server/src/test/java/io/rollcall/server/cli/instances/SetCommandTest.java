@@ -85,7 +85,8 @@ class SetCommandTest {
         "a --metadata version, 2, is not of the form KEY=VALUE",
         "a --metadata rollcall.check=tcp, 1, cannot be overridden",
         "--where version --weight 2, 1, use host=NAME",
-        "--where version=3 --weight 2, 1, no instance of 'ORDERS' matches"
+        "--where version=3 --weight 2, 1, no instance of 'ORDERS' matches",
+        "--where status=up --weight 2, 1, looks for status in the metadata"
     })
     void wrong_input_says_why_and_changes_nothing(String arguments, int exitCode, String why) {
         String before = node.getJson("/eureka/apps/ORDERS").text();

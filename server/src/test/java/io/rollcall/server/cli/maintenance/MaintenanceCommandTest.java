@@ -132,6 +132,11 @@ class MaintenanceCommandTest {
     }
 
     @Test
+    void a_selector_without_a_match_names_its_metadata_keys() {
+        maintenance("on shop --where status=up").expectFailure(1, "looks for status in the metadata");
+    }
+
+    @Test
     void the_help_of_the_group_lists_all_exit_codes() {
         assertThat(CommandRun.of("maintenance", "--help").out())
                 .contains("the wait is unfinished", "has begun or ended");

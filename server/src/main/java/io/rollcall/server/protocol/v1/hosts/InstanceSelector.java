@@ -35,6 +35,21 @@ public final class InstanceSelector {
                 text.substring(0, equals).strip(), text.substring(equals + 1).strip());
     }
 
+    /** Returns the names of the conditions that concern the metadata. */
+    public static List<String> metadataKeys(List<String> where) {
+        return where.stream()
+                .map(text -> split(text).getKey())
+                .filter(name -> !name.equals("host") && !name.equals("zone"))
+                .toList();
+    }
+
+    /** Returns the end of a message about a selector without a match, because a user may take a key for a field. */
+    public static String metadataNote(List<String> keys) {
+        return keys.isEmpty()
+                ? ""
+                : "; --where looks for " + Excerpt.of(String.join(" and ", keys)) + " in the metadata";
+    }
+
     private static Predicate<Instance> condition(String text) {
         Map.Entry<String, String> condition = split(text);
         String name = condition.getKey();

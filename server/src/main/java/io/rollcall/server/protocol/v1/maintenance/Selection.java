@@ -11,6 +11,7 @@ import io.rollcall.server.platform.config.NearNames;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.protocol.v1.hosts.HostSearch;
+import io.rollcall.server.protocol.v1.hosts.InstanceSelector;
 import io.rollcall.server.protocol.v1.hosts.Inventory;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.compose.Origin;
@@ -190,10 +191,8 @@ record Selection(NodeContext node, MaintenanceRequest request, List<RuleTarget> 
 
     /** Warns of metadata keys that the application does not use, because --expect accepts a rule without a match. */
     Stream<String> unknownKeys() {
-        return request.selector().conditions().keySet().stream()
-                .filter(name -> request.expect() > 0 && name.startsWith(RuleTarget.METADATA))
-                .map(name -> name.substring(RuleTarget.METADATA.length()))
-                .sorted()
+        return metadataKeys().stream()
+                .filter(key -> request.expect() > 0)
                 .filter(key -> ownInstances(node, request, covered(targets))
                         .noneMatch(each -> each.encoded().instance().metadata().containsKey(key)))
                 .map(key -> "no instance of the application has the metadata key '" + Excerpt.of(key)
@@ -230,6 +229,16 @@ record Selection(NodeContext node, MaintenanceRequest request, List<RuleTarget> 
                 ? null
                 : HostSearch.of(() -> ownInstances(node, request, covered(targets)), selector.host(), which)
                         .absence();
-        return ofHost != null ? ofHost : "no instance" + which + " matches the selector";
+        return ofHost != null
+                ? ofHost
+                : "no instance" + which + " matches the selector" + InstanceSelector.metadataNote(metadataKeys());
+    }
+
+    private List<String> metadataKeys() {
+        return request.selector().conditions().keySet().stream()
+                .filter(name -> name.startsWith(RuleTarget.METADATA))
+                .map(name -> name.substring(RuleTarget.METADATA.length()))
+                .sorted()
+                .toList();
     }
 }
