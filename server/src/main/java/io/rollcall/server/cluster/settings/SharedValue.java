@@ -20,7 +20,7 @@ public record SharedValue(String shown, Map<String, String> digests) {
     private static final int HASH_BYTES = 8;
     private static final int LONGEST_SHOWN = 200;
 
-    /** @param form see {@link Key#shared(Function)} */
+    /** Hashes the shared form of a value, which must have no secret. */
     public static SharedValue of(String shown, String form) {
         byte[] hash = Sha256.newDigest().digest(form.getBytes(StandardCharsets.UTF_8));
         return new SharedValue(
