@@ -112,7 +112,7 @@ public record UnusedSettings(Config config) {
                         key.name(),
                         atNode() + "the setting '" + key.name()
                                 + "' has a pattern that probably matches no application.",
-                        "The cause is that " + mistakes.get(0) + ".",
+                        "There, " + mistakes.get(0) + ".",
                         "Correct the pattern at every node, and restart them one at a time."));
             }
         });

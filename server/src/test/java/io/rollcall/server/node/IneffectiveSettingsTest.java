@@ -84,7 +84,7 @@ class IneffectiveSettingsTest {
         try (LocalNode node = new LocalNode("health.enabled=true", "health.allow=registrar")) {
             assertThat(register(node, "--host", "127.0.0.1", "--metadata", "rollcall.check=tcp")
                             .err())
-                    .contains("cannot run", "Register the entry with an address")
+                    .contains("cannot run", "Register an address that")
                     .doesNotContain("health.allow:");
 
             assertEverywhere(node, "health_check", "Register each entry again");
