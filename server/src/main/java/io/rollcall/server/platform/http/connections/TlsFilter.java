@@ -142,14 +142,14 @@ final class TlsFilter extends BaseFilter {
             if (tls.phase == Phase.ESTABLISHED && input.get(input.position()) == TlsRecords.HANDSHAKE) {
                 throw new SSLException("it began a second handshake within a connection, which this server refuses");
             }
+            boolean wasEstablished = tls.phase == Phase.ESTABLISHED;
             Buffer plain = decrypt(context, tls, input, length);
             output = Buffers.appendBuffers(context.getMemoryManager(), output, plain);
-            if ((tls.phase == Phase.HANDSHAKE || tls.phase == Phase.FINISHING) && tls.engine.isEstablished()) {
-                tls.phase = Phase.ESTABLISHED;
+            if (!wasEstablished && tls.phase == Phase.ESTABLISHED) {
                 memory.hold(Use.TLS, ENGINE_BYTES);
                 clients.ifPresent(
                         it -> it.keep(context.getConnection(), tls.engine.ssl().getSession()));
-            } else if (tls.phase == Phase.ESTABLISHED && plain == null) {
+            } else if (wasEstablished && plain == null) {
                 // The engine may keep the record as a part of a message, such as a key update.
                 memory.holdMore(Use.TLS, length);
             }
@@ -161,7 +161,13 @@ final class TlsFilter extends BaseFilter {
             throws SSLException {
         synchronized (context.getConnection()) {
             try {
-                return tls.records.decrypt(input, length);
+                Buffer plain = tls.records.decrypt(input, length);
+                // This precedes the write of the session tickets, which closes the connection if the client has reset
+                // it.
+                if ((tls.phase == Phase.HANDSHAKE || tls.phase == Phase.FINISHING) && tls.engine.isEstablished()) {
+                    tls.phase = Phase.ESTABLISHED;
+                }
+                return plain;
             } finally {
                 Buffer answer = tls.records.takeUnsent();
                 if (answer.hasRemaining()) {

@@ -69,33 +69,30 @@ final class TlsRecords {
         try {
             SSLEngineResult result = engine.unwrap(fill(buffers.in, input, length), buffers.out.clear());
             Buffer plain = copy(buffers.out);
-            answer(result.getHandshakeStatus());
+            if (result.getHandshakeStatus() != HandshakeStatus.NOT_HANDSHAKING) {
+                answer();
+            }
             if (result.getStatus() != SSLEngineResult.Status.CLOSED && result.bytesConsumed() < length) {
                 throw new SSLException("it sent a record that this server cannot read");
             }
             return plain;
         } catch (SSLException failed) {
             // An alert tells the client why the connection ends.
-            answer(engine.getHandshakeStatus());
+            answer();
             throw failed;
         }
     }
 
-    private void answer(HandshakeStatus first) throws SSLException {
-        for (HandshakeStatus status = first; ; ) {
-            if (status == HandshakeStatus.NEED_TASK) {
+    /**
+     * Lets the engine write until it has nothing left. The status of the native engine cannot end this loop: only the
+     * next call completes a handshake whose last record needs no answer, or throws the failure behind an alert.
+     */
+    private void answer() throws SSLException {
+        do {
+            while (engine.getHandshakeStatus() == HandshakeStatus.NEED_TASK) {
                 engine.getDelegatedTask().run();
-                status = engine.getHandshakeStatus();
-            } else if (status == HandshakeStatus.NEED_WRAP) {
-                SSLEngineResult result = wrap(scratch.get().in.limit(0));
-                if (result.bytesProduced() == 0) {
-                    return;
-                }
-                status = result.getHandshakeStatus();
-            } else {
-                return;
             }
-        }
+        } while (wrap(scratch.get().in.limit(0)).bytesProduced() > 0);
     }
 
     /** Consumes {@code plain}. Afterwards, send {@link #takeUnsent}. */

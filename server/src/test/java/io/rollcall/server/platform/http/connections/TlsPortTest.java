@@ -8,6 +8,7 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.Environment.HttpTuning;
 import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.logging.CapturedLog;
+import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.platform.tls.TlsEngine;
 import io.rollcall.testkit.BackgroundTasks;
 import io.rollcall.testkit.Eventually;
@@ -27,20 +28,25 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node whose port speaks TLS, and what it does with clients that do not. */
@@ -185,6 +191,46 @@ class TlsPortTest {
 
             Eventually.asserted(
                     () -> assertThat(log.lines()).anyMatch(line -> line.contains("does the client trust that CA")));
+        }
+    }
+
+    /** A resumed handshake of TLS 1.2 also ends with a record of the client. Linux delivers the data before a reset. */
+    @ParameterizedTest
+    @EnabledOnOs(OS.LINUX)
+    @CsvSource({"TLSv1.2, false", "TLSv1.2, true", "TLSv1.3, false", "TLSv1.3, true"})
+    void a_health_check_that_leaves_after_its_handshake_is_no_failure(String protocol, boolean resets)
+            throws Exception {
+        SSLContext client = authority.trusted();
+        try (LocalNode checked = setup(identity, true).start()) {
+            for (int i = 0; i < 4; i++) {
+                try (Socket network = new Socket(InetAddress.getLoopbackAddress(), checked.port())) {
+                    network.setTcpNoDelay(true);
+                    network.setSoLinger(resets, 0);
+                    SSLSocket socket = (SSLSocket)
+                            client.getSocketFactory().createSocket(network, "localhost", checked.port(), false);
+                    socket.setEnabledProtocols(new String[] {protocol});
+                    socket.startHandshake();
+                }
+            }
+
+            Eventually.asserted(
+                    () -> assertThat(checked.budget.used(Share.CONNECTIONS)).isZero());
+            assertThat(checked.node.http().connections().counters()).containsEntry("tlsHandshakesFailed", 0L);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+    void a_damaged_record_closes_the_connection(String protocol) throws Exception {
+        try (HttpConnection raw = new HttpConnection(node.port())) {
+            SSLSocket socket = (SSLSocket)
+                    authority.trusted().getSocketFactory().createSocket(raw.socket(), "localhost", node.port(), false);
+            socket.setEnabledProtocols(new String[] {protocol});
+            new HttpConnection(socket).ask(HttpConnection.get("/health/live")).expect(200);
+
+            raw.send(Arrays.copyOf(new byte[] {23, 3, 3, 0, 64}, 5 + 64));
+
+            assertThat(raw.rest()).as("the alert").isNotEmpty();
         }
     }
 
