@@ -18,6 +18,7 @@ import java.util.List;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.X509ExtendedKeyManager;
 
 /** A TLS context of the BoringSSL in gRPC's Netty. Its native memory is freed once it and all its engines are closed. */
 final class BoringSsl implements ServerEngines.Context {
@@ -36,8 +37,8 @@ final class BoringSsl implements ServerEngines.Context {
 
     /** @throws SSLException if BoringSSL cannot use the node's key or certificates */
     BoringSsl(KeyManager identity, AnyClientChain clients, List<String> applicationProtocols) throws SSLException {
-        SslContextBuilder builder = SslContextBuilder.forServer(
-                        new OpenSslCachingX509KeyManagerFactory(new KeyManagerFactoryWrapper(identity)))
+        SslContextBuilder builder = SslContextBuilder.forServer(new OpenSslCachingX509KeyManagerFactory(
+                        new KeyManagerFactoryWrapper(new Sha2Keys((X509ExtendedKeyManager) identity))))
                 .sslProvider(SslProvider.OPENSSL_REFCNT)
                 .protocols(ServerEngines.PROTOCOLS)
                 .ciphers(ServerEngines.CIPHERS)

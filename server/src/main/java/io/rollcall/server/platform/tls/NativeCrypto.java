@@ -11,6 +11,7 @@ import java.security.Provider;
 import java.security.Security;
 import java.security.Signature;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -18,8 +19,6 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import javax.crypto.Cipher;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,8 +34,6 @@ final class NativeCrypto {
 
     /** System properties that only the JDK's TLS server follows. */
     private static final Pattern TLS_PROPERTY = Pattern.compile("jdk\\.tls\\.(?!client\\.).*|javax\\.net\\.debug");
-
-    private static final Pattern USUAL_CURVE = Pattern.compile("(?i)x25519|secp(256|384|521)r1");
 
     private final String setting;
     private final boolean asksForCertificates;
@@ -116,9 +113,8 @@ final class NativeCrypto {
     /** Finds a setting of the JVM that the native libraries would ignore, such as a FIPS provider. */
     private static Optional<String> userChoice() {
         try {
-            SSLContext tls = SSLContext.getInstance("TLS");
             for (Provider first : List.of(
-                    tls.getProvider(),
+                    SSLContext.getInstance("TLS").getProvider(),
                     Signature.getInstance("SHA256withECDSA").getProvider(),
                     Signature.getInstance("SHA256withRSA").getProvider(),
                     Cipher.getInstance("AES/GCM/NoPadding").getProvider())) {
@@ -131,21 +127,10 @@ final class NativeCrypto {
                     return Optional.of("the system property " + property + " is set");
                 }
             }
-            return disablesAlgorithms(tls)
-                    ? Optional.of("jdk.tls.disabledAlgorithms has an algorithm that BoringSSL would use")
-                    : Optional.empty();
+            return TlsPolicy.entryThatNeedsJdk(Objects.requireNonNullElse(Security.getProperty(TlsPolicy.PROPERTY), ""))
+                    .map(entry -> TlsPolicy.PROPERTY + " has '" + entry + "', which BoringSSL might ignore");
         } catch (GeneralSecurityException restricted) {
             return Optional.of("the JVM restricts its algorithms: " + restricted.getMessage());
         }
-    }
-
-    private static boolean disablesAlgorithms(SSLContext tls) throws GeneralSecurityException {
-        tls.init(null, new TrustManager[0], null);
-        SSLEngine usual = tls.createSSLEngine();
-        return !List.of(usual.getEnabledProtocols()).containsAll(ServerEngines.PROTOCOLS)
-                || !List.of(usual.getEnabledCipherSuites()).containsAll(ServerEngines.CIPHERS)
-                || USUAL_CURVE
-                        .matcher(String.valueOf(Security.getProperty("jdk.tls.disabledAlgorithms")))
-                        .find();
     }
 }

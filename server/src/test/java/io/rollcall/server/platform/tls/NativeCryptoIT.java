@@ -96,6 +96,7 @@ class NativeCryptoIT {
     @ParameterizedTest
     @CsvSource({
         "jdk.tls.disabledAlgorithms=TLSv1.2, jdk.tls.disabledAlgorithms has",
+        "jdk.tls.disabledAlgorithms=XDH, jdk.tls.disabledAlgorithms has 'XDH'",
         "security.provider.2=org.conscrypt.OpenSSLProvider, prefers the security provider Conscrypt"
     })
     void the_security_properties_of_the_user_win(String property, String line) throws Exception {

@@ -25,6 +25,9 @@ final class HandshakeFailures {
     private static final Pattern UNREADABLE_ALERT =
             Pattern.compile("Insufficient buffer remaining for AEAD|BAD_PACKET_LENGTH");
 
+    /** Netty's message if {@code Sha2Keys} withholds the node's key. */
+    private static final String NO_KEY = "Unable to find key material";
+
     private final Supplier<X509Certificate> own;
     private final LongAdder failures = new LongAdder();
 
@@ -46,6 +49,9 @@ final class HandshakeFailures {
         if (message == null || UNREADABLE_ALERT.matcher(message).find()) {
             return "it gave up and named no reason. Either the handshake took too long for it, or it refuses the certificate"
                     + certificateHint();
+        }
+        if (message.startsWith(NO_KEY)) {
+            return "it needs a signature with SHA-1, which this node refuses: update its TLS library";
         }
         return REFUSAL.matcher(message).find()
                 ? "it refuses the certificate (" + message + ")" + certificateHint()
