@@ -10,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.security.Provider;
 import java.security.Security;
 import java.security.Signature;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,10 +40,11 @@ final class NativeCrypto {
     private final boolean asksForCertificates;
     private final boolean verifiesSignatures;
 
-    /** These two are guarded by this. */
+    /** These three are guarded by this. */
     private boolean isChecked;
 
     private boolean isOn;
+    private final Set<String> failedLibraries = new HashSet<>();
 
     NativeCrypto(Config config) {
         setting = config.get(Keys.TLS_PROVIDER);
@@ -53,7 +55,7 @@ final class NativeCrypto {
     /** Whether BoringSSL serves the clients. The first call loads it, which takes some tenths of a second. */
     synchronized boolean hasEngine() {
         // BoringSSL takes no client certificate with a key of P-521, EdDSA or RSASSA-PSS, and the JDK does.
-        return (setting.equals("native") || !asksForCertificates) && loads(() -> BoringSsl.load());
+        return (setting.equals("native") || !asksForCertificates) && loads("BoringSSL", () -> BoringSsl.load());
     }
 
     void loadEngine() {
@@ -64,12 +66,12 @@ final class NativeCrypto {
 
     /** Changes the security providers of the whole process, if the node verifies tokens or certificates. */
     synchronized void installSignatures() {
-        if (verifiesSignatures && loads(() -> Security.insertProviderAt(new NativeSignatures(), 1))) {
+        if (verifiesSignatures && loads("Conscrypt", () -> Security.insertProviderAt(new NativeSignatures(), 1))) {
             log.info("this node verifies signatures with Conscrypt");
         }
     }
 
-    private boolean loads(Runnable library) {
+    private boolean loads(String library, Runnable load) {
         if (!isChecked && !setting.equals("jdk")) {
             isChecked = true;
             isOn = true;
@@ -77,16 +79,31 @@ final class NativeCrypto {
                     .or(NativeCrypto::userChoice)
                     .ifPresent(this::useJdk);
         }
-        try {
-            if (isOn) {
-                library.run();
-            }
-        } catch (LinkageError | RuntimeException failed) {
-            log.debug("a native library failed to load", failed);
-            useJdk("a native library cannot be loaded from " + System.getProperty("java.io.tmpdir")
-                    + "; set -Djava.io.tmpdir to a writable directory that is mounted without noexec");
+        if (!isOn || failedLibraries.contains(library)) {
+            return false;
         }
-        return isOn;
+        try {
+            load.run();
+            return true;
+        } catch (LinkageError | RuntimeException failed) {
+            failedLibraries.add(library);
+            log.debug("{} failed to load", library, failed);
+            log.info(
+                    "this node uses the slower cryptography of Java in place of {}, which cannot be loaded ({}). If the"
+                            + " cause is the directory {}, set -Djava.io.tmpdir to a writable one that is mounted without noexec",
+                    library,
+                    firstCause(failed).toString(),
+                    System.getProperty("java.io.tmpdir"));
+            return false;
+        }
+    }
+
+    /** Netty tries several file names, and suppresses their errors in one exception. The first name is that in the jar. */
+    private static Throwable firstCause(Throwable failure) {
+        Throwable cause = failure instanceof IllegalArgumentException && failure.getSuppressed().length > 0
+                ? failure.getSuppressed()[0]
+                : failure.getCause();
+        return cause == null ? failure : firstCause(cause);
     }
 
     private void useJdk(String why) {

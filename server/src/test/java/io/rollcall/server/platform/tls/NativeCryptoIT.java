@@ -71,7 +71,18 @@ class NativeCryptoIT {
 
     @Test
     void an_unusable_temporary_directory_selects_the_jdk() throws Exception {
-        assertLogs(List.of("-Djava.io.tmpdir=/proc"), "because a native library cannot be loaded from /proc");
+        assertLogs(
+                List.of("-Djava.io.tmpdir=/proc"),
+                "in place of BoringSSL, which cannot be loaded (java.nio.file.NoSuchFileException: /proc/",
+                "in place of Conscrypt, which cannot be loaded (java.io.IOException: ");
+    }
+
+    @Test
+    void a_library_that_fails_to_load_leaves_the_other_one_in_use() throws Exception {
+        assertLogs(
+                List.of("-Dio.grpc.netty.shaded.io.netty.handler.ssl.noOpenSsl=true"),
+                "in place of BoringSSL, which cannot be loaded (java.lang.UnsupportedOperationException: OpenSSL was",
+                "verifies signatures with Conscrypt");
     }
 
     @Test
