@@ -246,6 +246,9 @@ public final class StrictCodec extends HttpServerFilter implements AddOn {
         if (!header.getProcessingState().isStayAlive()) {
             LAST_ANSWER.set(context.getConnection(), true);
         }
+        if (header.getContentLength() < 0) {
+            ConnectionMemory.of(context.getConnection()).startStream();
+        }
     }
 
     /** Skips the line that old clients send after a body (RFC 9112, 2.2). Returns whether more has arrived. */

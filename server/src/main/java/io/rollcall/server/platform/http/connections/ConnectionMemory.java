@@ -1,6 +1,7 @@
 package io.rollcall.server.platform.http.connections;
 
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.Grizzly;
 import org.glassfish.grizzly.attributes.Attribute;
@@ -41,6 +42,11 @@ public final class ConnectionMemory {
 
     /** Whether data has arrived since the budget last looked. A lost update only changes which connection is closed. */
     boolean isActive = true;
+
+    /** The writes that wait in Grizzly's queue, or that failed there. */
+    final AtomicInteger unsentWrites = new AtomicInteger();
+
+    private volatile boolean isStreaming;
 
     ConnectionMemory(NIOConnection connection, ConnectionBudget budget) {
         this.connection = connection;
@@ -87,7 +93,20 @@ public final class ConnectionMemory {
         return budget.admitWatcher(this);
     }
 
+    /** Notes that an answer of unknown length is incomplete until the end of its request. */
+    public void startStream() {
+        isStreaming = true;
+    }
+
+    /** Whether a close at this moment would drop queued data, or cut off an answer of unknown length. */
+    boolean hasUnsentOutput() {
+        return isStreaming || unsentWrites.get() > 0;
+    }
+
     public void endRequest() {
+        if (isStreaming) {
+            isStreaming = false;
+        }
         hold(Use.HEAD, 0);
         hold(Use.REQUEST, 0);
         if (rank == ConnectionBudget.Rank.WATCHER) {

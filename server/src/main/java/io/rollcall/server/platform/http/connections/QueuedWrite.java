@@ -16,20 +16,25 @@ import org.jspecify.annotations.Nullable;
  * the kernel does not take all of it at once, so other writes cost nothing.
  */
 final class QueuedWrite implements MessageCloner<Buffer>, CompletionHandler<Object> {
+    private final ConnectionMemory memory;
     private final @Nullable MessageCloner<Buffer> cloner;
     private final @Nullable CompletionHandler<Object> handler;
 
     /** Grizzly's queue publishes it to the thread that completes the write. */
     private UnreadData.@Nullable Claim claim;
 
-    private QueuedWrite(@Nullable MessageCloner<Buffer> cloner, @Nullable CompletionHandler<Object> handler) {
+    private QueuedWrite(
+            ConnectionMemory memory,
+            @Nullable MessageCloner<Buffer> cloner,
+            @Nullable CompletionHandler<Object> handler) {
+        this.memory = memory;
         this.cloner = cloner;
         this.handler = handler;
     }
 
     @SuppressWarnings("unchecked") // Grizzly declares raw types
-    static void observe(FilterChainContext.TransportContext write) {
-        QueuedWrite observer = new QueuedWrite(write.getMessageCloner(), write.getCompletionHandler());
+    static void observe(ConnectionMemory memory, FilterChainContext.TransportContext write) {
+        QueuedWrite observer = new QueuedWrite(memory, write.getMessageCloner(), write.getCompletionHandler());
         write.setMessageCloner(observer);
         write.setCompletionHandler(observer);
     }
@@ -38,7 +43,8 @@ final class QueuedWrite implements MessageCloner<Buffer>, CompletionHandler<Obje
     @SuppressWarnings("rawtypes")
     public Buffer clone(Connection connection, Buffer message) {
         Buffer queued = cloner == null ? message : cloner.clone(connection, message);
-        claim = ConnectionMemory.of(connection).unread().claim((NIOConnection) connection, arrays(queued));
+        memory.unsentWrites.incrementAndGet();
+        claim = memory.unread().claim((NIOConnection) connection, arrays(queued));
         return queued;
     }
 
@@ -68,6 +74,9 @@ final class QueuedWrite implements MessageCloner<Buffer>, CompletionHandler<Obje
 
     @Override
     public void completed(Object result) {
+        if (claim != null) {
+            memory.unsentWrites.decrementAndGet();
+        }
         release();
         if (handler != null) {
             handler.completed(result);

@@ -4,6 +4,9 @@ import io.rollcall.server.platform.http.connections.ConnectionMemory.Use;
 import io.rollcall.server.platform.tls.ServerEngines;
 import io.rollcall.server.platform.tls.TlsEngine;
 import java.io.IOException;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.glassfish.grizzly.Buffer;
@@ -18,8 +21,11 @@ import org.glassfish.grizzly.filterchain.FilterChainContext;
 import org.glassfish.grizzly.filterchain.NextAction;
 import org.glassfish.grizzly.memory.Buffers;
 import org.glassfish.grizzly.memory.MemoryManager;
+import org.glassfish.grizzly.nio.NIOConnection;
 import org.glassfish.grizzly.ssl.SSLUtils;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decrypts connections that begin with a TLS handshake, and leaves the others as they are, so that one port takes HTTPS
@@ -29,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * that reads all connections. This one never waits, and refuses renegotiation.
  */
 final class TlsFilter extends BaseFilter {
+    private static final Logger log = LoggerFactory.getLogger(TlsFilter.class);
+
     /** An engine with its session and ciphers, as measured. Native memory counts as if it were in the heap. */
     private static final int ENGINE_BYTES = 6_144;
 
@@ -180,7 +188,10 @@ final class TlsFilter extends BaseFilter {
         }
     }
 
-    /** Reports a failed handshake. Some clients only close the connection when they refuse a certificate. */
+    /**
+     * Sends close_notify, or reports a failed handshake. Some clients only close the connection when they refuse a
+     * certificate. Grizzly calls this for every kind of close, while the socket is still open.
+     */
     @Override
     public NextAction handleClose(FilterChainContext context) {
         Connection<?> connection = context.getConnection();
@@ -194,8 +205,33 @@ final class TlsFilter extends BaseFilter {
                     connection.getCloseReason().getType() == CloseType.LOCALLY
                             ? "it was incomplete after 10 s, or when this node stopped or needed the memory"
                             : null);
+        } else if (tls != null) {
+            sendCloseNotify((NIOConnection) connection, tls);
         }
         return context.getInvokeAction();
+    }
+
+    /** Writes to the socket without blocking, because Grizzly's queue takes nothing from a closing connection. */
+    private static void sendCloseNotify(NIOConnection connection, Secured tls) {
+        SocketChannel socket = (SocketChannel) connection.getChannel();
+        synchronized (connection) {
+            if (ConnectionMemory.of(connection).hasUnsentOutput()) {
+                // Without the alert, the client knows that its answer is incomplete.
+                return;
+            }
+            try {
+                ByteBuffer alert = tls.records.closeNotify().toByteBuffer();
+                socket.write(alert);
+                if (alert.hasRemaining()) {
+                    // The last answer has filled the kernel's buffer.
+                    socket.setOption(
+                            StandardSocketOptions.SO_SNDBUF, 2 * socket.getOption(StandardSocketOptions.SO_SNDBUF));
+                    socket.write(alert);
+                }
+            } catch (IOException gone) {
+                log.debug("a client left before close_notify: {}", gone.getMessage());
+            }
+        }
     }
 
     @Override

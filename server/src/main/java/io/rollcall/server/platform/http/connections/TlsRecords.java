@@ -109,6 +109,13 @@ final class TlsRecords {
         plain.tryDispose();
     }
 
+    /** Ends the output, and returns the record with close_notify. It is empty if the engine has written that already. */
+    Buffer closeNotify() throws SSLException {
+        engine.closeOutbound();
+        answer();
+        return takeUnsent();
+    }
+
     private SSLEngineResult wrap(ByteBuffer plain) throws SSLException {
         ByteBuffer out = scratch.get().out.clear();
         SSLEngineResult result = engine.wrap(plain, out);
