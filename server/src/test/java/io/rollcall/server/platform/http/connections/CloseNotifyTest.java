@@ -89,8 +89,10 @@ class CloseNotifyTest {
                         .expect(204);
             }
             connection.send("GET /eureka/apps HTTP/1.0\r\n\r\n");
-            Eventually.asserted(
-                    () -> assertThat(node.budget.used(Share.UNREAD_ANSWERS)).isPositive());
+            // The kernel may also take the whole answer at once, and then the node closes the connection.
+            Eventually.asserted(() -> assertThat(
+                            node.budget.used(Share.UNREAD_ANSWERS) > 0 || node.budget.used(Share.CONNECTIONS) == 0)
+                    .isTrue());
 
             assertThat(connection.rest().length()).isGreaterThan(8 * large.length());
         }
