@@ -3,8 +3,9 @@
 {{- end }}
 
 {{/*
-The flag that replaces a heap that leaves too little of the memory limit; otherwise empty. A heap may take 60 % of the limit,
-and up to 80 % if 256 MiB remain. The last -Xmx counts. The JVM's units are binary; those of Kubernetes only with an i.
+The flag that replaces a heap that leaves too little of the memory limit; otherwise empty. A heap may take 60 % of the limit.
+A larger one must leave 160 MiB for the JVM, and a third of its own size for TLS connections. It may take 80 % if 1.5 GiB remain,
+which holds the default of limits.connections. The last -Xmx counts. The JVM's units are binary; those of Kubernetes only with an i.
 */}}
 {{- define "rollcall.loweredHeap" -}}
 {{- $env := include "rollcall.givenEnv" . | fromYaml }}
@@ -16,7 +17,7 @@ and up to 80 % if 256 MiB remain. The last -Xmx counts. The JVM's units are bina
 {{- if and $heap $limit (hasKey $units $unit) }}
   {{- $heapMib := divf (mulf (regexFind "[0-9]+" $heap) (get $units (print (regexFind "[KMGT]?$" (upper $heap)) "i"))) $units.Mi }}
   {{- $limitMib := divf (mulf (trimSuffix $unit (toString $limit)) (get $units $unit)) $units.Mi }}
-  {{- $mostMib := maxf (mulf $limitMib 0.6) (minf (mulf $limitMib 0.8) (subf $limitMib 256)) }}
+  {{- $mostMib := maxf (mulf $limitMib 0.6) (mulf (subf $limitMib 160) 0.75) (minf (mulf $limitMib 0.8) (subf $limitMib 1536)) }}
   {{- if gt $heapMib $limitMib }}
     {{- fail (printf "the heap (%s) is above resources.limits.memory (%v), so the kernel would kill the node: use about 60 %% of the limit" $heap $limit) }}
   {{- else if gt $heapMib $mostMib }}

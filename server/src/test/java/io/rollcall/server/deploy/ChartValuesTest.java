@@ -228,12 +228,13 @@ class ChartValuesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "768m,1Gi,768m",
+        "640m,1Gi,640m",
+        "768m,1Gi,640m",
         "300m,512Mi,300m",
         "8g,10Gi,8g",
         "8g,null,8g",
-        "1g,1073741824,768m",
-        "1536m,1.5Gi,1216m",
+        "1g,1073741824,640m",
+        "1536m,1.5Gi,1024m",
         "256m,256Mi,144m"
     })
     void a_heap_is_lowered_only_if_it_leaves_too_little_memory(String heap, String limit, String expected)
@@ -253,7 +254,7 @@ class ChartValuesTest {
                         "--dry-run=client",
                         "--set=env._JAVA_OPTIONS=-XX:MaxHeapSize=1g -Da=b",
                         "--set=tls.existingSecret=tls,access.existingSecret=keys,clusterSecret.existingSecret=keys"))
-                .contains("these Secrets: tls, keys.", "lowered the heap to -Xmx768m", "-Xmx768m -Da=b");
+                .contains("these Secrets: tls, keys.", "lowered the heap to -Xmx640m", "-Xmx640m -Da=b");
     }
 
     @Test

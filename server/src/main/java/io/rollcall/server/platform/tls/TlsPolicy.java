@@ -21,7 +21,8 @@ final class TlsPolicy {
                     "NULL|RC2|RC4(_\\d+)?|DES|DESede|\\w+_CBC(_\\w+)?|(TLS|SSL)_(RSA|DHE?|ECDH)_[\\w*]+",
                     // BoringSSL has no DSA, no MD5 in these versions, and no curve below 224 bits.
                     "DSA( keySize .*)?|(Hmac)?MD5|MD5withRSA|EC keySize < 224",
-                    // Sha2Keys prevents these signatures of the node. Only the setting native lets BoringSSL check a client's.
+                    // Sha2Keys prevents these signatures of the node. Only the setting native lets BoringSSL check a
+                    // client's.
                     "(SHA1with(RSA|ECDSA|DSA)|(rsa_pkcs1|ecdsa|dsa)_sha1)( usage HandshakeSignature)?"),
             Pattern.CASE_INSENSITIVE);
 
