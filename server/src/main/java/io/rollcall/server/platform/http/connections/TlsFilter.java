@@ -170,8 +170,7 @@ final class TlsFilter extends BaseFilter {
         synchronized (context.getConnection()) {
             try {
                 Buffer plain = tls.records.decrypt(input, length);
-                // This precedes the write of the session tickets, which closes the connection if the client has reset
-                // it.
+                // The write of the session tickets closes the connection if the client has reset it.
                 if ((tls.phase == Phase.HANDSHAKE || tls.phase == Phase.FINISHING) && tls.engine.isEstablished()) {
                     tls.phase = Phase.ESTABLISHED;
                 }
