@@ -356,12 +356,3 @@ groups:
         annotations:
           summary: "A setting or health check of {{ $labels.job }} has no effect: {{ $labels.cause }}"
           runbook: docs/runbook.md#a-setting-has-no-effect
-
-      - alert: RollcallSettingNotInEffect
-        # The wait covers a rolling restart, in which the nodes differ.
-        expr: count by (job, namespace, cause) (registry_settings_not_in_effect{job=~".*rollcall.*"} > 0)
-        for: 15m
-        labels: { severity: warning }
-        annotations:
-          summary: "A setting or health check of {{ $labels.job }} has no effect: {{ $labels.cause }}"
-          runbook: docs/runbook.md#a-setting-has-no-effect

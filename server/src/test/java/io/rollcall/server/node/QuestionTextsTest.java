@@ -129,6 +129,16 @@ class QuestionTextsTest {
     }
 
     @Test
+    void settings_travel_as_one_line_for_each_shared_key() throws MalformedMessageException {
+        cluster.start();
+
+        // A changed digest would make two releases report a difference.
+        assertThat(answer("settings b").lines())
+                .startsWith("a")
+                .contains("value fallback dev%3Dpublic sha256=5fedb9a86a14a667");
+    }
+
+    @Test
     void an_eviction_travels_as_json_and_is_confirmed_with_the_same_text() throws MalformedMessageException {
         cluster.start();
         String eviction = "{\"namespaces\":[\"dev\"],\"silentNodes\":true}";

@@ -61,7 +61,9 @@ record CheckWarnings(Console console) {
             console.err().println("To permit it, give every node this setting, and restart them one at a time:");
             console.err().println("  " + Words.printable(check.permittedBy()));
         } else if (check.standing().equals("REFUSED")) {
-            console.err().println("Register an address that health.allow permits. See docs/persistent-entries.md#permitted-targets.");
+            console.err()
+                    .println(
+                            "Register an address that health.allow permits. See docs/persistent-entries.md#permitted-targets.");
         }
     }
 

@@ -53,7 +53,7 @@ public final class ComposedViews {
         this.lent = new LentViews(publisher.budget(), fallbacks.exceptsPersistent());
         this.skipping = new SkippingViews(publisher, lent::current);
         this.borrowed = new BorrowedViews(publisher, fallbacks, this::lent, skipping::own);
-        this.unions = new RegionUnions(this::forEureka, this::lent, fallbacks.exceptsPersistent());
+        this.unions = new RegionUnions(this::forEureka, this::copies, fallbacks.exceptsPersistent());
     }
 
     /** Becomes the publisher's only {@link Composition}. With fallbacks, the publisher must still be empty. */
@@ -135,10 +135,12 @@ public final class ComposedViews {
 
     /** A fallback as its borrowers see it. The copies of a remote have their {@link Origin} already. */
     public RegistryView lent(Namespace namespace) {
-        if (!remotes.containsKey(namespace)) {
-            return skipping.lent(namespace);
-        }
-        return fallbacks.exceptsPersistent() ? lent.current(namespace) : publisher.own(namespace);
+        return remotes.containsKey(namespace) ? copies(namespace) : skipping.lent(namespace);
+    }
+
+    /** The copies of a remote that other namespaces may show. */
+    private RegistryView copies(Namespace remote) {
+        return fallbacks.exceptsPersistent() ? lent.current(remote) : publisher.own(remote);
     }
 
     /** The views whose blocks may keep rendered forms. */

@@ -18,7 +18,8 @@ class ClusterCheckTest {
         String peers = "[{'node':'a','link':'%s'},{'node':'b','link':'%s'},{'node':'c','link':'%s'}]"
                 .formatted((Object[]) links.split(" ", -1));
         return new RunningNode(
-                "http://" + name, NodeReports.of("{'node':'" + name + "','release':8,'ready':true,'peers':" + peers + "}", raft));
+                "http://" + name,
+                NodeReports.of("{'node':'" + name + "','release':8,'ready':true,'peers':" + peers + "}", raft));
     }
 
     private static List<String> findings(RunningNode... nodes) {

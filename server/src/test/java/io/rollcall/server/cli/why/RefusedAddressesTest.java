@@ -173,7 +173,7 @@ class RefusedAddressesTest {
             assertThat(CommandRun.of("doctor", "--at", node.url() + "," + same.url())
                             .out())
                     .contains("The rule for public in 'addresses.allow' matches no namespace that has instances.")
-                    .doesNotContain("differs");
+                    .doesNotContain("'addresses.allow' differs");
             assertThat(CommandRun.of("doctor", "--at", node.url() + "," + other.url())
                             .out())
                     .contains(

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,5 +146,24 @@ class SettingDifferencesTest {
         assertThat(later.values()).containsExactly(Map.entry("new.key", new SharedValue("1", Map.of("sha256", "00"))));
         assertThat(SettingDifferences.of(Map.of("a", asPeersGetThem(Map.of()), "b", later.values())))
                 .isEmpty();
+    }
+
+    @Test
+    void the_compared_forms_stay_as_released_so_that_an_upgrade_reports_no_difference() {
+        Map<String, String> forms = Map.of(
+                "issuers", "[sso, https://sso.example, rollcall, sub, PT0S, []]",
+                "raft.members", "rollcall@127.0.0.1:1",
+                "addresses.allow", "*=loopback",
+                "delta.retention", "PT3M",
+                "health.ephemeral", "Optional[false]",
+                "health.checks", "DB: [TCP, 0, /, 200-299, [], PT10S, PT2S, 2, 3]",
+                "remotes", "west=[http://west:8761/eureka/][public, []]");
+        Config config = Features.config(OTHER);
+
+        assertThat(config.keys().stream()
+                        .filter(key -> forms.containsKey(key.name()))
+                        .collect(Collectors.toMap(
+                                Key::name, key -> config.sharedForm(key).orElseThrow())))
+                .isEqualTo(forms);
     }
 }
