@@ -111,7 +111,7 @@ public interface Feature {
             return report;
         }
 
-        /** What the feature has accepted and does not do. Any thread may call. */
+        /** Returns the settings of the feature that have no effect. Any thread may call. */
         default List<IneffectiveSetting> notInEffect() {
             return List.of();
         }

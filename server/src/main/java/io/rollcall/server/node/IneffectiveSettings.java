@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The one list of what a node has accepted and does not do. {@code doctor}, the page and a gauge show it. Thread-safe. */
+/** Collects the settings and checks of a node that have no effect, for {@code doctor}, the page and a gauge. Thread-safe. */
 final class IneffectiveSettings {
     private static final Logger log = LoggerFactory.getLogger(IneffectiveSettings.class);
 

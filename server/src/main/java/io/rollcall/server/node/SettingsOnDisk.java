@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares what a node has started with to what its disk has now. It reads the disk only when somebody asks. Thread-safe.
+ * Compares the settings of a running node with its disk. It reads the disk only during a request. Thread-safe.
  */
 final class SettingsOnDisk {
     private final Config config;

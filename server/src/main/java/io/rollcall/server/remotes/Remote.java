@@ -56,7 +56,7 @@ record Remote(
                 .orElseGet(() -> Objects.hash(urls, nacosNamespace, nacosGroups));
     }
 
-    /** What all nodes must share. It omits logins and files. Each node may list the servers in its own order. */
+    /** Returns the text that nodes compare. It omits logins and files. Each node may list the servers in its own order. */
     String sharedForm() {
         List<?> selection = kubernetes
                 .<List<?>>map(source -> List.of(

@@ -107,11 +107,12 @@ class RegionCommandsTest {
             east.persist(Backends.at("ORDERS-DB", "excepted", "10.0.0.1", 80));
             east.persist(Backends.at("KAFKA", "forgotten", "10.0.0.2", 80));
             east.putJson(
-                            "/ns/dev/api/v1/instances/REDIS/without-fallback?ephemeral=false",
-                            InstanceBody.up("REDIS", "without-fallback"))
+                            "/ns/dev/api/v1/instances/REDIS/borrowed?ephemeral=false",
+                            InstanceBody.up("REDIS", "borrowed"))
                     .expect(200);
 
-            assertThat(CommandRun.at(east, "doctor").out()).contains("can fail over: KAFKA.", "fallback-except");
+            assertThat(CommandRun.at(east, "doctor").out())
+                    .contains("can fail over: KAFKA, REDIS.", "fallback-except-persistent");
         }
     }
 }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Asks the node of a configuration file, if it runs, what it has not put into effect. The file alone cannot show that a
+ * Asks the running node of a configuration file for the settings that are not in effect. The file alone cannot show that a
  * change still needs a restart. All findings are notes.
  */
 record OwnNodeCheck(Config config, Supplier<NodeAccess> access) implements Check {

@@ -13,7 +13,7 @@ public sealed interface PeerSource {
     /** The entry as written in the configuration, without credentials. */
     String entry();
 
-    /** What nodes compare. It omits logins and the path of a file. */
+    /** Returns the text that nodes compare. It omits logins and the path of a file. */
     default String sharedForm() {
         return this instanceof Listed ? "file:" : entry();
     }

@@ -18,7 +18,7 @@ final class WildcardBind {
 
     /** @param own the addresses of this machine */
     static Optional<IneffectiveSetting> finding(String node, List<InetAddress> own) {
-        // Most machines have several IPv6 addresses, at which nobody asks.
+        // Most machines have several IPv6 addresses, which resolvers do not use.
         List<String> reachable = own.stream()
                 .filter(address -> address instanceof Inet4Address
                         && !address.isLoopbackAddress()

@@ -49,7 +49,7 @@ public record Issuer(
                 .collect(Collectors.joining("\n", url + "\n", ""));
     }
 
-    /** What all nodes must share. It omits the paths of files. */
+    /** Returns the text that nodes compare. It omits the paths of files. */
     public String sharedForm() {
         return List.of(
                         name,
