@@ -19,7 +19,7 @@ record CheckWarnings(Console console) {
 
     void ofEphemeral(Map<String, String> metadata) {
         if (asksForCheck(metadata)) {
-            warn("the metadata rollcall.check has no effect on an ephemeral instance; add --persistent");
+            warn("the metadata rollcall.check has an effect only on a persistent entry; --persistent stores one");
         }
     }
 

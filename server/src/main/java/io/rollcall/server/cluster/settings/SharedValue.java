@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The value of a shared key at one node. It has no secret, and is a document of the HTTP API.
@@ -20,11 +21,15 @@ public record SharedValue(String shown, Map<String, String> digests) {
     private static final int HASH_BYTES = 8;
     private static final int LONGEST_SHOWN = 200;
 
+    /** The query of a URL or of a health check may have a token. */
+    private static final Pattern QUERY = Pattern.compile("\\?[^\\s;]+");
+
     /** Hashes the shared form of a value, which must have no secret. */
     public static SharedValue of(String shown, String form) {
         byte[] hash = Sha256.newDigest().digest(form.getBytes(StandardCharsets.UTF_8));
         return new SharedValue(
-                Excerpt.of(shown, LONGEST_SHOWN), Map.of(HASH, HexFormat.of().formatHex(hash, 0, HASH_BYTES)));
+                Excerpt.of(QUERY.matcher(shown).replaceAll("?***"), LONGEST_SHOWN),
+                Map.of(HASH, HexFormat.of().formatHex(hash, 0, HASH_BYTES)));
     }
 
     /** Returns the values of all shared keys, by their names. */

@@ -130,7 +130,7 @@ class SettingDifferencesTest {
     @Test
     void neither_a_value_nor_its_hash_depends_on_a_secret() {
         Function<String, Map<String, SharedValue>> withSecret = secret -> asPeersGetThem(LocalNode.settings(
-                "health.checks=DB: http header=X-Key:" + secret,
+                "health.checks=DB: http path=/health?token=" + secret + " header=X-Key:" + secret,
                 "remotes=west=http://user:" + secret + "@west:1",
                 "eureka-peers=http://user:" + secret + "@old:1/eureka/"));
 
@@ -156,7 +156,7 @@ class SettingDifferencesTest {
                 "addresses.allow", "*=loopback",
                 "delta.retention", "PT3M",
                 "health.ephemeral", "Optional[false]",
-                "health.checks", "DB: [TCP, 0, /, 200-299, [], PT10S, PT2S, 2, 3]",
+                "health.checks", "DB: [TCP, 0, / [], 200-299, PT10S, PT2S, 2, 3]",
                 "remotes", "west=[http://west:8761/eureka/][public, []]");
         Config config = Features.config(OTHER);
 

@@ -128,26 +128,26 @@ public record CheckRules(List<Rule> rules) {
         return rules.stream().map(Rule::pattern).toList();
     }
 
-    /** The same text for every spelling of the same rules. It omits the values of headers, which may be secrets. */
+    /** The same text for every spelling of the same rules. It omits queries and the values of headers, which may be secrets. */
     public String withoutSecrets() {
-        return describe(request -> new TreeSet<>(request.headers().keySet()));
+        return describe(request -> request.path().split("\\?", 2)[0] + " "
+                + new TreeSet<>(request.headers().keySet()));
     }
 
-    /** Like {@link #withoutSecrets}, with the values of the headers. */
+    /** Like {@link #withoutSecrets}, with those parts. */
     public String withSecrets() {
-        return describe(request -> new TreeMap<>(request.headers()));
+        return describe(request -> request.path() + " " + new TreeMap<>(request.headers()));
     }
 
-    private String describe(Function<HttpCheckRequest, Object> headers) {
+    private String describe(Function<HttpCheckRequest, String> pathAndHeaders) {
         return rules.stream()
                 .map(rule -> rule.pattern + ": "
                         + rule.check
                                 .map(check -> List.of(
                                         check.kind(),
                                         check.port().orElse(0),
-                                        check.request().path(),
+                                        pathAndHeaders.apply(check.request()),
                                         check.request().codes(),
-                                        headers.apply(check.request()),
                                         check.timing().interval(),
                                         check.timing().timeout(),
                                         check.thresholds().healthyAfter(),
