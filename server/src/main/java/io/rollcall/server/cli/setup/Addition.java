@@ -1,5 +1,7 @@
 package io.rollcall.server.cli.setup;
 
+import io.rollcall.client.model.HostAndPort;
+import io.rollcall.raft.model.Member;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.files.PrivateFile;
@@ -82,6 +84,16 @@ public record Addition(Path folder, SetupPlan before, SetupPlan all, boolean for
                 .findFirst();
     }
 
+    /** Returns the value of {@code raft.members} from then on. Existing members keep the addresses that their settings have. */
+    String raftMembers() {
+        List<Member> present = settings().map(CopiedSettings::members).orElse(List.of());
+        return all.each(node -> present.stream()
+                .filter(member -> member.id().equals(node.name()) && before.has(node.name()))
+                .map(member -> member.id() + "@" + HostAndPort.join(member.host(), member.port()))
+                .findFirst()
+                .orElseGet(node::raftMember));
+    }
+
     private static Optional<CopiedSettings> readSettings(Path file, boolean sharesMachine) {
         try {
             return Optional.of(CopiedSettings.read(file, sharesMachine));
@@ -128,7 +140,7 @@ public record Addition(Path folder, SetupPlan before, SetupPlan all, boolean for
             authorities.certify(node, made);
             made.write(
                     node.file(NodeConfig.FILE),
-                    copied.map(each -> NodeConfig.yaml(node, all, each.lines()))
+                    copied.map(each -> NodeConfig.yaml(node, all, raftMembers(), each.lines()))
                             .orElseGet(() -> NodeConfig.yaml(node, all)));
             if (source.isPresent()) {
                 for (String file : shared()) {

@@ -1,6 +1,7 @@
 package io.rollcall.server.cli.setup;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.rollcall.raft.model.Member;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
@@ -20,8 +21,9 @@ import java.util.stream.Stream;
  * @param source the file of the existing node
  * @param settings by key, as they are written there
  * @param leftOut the keys that the operator has added and that belong to one machine
+ * @param members the value of {@code raft.members}, in which the operator may have changed addresses
  */
-record CopiedSettings(Path source, Map<Key<?>, String> settings, List<String> leftOut) {
+record CopiedSettings(Path source, Map<Key<?>, String> settings, List<String> leftOut, List<Member> members) {
 
     /**
      * Reads the settings of a node.
@@ -32,7 +34,8 @@ record CopiedSettings(Path source, Map<Key<?>, String> settings, List<String> le
     static CopiedSettings read(Path source, boolean sharesMachine) {
         Map<Key<?>, String> settings = new LinkedHashMap<>();
         List<String> leftOut = new ArrayList<>();
-        Config.writtenIn(Features.KEYS, source).forEach((key, text) -> {
+        Map<Key<?>, String> written = Config.writtenIn(Features.KEYS, source);
+        written.forEach((key, text) -> {
             if (NodeConfig.OWN_KEYS.contains(key)) {
                 return;
             }
@@ -45,7 +48,13 @@ record CopiedSettings(Path source, Map<Key<?>, String> settings, List<String> le
                 settings.put(key, text);
             }
         });
-        return new CopiedSettings(source, settings, leftOut);
+        String members = written.getOrDefault(Keys.RAFT_MEMBERS, "");
+        // Only the node can replace a variable.
+        return new CopiedSettings(
+                source,
+                settings,
+                leftOut,
+                Keys.RAFT_MEMBERS.read(members.contains("${") ? "" : members, "file " + source));
     }
 
     /** The lines for a YAML file. Each value is quoted, because it may begin with a star. */

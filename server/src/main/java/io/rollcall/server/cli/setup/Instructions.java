@@ -98,7 +98,7 @@ public record Instructions(Path folder, Launcher launcher) {
                 + NodeConfig.FILE + " of " + name + ".");
         lines.add("   Set these keys in that file, and restart the node with its present data directory:");
         lines.add("");
-        lines.addAll(NodeConfig.clusterLines(addition.first(), addition.all()));
+        lines.addAll(NodeConfig.clusterLines(addition.first(), addition.all(), addition.raftMembers()));
         return lines;
     }
 
@@ -117,7 +117,7 @@ public record Instructions(Path folder, Launcher launcher) {
         lines.add("   Go on to the next one when it is ready:");
         lines.add("");
         lines.add(Keys.PEERS.name() + ": " + addition.all().each(PlannedNode::url));
-        lines.add(Keys.RAFT_MEMBERS.name() + ": " + addition.all().each(PlannedNode::raftMember));
+        lines.add(Keys.RAFT_MEMBERS.name() + ": " + addition.raftMembers());
         return lines;
     }
 

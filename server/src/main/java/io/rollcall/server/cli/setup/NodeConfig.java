@@ -40,11 +40,12 @@ final class NodeConfig {
     private NodeConfig() {}
 
     static String yaml(PlannedNode node, SetupPlan plan) {
-        return yaml(node, plan, lines(Map.of(Keys.ACCESS_STRICT_VIPS.name(), "true")));
+        return yaml(
+                node, plan, plan.each(PlannedNode::raftMember), lines(Map.of(Keys.ACCESS_STRICT_VIPS.name(), "true")));
     }
 
     /** @param others the lines of all keys except {@link #OWN_KEYS} */
-    static String yaml(PlannedNode node, SetupPlan plan, List<String> others) {
+    static String yaml(PlannedNode node, SetupPlan plan, String members, List<String> others) {
         Map<String, String> settings = new LinkedHashMap<>();
         // A node may be called null, which YAML reads as no value.
         settings.put(Keys.NAME.name(), "\"" + node.name() + "\"");
@@ -56,19 +57,19 @@ final class NodeConfig {
         settings.put(Keys.TLS_CERTIFICATES_FILE.name(), CERTIFICATE);
         List<String> lines = new ArrayList<>(lines(settings));
         if (plan.isCluster()) {
-            lines.addAll(clusterLines(node, plan));
+            lines.addAll(clusterLines(node, plan, members));
         }
         lines.addAll(others);
         return "# Start the node in this directory: the paths are relative to it.\n" + String.join("\n", lines) + "\n";
     }
 
     /** The lines that a single node lacks. */
-    static List<String> clusterLines(PlannedNode node, SetupPlan plan) {
+    static List<String> clusterLines(PlannedNode node, SetupPlan plan, String members) {
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put(Keys.TLS_TRUSTED_FILE.name(), TRUSTED);
         settings.put(Keys.PEERS.name(), plan.each(PlannedNode::url));
         settings.put(Keys.CLUSTER_SECRET_FILE.name(), CLUSTER_SECRET);
-        settings.put(Keys.RAFT_MEMBERS.name(), plan.each(PlannedNode::raftMember));
+        settings.put(Keys.RAFT_MEMBERS.name(), members);
         // On many machines the node's own name leads to a loopback address.
         settings.put(Keys.RAFT_BIND.name(), node.bind());
         settings.put(Keys.RAFT_KEY_FILE.name(), RAFT_KEY);

@@ -280,6 +280,18 @@ class InitCommandTest {
     }
 
     @Test
+    void existing_members_keep_the_raft_ports_that_the_operator_has_chosen() throws IOException {
+        Path own = copyOfCluster();
+        Path source = own.resolve("a/rollcall.yaml");
+        Files.writeString(source, Files.readString(source).replace(":9761", ":7000"));
+
+        String out = init(own, "--add", "d=10.0.0.8").expect(0).out();
+
+        assertThat(List.of(out, Files.readString(own.resolve("d/rollcall.yaml"))))
+                .allMatch(text -> text.contains("c@10.0.0.7:7000,d@10.0.0.8:9761\n"));
+    }
+
+    @Test
     void without_the_folders_of_the_other_nodes_the_output_lists_the_files_to_copy() throws IOException {
         Path own = copyOfCluster();
         for (String node : List.of("a", "b", "c")) {
