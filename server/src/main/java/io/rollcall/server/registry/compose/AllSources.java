@@ -127,9 +127,18 @@ record AllSources(
                 .toList();
     }
 
-    /** Returns the virtual addresses of an application's living instances in the namespace itself. */
+    /** Returns the virtual addresses for which an application of the namespace itself leaves no room to a fallback. */
     Set<String> servedAliases(String name) {
-        return own(name).stream().flatMap(Source::aliasesOfLiving).collect(Collectors.toSet());
+        return own(name).stream()
+                .flatMap(source -> !source.application().otherVips().isEmpty() && staysHome(source)
+                        ? source.aliases()
+                        : source.aliasesOfLiving())
+                .collect(Collectors.toSet());
+    }
+
+    /** The other region may have the same database as an ephemeral instance, which {@link LentViews} does not omit. */
+    private boolean staysHome(Source own) {
+        return exceptions.persistent() && own.application().hasPersistent();
     }
 
     /** Returns the name and the virtual addresses of an application's living instances in the joined sources. */
@@ -150,9 +159,13 @@ record AllSources(
         return fallbacks(name).stream().flatMap(Source::aliases).collect(Collectors.toSet());
     }
 
-    boolean hasLiving(String name) {
+    /** Whether the namespace's own application of this name leaves no room to a fallback. */
+    boolean serves(String name) {
         // A virtual address can contain a slash, which a look-up would take for the end of a namespace.
-        return !name.contains("/") && own(name).filter(Source::hasLiving).isPresent();
+        return !name.contains("/")
+                && own(name)
+                        .filter(source -> source.hasLiving() || staysHome(source))
+                        .isPresent();
     }
 
     /**
@@ -172,11 +185,10 @@ record AllSources(
                 union,
                 fallbacks,
                 Stream.concat(Stream.of(name), fallbacks.stream().flatMap(Source::aliases))
-                        .filter(each -> served.test(each) || hasLiving(each))
+                        .filter(each -> served.test(each) || serves(each))
                         .collect(Collectors.toUnmodifiableSet()),
-                fallbacks.isEmpty() || hasLiving(name) ? Set.of() : inMaintenance.apply(fallbacks),
-                exceptions.matches(name),
-                exceptions.persistent());
+                fallbacks.isEmpty() || serves(name) ? Set.of() : inMaintenance.apply(fallbacks),
+                exceptions.matches(name));
     }
 
     /** Returns the chosen instances of an application, together with the deltas of the source that they come from. */

@@ -67,10 +67,11 @@ final class BorrowedViews {
     }
 
     synchronized Ranking explain(Namespace borrower, String application) {
-        boolean lendersHaveEntries = fallbacks.of(borrower).stream()
-                .map(lender -> publisher.own(lender).applications().get(application))
-                .anyMatch(listed -> listed != null && listed.hasPersistent());
-        return update(borrower).explain(application, lendersHaveEntries);
+        boolean persistentExcepted = fallbacks.exceptsPersistent()
+                && Stream.concat(Stream.of(borrower), fallbacks.of(borrower).stream())
+                        .map(source -> publisher.own(source).applications().get(application))
+                        .anyMatch(listed -> listed != null && listed.hasPersistent());
+        return update(borrower).explain(application, persistentExcepted);
     }
 
     synchronized @Nullable ApplicationView joined(Namespace borrower, String application) {

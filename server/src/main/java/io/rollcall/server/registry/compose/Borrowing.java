@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param name without the namespace
  * @param joined takes the place of {@code own}; null if no joined source has the application
  * @param fallbacks those that have the application and are not joined, in the order of the rule
- * @param served the names and virtual addresses of these fallbacks that an instance of rank 1 serves
+ * @param served the names and virtual addresses of these fallbacks that an instance of rank 1 serves, or an own
+ *     persistent entry with {@code fallback-except-persistent}
  * @param inMaintenance their instances that the {@link HostRules} match
  */
 record Borrowing(
@@ -32,8 +33,7 @@ record Borrowing(
         List<Source> fallbacks,
         Set<String> served,
         Set<InstanceKey> inMaintenance,
-        boolean isExcepted,
-        boolean exceptsPersistent) {
+        boolean isExcepted) {
     /**
      * The instances that callers get.
      *
@@ -67,18 +67,13 @@ record Borrowing(
     Choice choose() {
         Choice best = first();
         for (Source fallback : fallbacks) {
-            if (isExcepted || best.rank.compareTo(Rank.CURRENT_FALLBACK) <= 0 || keepsOwnEntries()) {
+            if (isExcepted || best.rank.compareTo(Rank.CURRENT_FALLBACK) <= 0) {
                 break;
             }
             Choice offered = offer(fallback);
             best = offered.rank.compareTo(best.rank) < 0 ? offered : best;
         }
         return best;
-    }
-
-    /** The other region may have the same database as an ephemeral instance, which its list does not omit. */
-    private boolean keepsOwnEntries() {
-        return exceptsPersistent && own != null && own.application().hasPersistent();
     }
 
     private Choice first() {
@@ -135,17 +130,16 @@ record Borrowing(
                 .distinct();
     }
 
-    /** @param lendersHaveEntries whether a source has persistent entries of the application, even if it omits them */
-    Ranking explain(boolean lendersHaveEntries) {
+    Ranking explain(boolean persistentExcepted) {
         Choice choice = choose();
-        List<Source> considered = isExcepted || keepsOwnEntries() || choice.rank == Rank.OWN ? List.of() : fallbacks;
+        List<Source> considered = isExcepted || choice.rank == Rank.OWN ? List.of() : fallbacks;
         return new Ranking(
                 choice.rank.name(),
                 choice.shown == null
                         ? null
                         : Namespace.ofStored(choice.shown.name()).name(),
                 isExcepted,
-                keepsOwnEntries() || (exceptsPersistent && lendersHaveEntries),
+                persistentExcepted,
                 own == null ? 0 : own.held().all().size(),
                 (int) considered.stream().flatMap(this::drainedHere).count(),
                 (int) considered.stream().flatMap(this::servedHere).count(),

@@ -102,8 +102,8 @@ final class Layer {
         return state;
     }
 
-    Ranking explain(String name, boolean lendersHaveEntries) {
-        return borrowing(name, state.sources, union(name)).explain(lendersHaveEntries);
+    Ranking explain(String name, boolean persistentExcepted) {
+        return borrowing(name, state.sources, union(name)).explain(persistentExcepted);
     }
 
     Join.@Nullable Result union(String name) {
@@ -181,7 +181,7 @@ final class Layer {
             joined.replace(name, wereJoined, areJoined);
         } else {
             turned.addAll(served.replace(name, before.servedAliases(name), now.servedAliases(name)));
-            if (before.hasLiving(name) != now.hasLiving(name)) {
+            if (before.serves(name) != now.serves(name)) {
                 turned.add(name);
             }
         }

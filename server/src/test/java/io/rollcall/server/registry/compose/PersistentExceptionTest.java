@@ -7,6 +7,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
+import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
@@ -104,6 +105,23 @@ class PersistentExceptionTest {
                             .out()
                             .contains("'fallback-except-persistent' applies"))
                     .isEqualTo(excepts);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DB, DB", "ORDERS-DB, db"})
+    void another_application_does_not_take_over_the_virtual_address_of_an_own_entry(String app, String vip) {
+        try (LocalNode node = new LocalNode(ON, "fallback=public=west")) {
+            Instance twin = LocalNode.instance("DB-WEST", "in-west").withVips(new Vips("db", null));
+            node.node.core().views().remote(new Namespace("west")).put(new RegisteredInstance(twin, Registration.NONE));
+            InstanceKey own =
+                    node.persist(Backends.at(app, "in-east", "10.0.0.1", 5432).withVips(new Vips(vip, null)));
+            node.verdict(own, InstanceStatus.DOWN);
+            node.pass(Duration.ZERO);
+            assertThat(ids(node, "/eureka/apps")).containsExactly("in-east");
+
+            node.delete("/api/v1/instances/" + own).expect(200);
+            assertThat(ids(node, "/eureka/apps")).containsExactly("in-west");
         }
     }
 }
