@@ -22,46 +22,62 @@ final class BlockedChecks {
 
     private BlockedChecks() {}
 
-    /** Returns one finding for the checks that {@code health.allow} could permit, and one for all others. */
-    static List<IneffectiveSetting> of(Map<InstanceKey, CheckProblem> problems, AllowList allowed) {
+    /** Returns one finding for each remedy. */
+    static List<IneffectiveSetting> of(Map<InstanceKey, CheckProblem> problems, AllowList allowed, String node) {
         SortedMap<InstanceKey, CheckProblem> refused = new TreeMap<>();
+        SortedMap<InstanceKey, CheckProblem> unresolved = new TreeMap<>();
         SortedMap<InstanceKey, CheckProblem> others = new TreeMap<>();
-        problems.forEach((key, problem) -> (problem.permit() == null ? others : refused).put(key, problem));
+        problems.forEach((key, problem) ->
+                (problem.permit() != null ? refused : problem.isUnresolved() ? unresolved : others).put(key, problem));
         List<IneffectiveSetting> found = new ArrayList<>();
         if (!refused.isEmpty()) {
-            List<String> targets = refused.values().stream()
-                    .limit(MOST_NAMED)
-                    .flatMap(problem -> Stream.ofNullable(problem.permit()))
-                    .distinct()
-                    .toList();
+            found.add(new IneffectiveSetting(
+                    Cause.HEALTH_CHECK, Keys.HEALTH_ALLOW, describe("", refused), permit(refused, allowed)));
+        }
+        if (!unresolved.isEmpty()) {
             found.add(new IneffectiveSetting(
                     Cause.HEALTH_CHECK,
-                    Keys.HEALTH_ALLOW,
-                    describe(refused),
-                    "If these targets are right, permit them or their network at every node: "
-                            + allowed.lineWith(targets)));
+                    "",
+                    describe(" at node " + node, unresolved),
+                    "",
+                    "Repair DNS at node " + node + ". If a host name is wrong, register the entry again."));
         }
         if (!others.isEmpty()) {
             found.add(new IneffectiveSetting(
                     Cause.HEALTH_CHECK,
                     "",
-                    describe(others),
+                    describe("", others),
                     "",
                     "Register each entry again, with a host and a port that the nodes can reach."));
         }
         return found;
     }
 
-    private static String describe(SortedMap<InstanceKey, CheckProblem> problems) {
+    private static String permit(SortedMap<InstanceKey, CheckProblem> refused, AllowList allowed) {
+        List<String> targets = refused.values().stream()
+                .limit(MOST_NAMED)
+                .flatMap(problem -> Stream.ofNullable(problem.permit()))
+                .distinct()
+                .toList();
+        return (refused.size() > MOST_NAMED
+                        ? "If the targets are right, permit their networks at every node. This line has only the named ones: "
+                        : "If these targets are right, permit them or their network at every node: ")
+                + allowed.lineWith(targets);
+    }
+
+    private static String describe(String where, SortedMap<InstanceKey, CheckProblem> problems) {
         int count = problems.size();
         String start = count == 1
-                ? "The health check of a persistent entry cannot run, so the entry keeps its status: "
-                : "The health checks of " + count + " persistent entries cannot run, so these keep their status: ";
-        return problems.entrySet().stream()
+                ? "The health check of a persistent entry cannot run" + where + ", so the entry keeps its status: "
+                : "The health checks of " + count + " persistent entries cannot run" + where
+                        + ", so these keep their status: ";
+        String end = count > MOST_NAMED ? ", and " + (count - MOST_NAMED) + " more." : ".";
+        String names = problems.keySet().stream()
                 .limit(MOST_NAMED)
-                .map(each -> name(each.getKey()) + " (" + each.getValue().why() + ")")
-                .collect(Collectors.joining(
-                        ", ", start, count > MOST_NAMED ? ", and " + (count - MOST_NAMED) + " more." : "."));
+                .map(BlockedChecks::name)
+                .collect(Collectors.joining(", ", start, end));
+        return names + (count == 1 ? " Cause: " : " Cause for the first: ")
+                + problems.values().iterator().next().why() + ".";
     }
 
     private static String name(InstanceKey key) {

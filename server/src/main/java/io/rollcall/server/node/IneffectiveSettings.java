@@ -54,8 +54,8 @@ final class IneffectiveSettings {
         Map<InstanceKey, CheckProblem> checks =
                 new HashMap<>(node.core().entries().checkProblems());
         checks.keySet().removeIf(key -> !mayRead.test(Namespace.of(key)));
-        List<IneffectiveSetting> found =
-                new ArrayList<>(BlockedChecks.of(checks, node.config().get(Keys.HEALTH_ALLOW)));
+        List<IneffectiveSetting> found = new ArrayList<>(BlockedChecks.of(
+                checks, node.config().get(Keys.HEALTH_ALLOW), node.config().get(Keys.NAME)));
         found.addAll(exchange.differences());
         found.addAll(disk.findings());
         found.addAll(unused());

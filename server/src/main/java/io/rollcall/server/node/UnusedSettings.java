@@ -110,8 +110,7 @@ public record UnusedSettings(Config config) {
                 found.add(new IneffectiveSetting(
                         Cause.IGNORED,
                         key.name(),
-                        atNode() + "the setting '" + key.name()
-                                + "' has a pattern that probably matches no application.",
+                        atNode() + "the setting '" + key.name() + "' has a pattern that probably never applies.",
                         "There, " + mistakes.get(0) + ".",
                         "Correct the pattern at every node, and restart them one at a time."));
             }

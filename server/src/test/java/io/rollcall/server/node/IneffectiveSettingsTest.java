@@ -63,7 +63,7 @@ class IneffectiveSettingsTest {
                             .err())
                     .contains("the health check cannot run", line);
 
-            assertEverywhere(node, "health_check", "DB 1 (192.0.2.9:5432 is not in health.allow", line);
+            assertEverywhere(node, "health_check", "DB 1. Cause: 192.0.2.9:5432 is not in health.allow", line);
         }
         assertThat(AllowList.parse(line.replace("health.allow: ", ""))
                         .refusal(IpLiteral.read("192.0.2.9").orElseThrow(), 5432, null))
@@ -76,6 +76,16 @@ class IneffectiveSettingsTest {
             node.resolver.hosts.put("localhost", List.of("192.0.2.9"));
 
             assertThat(register(node, "--host", "localhost").err()).contains("registrar, 192.0.2.9:5432");
+        }
+    }
+
+    @Test
+    void a_host_that_the_node_cannot_resolve_is_blamed_on_its_dns() {
+        try (LocalNode node = new LocalNode("health.enabled=true", "health.checks=DB: tcp")) {
+            node.resolver.away = true;
+
+            assertThat(register(node, "--host", "localhost").err()).contains("no address of its host");
+            assertEverywhere(node, "health_check", "cannot run at node steered", "Repair DNS at node steered");
         }
     }
 

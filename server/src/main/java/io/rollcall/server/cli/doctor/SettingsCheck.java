@@ -42,8 +42,8 @@ record SettingsCheck(List<RunningNode> nodes, List<AddressesDocument> addresses)
                 .toList();
         if (!older.isEmpty() && nodes.size() > 1) {
             found.add(Finding.note(
-                    "Most settings of node " + String.join(" and ", older)
-                            + " were not compared, because its release does not report them.",
+                    "Most settings were not compared with these nodes, because their release does not report them: "
+                            + String.join(", ", older) + ".",
                     "Compare the output of rollcall config at each node."));
         }
         return found;

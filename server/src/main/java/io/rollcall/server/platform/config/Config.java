@@ -211,9 +211,7 @@ public final class Config {
                 List.of(Keys.PERSISTENT_APPLICATIONS, Keys.OUTAGES_REQUIRED, Keys.OUTAGES_OPTIONAL)) {
             mistakes.put(key, ApplicationPatterns.mistakes(get(key)));
         }
-        mistakes.put(
-                Keys.HEALTH_CHECKS,
-                ApplicationPatterns.mistakes(get(Keys.HEALTH_CHECKS).patterns()));
+        mistakes.put(Keys.HEALTH_CHECKS, get(Keys.HEALTH_CHECKS).mistakes());
         mistakes.put(Keys.FALLBACK_EXCEPT, fallbacks().mistakenExceptions());
         return mistakes;
     }

@@ -116,6 +116,19 @@ public record Key<T>(
         return new Key<>(name, "auto", "auto, true or false", meaning, reading, Kind.SCALAR);
     }
 
+    /** Returns this key, with its default in place of an empty value. */
+    Key<T> defaultIfBlank() {
+        return new Key<>(
+                name,
+                fallback,
+                allowed,
+                meaning,
+                text -> reading.apply(text.isBlank() ? fallback : text),
+                kind,
+                sharedForm,
+                isGuardIn);
+    }
+
     /** A key whose value is one of these lower-case words, written in any letter case. */
     public static Key<String> word(String name, String fallback, String allowed, String meaning, String... words) {
         return new Key<>(name, fallback, allowed, meaning, text -> Arrays.stream(words)

@@ -111,6 +111,7 @@ public final class Keys {
                     "auto",
                     "native",
                     "jdk")
+            .defaultIfBlank()
             .guard());
     public static final Key<List<String>> BROWSER_ORIGINS = add(Key.parts(
                     "browser.origins",

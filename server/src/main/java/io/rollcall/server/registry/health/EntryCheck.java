@@ -63,7 +63,7 @@ final class EntryCheck {
     private static @Nullable CheckProblem refusal(CheckPlan.Checked checked, InetAddress address, AllowList allowed) {
         return allowed.refusal(address, checked.port(), checked.registrar())
                 .map(why -> new CheckProblem(
-                        why, AllowList.entryFor(address, checked.port()).orElse(null)))
+                        why, AllowList.entryFor(address, checked.port()).orElse(null), false))
                 .orElse(null);
     }
 
@@ -99,9 +99,9 @@ final class EntryCheck {
     /** Returns why a configured check never runs; null if it does, or if there is none. Any thread may call it. */
     synchronized @Nullable CheckProblem problem() {
         if (plan instanceof CheckPlan.Unchecked unchecked) {
-            return unchecked.broken() ? new CheckProblem(unchecked.why(), null) : null;
+            return unchecked.broken() ? new CheckProblem(unchecked.why(), null, false) : null;
         }
-        return lookupFailure != null && lastAddress == null ? new CheckProblem(lookupFailure, null) : refusal;
+        return lookupFailure != null && lastAddress == null ? new CheckProblem(lookupFailure, null, true) : refusal;
     }
 
     CheckPlan plan() {

@@ -25,6 +25,7 @@ class ApplicationPatternsTest {
                 "%DATABASES% -> looks like a variable",
                 "[*-DB, KAFKA -> has a bracket or quote",
                 "\u201C*-DB\u201D -> has a bracket or quote",
+                "%-DB -> looks like a regular expression",
                 ".*-DB -> looks like a regular expression",
                 "DB|KAFKA -> looks like a regular expression",
                 "DB\uFF0CKAFKA -> has a blank or a separator",
@@ -68,6 +69,7 @@ class ApplicationPatternsTest {
                 "fallback-except|PROD/ORDERS-DB|Write the borrower before the slash",
                 "fallback-except|dev:ORDERS-DB|has a colon after a namespace",
                 "health.checks|DB,KAFKA: tcp|Give each name its own pattern",
+                "health.checks|PUBLIC/*: none; WEB-*: http; WEB-1: tcp|because 'WEB-*' is first",
                 "persistent.applications|DB KAFKA|Give each name its own pattern"
             })
     void a_valid_pattern_that_cannot_apply_gets_a_warning(String key, String value, String advice) {

@@ -191,6 +191,7 @@ class EnvironmentVariablesTest {
                 .containsExactly("ROLLCALL_ADDRESS_ALLOW");
         assertThat(ignoredIn(Map.of("addresses.allow", "*=loopback"), "ROLLCALL_ADDRESSES_ALLOW=x"))
                 .isEmpty();
+        assertThat(ignoredIn(Map.of(), "ROLLCALL_TLS_PROVIDER=")).isEmpty();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.rollcall.server.platform.config.checks;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.config.rules.ApplicationPatterns;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -124,8 +125,20 @@ public record CheckRules(List<Rule> rules) {
         return part.matcher(text).results().map(MatchResult::group).toList();
     }
 
-    public List<String> patterns() {
-        return rules.stream().map(Rule::pattern).toList();
+    /** Explains the patterns that match nothing, or only what an earlier rule matches. */
+    public List<String> mistakes() {
+        List<String> patterns = rules.stream().map(Rule::pattern).toList();
+        List<String> mistakes = new ArrayList<>(ApplicationPatterns.mistakes(patterns));
+        for (int i = 1; i < patterns.size(); i++) {
+            String later = patterns.get(i);
+            patterns.subList(0, i).stream()
+                    .filter(earlier ->
+                            (later.contains("/") || !earlier.contains("/")) && Namespace.matches(earlier, later))
+                    .findFirst()
+                    .ifPresent(earlier -> mistakes.add("the rule for '" + Excerpt.of(later, 80)
+                            + "' never applies, because '" + Excerpt.of(earlier, 80) + "' is first. Move it up"));
+        }
+        return mistakes;
     }
 
     /** The same text for every spelling of the same rules. It omits queries and the values of headers, which may be secrets. */

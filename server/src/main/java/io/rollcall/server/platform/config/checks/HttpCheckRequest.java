@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.config.checks;
 
+import io.rollcall.server.platform.logging.Secrets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -64,6 +65,6 @@ public record HttpCheckRequest(String path, Map<String, String> headers, Expecte
     @Override
     public String toString() {
         String with = headers.isEmpty() ? "" : " with " + String.join(", ", headers.keySet());
-        return "GET " + path + with + ", expecting " + codes;
+        return "GET " + Secrets.hide(path) + with + ", expecting " + codes;
     }
 }

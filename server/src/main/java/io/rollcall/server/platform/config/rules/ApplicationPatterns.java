@@ -16,7 +16,7 @@ public final class ApplicationPatterns {
     private static final Pattern RULE = Pattern.compile("=|^[^:]*:$");
     private static final Pattern VARIABLE = Pattern.compile("(^|/)\\$|[{}]|\\$\\(|%\\w+%");
     private static final Pattern QUOTE = Pattern.compile("[\\[\\]\"'`\\p{Pi}\\p{Pf}\u201E]");
-    private static final Pattern REGULAR_EXPRESSION = Pattern.compile("(^|/)\\.[*+]|[?^|\\\\]");
+    private static final Pattern REGULAR_EXPRESSION = Pattern.compile("(^|/)\\.[*+]|[?%^|\\\\]");
     private static final Pattern SEPARATOR = Pattern.compile("[\\s\\p{Z},;\uFF0C\u3001\uFF1B]");
 
     private ApplicationPatterns() {}

@@ -70,11 +70,14 @@ final class RemoteRules {
                             + (remotes.isEmpty() ? "" : "; its remotes are: " + String.join(", ", remotes)))));
         }
         if (!cluster.persistentWithFallback().isEmpty()) {
-            found.add(
-                    Finding.note(
-                            "These applications have persistent entries, and can be joined or can fail over: "
-                                    + Words.printable(String.join(", ", cluster.persistentWithFallback())) + ".",
-                            "If callers must never get another one, as with a database, set 'fallback-except-persistent: true', or add the application to 'fallback-except'."));
+            // A node of release 7 does not start with the newer key.
+            boolean hasOlderPeer = cluster.release() == null
+                    || cluster.peers().stream().anyMatch(peer -> peer.release() != null && peer.release() < 8);
+            found.add(Finding.note(
+                    "These applications have persistent entries, and can be joined or can fail over: "
+                            + Words.printable(String.join(", ", cluster.persistentWithFallback())) + ".",
+                    "If callers must never get another one, as with a database, add it to the setting 'fallback-except'"
+                            + (hasOlderPeer ? "." : ", or set 'fallback-except-persistent: true'.")));
         }
         return found;
     }

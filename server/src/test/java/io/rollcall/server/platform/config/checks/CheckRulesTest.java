@@ -189,4 +189,12 @@ class CheckRulesTest {
         }
         assertThatThrownBy(() -> CheckRules.parse(many.toString())).hasMessageContaining("one header too many");
     }
+
+    @Test
+    void the_description_that_readers_see_hides_a_token_in_the_path() {
+        assertThat(CheckRules.parse("DB: http path=/health?full=1&token=hidden")
+                        .forApplication("DB")
+                        .orElseThrow())
+                .hasToString("http GET /health?full=1&token=***, expecting 200-299");
+    }
 }
