@@ -1,14 +1,14 @@
 package io.rollcall.server.cli.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.rollcall.server.cli.CommandProcess;
+import io.rollcall.server.Main;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,8 +20,11 @@ class StopCauseTest {
     @ParameterizedTest
     @CsvSource({"HUP,WARN", "TERM,INFO"})
     void a_node_logs_the_signal_that_stops_it(String signal, String level, @TempDir Path folder) throws IOException {
-        assumeFalse(signal.equals("HUP") && ignoresHangUp(), "under nohup, the node ignores SIGHUP too");
-        try (TestProcess node = CommandProcess.start("serve", "--port", "0", "--data-dir", folder.toString())) {
+        // Under nohup, the node would inherit that SIGHUP is ignored.
+        List<String> launcher = ignoresHangUp() ? List.of("env", "--default-signal=HUP") : List.of();
+        List<String> serve =
+                List.of("-cp", System.getProperty("java.class.path"), Main.class.getName(), "serve", "--port", "0");
+        try (TestProcess node = TestProcess.java(folder, launcher, serve)) {
             node.awaitLine(Pattern.compile("Data directory:.*"), Eventually.PATIENCE);
 
             node.signal(signal);
