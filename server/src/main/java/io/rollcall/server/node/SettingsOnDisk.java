@@ -6,6 +6,7 @@ import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.files.TextFile;
 import io.rollcall.server.platform.logging.Words;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Compares the settings of a running node with its disk. It reads the disk only during a request. Thread-safe.
  */
 final class SettingsOnDisk {
+    /** A larger file is parsed each time. */
+    private static final int MAX_BYTES = 64 << 10;
+
     private final Config config;
     private final String node;
 
@@ -32,6 +36,11 @@ final class SettingsOnDisk {
 
     private volatile List<IneffectiveSetting> last = List.of();
 
+    /** Saves each scrape the parsing of an unchanged file. Guarded by {@link #reading}. */
+    private @Nullable Parsed parsed;
+
+    private record Parsed(String text, List<IneffectiveSetting> changes) {}
+
     SettingsOnDisk(Config config) {
         this.config = config;
         node = config.get(Keys.NAME);
@@ -41,13 +50,25 @@ final class SettingsOnDisk {
     List<IneffectiveSetting> findings() {
         if (file != null && reading.tryLock()) {
             try {
-                last = Stream.concat(changes(file).stream(), otherData().stream())
+                last = Stream.concat(latestChanges(file).stream(), otherData().stream())
                         .toList();
             } finally {
                 reading.unlock();
             }
         }
         return last;
+    }
+
+    private List<IneffectiveSetting> latestChanges(Path named) {
+        try {
+            String text = TextFile.read(named, MAX_BYTES).text();
+            if (parsed == null || !parsed.text.equals(text)) {
+                parsed = new Parsed(text, changes(named));
+            }
+            return parsed.changes;
+        } catch (IOException unreadable) {
+            return changes(named);
+        }
     }
 
     private List<IneffectiveSetting> changes(Path named) {
