@@ -90,7 +90,6 @@
     <json-schema.version>1.5.8</json-schema.version>
     <keycloak.version>26.4.7</keycloak.version>
     <selenium.version>4.52.0</selenium.version>
-    <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jazzer.version>0.30.0</jazzer.version>
     <surefire.version>3.5.5</surefire.version>
@@ -339,11 +338,6 @@
         <groupId>org.wiremock</groupId>
         <artifactId>wiremock-standalone</artifactId>
         <version>${wiremock.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-core</artifactId>
-        <version>${jmh.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

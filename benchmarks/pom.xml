@@ -26,36 +26,9 @@
       <version>${project.version}</version>
       <type>test-jar</type>
     </dependency>
-    <!-- The simulator. -->
-    <dependency>
-      <groupId>io.rollcall</groupId>
-      <artifactId>rollcall-replication</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-    </dependency>
     <dependency>
       <groupId>io.rollcall</groupId>
       <artifactId>rollcall-server</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.glassfish.grizzly</groupId>
-      <artifactId>grizzly-http</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.glassfish.grizzly</groupId>
-      <artifactId>grizzly-http-server</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>jakarta.ws.rs</groupId>
-      <artifactId>jakarta.ws.rs-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.glassfish.jersey.core</groupId>
-      <artifactId>jersey-server</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.glassfish.jersey.containers</groupId>
-      <artifactId>jersey-container-grizzly2-http</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -93,10 +66,6 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-stub</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
     </dependency>
     <dependency>
       <groupId>org.hdrhistogram</groupId>
@@ -161,22 +130,6 @@
 
   <build>
     <finalName>rollcall-benchmarks</finalName>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <!-- Beside the analyzers of the parent, JMH's generator, which writes the code around each benchmark. -->
-          <annotationProcessorPaths combine.children="append">
-            <path>
-              <groupId>org.openjdk.jmh</groupId>
-              <artifactId>jmh-generator-annprocess</artifactId>
-              <version>${jmh.version}</version>
-            </path>
-          </annotationProcessorPaths>
-        </configuration>
-      </plugin>
-    </plugins>
   </build>
 
   <profiles>
@@ -209,13 +162,6 @@
                       <excludes>
                         <exclude>org/jspecify/**</exclude>
                       </excludes>
-                    </filter>
-                    <filter>
-                      <artifact>io.rollcall:rollcall-replication:test-jar:tests</artifact>
-                      <includes>
-                        <include>io/rollcall/replication/sim/**</include>
-                        <include>io/rollcall/replication/InstanceFixtures.class</include>
-                      </includes>
                     </filter>
                     <filter>
                       <artifact>*:*</artifact>

@@ -16,4 +16,12 @@
     <spring.boot.version>4.2.1</spring.boot.version>
     <spring.cloud.version>2026.0.1</spring.cloud.version>
   </properties>
+
+  <dependencies>
+    <!-- Prometheus scrapes the server in the benchmark `day`. -->
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
+    </dependency>
+  </dependencies>
 </project>

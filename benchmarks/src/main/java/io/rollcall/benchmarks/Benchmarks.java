@@ -4,6 +4,7 @@ import io.rollcall.benchmarks.clients.ClientsCommand;
 import io.rollcall.benchmarks.compare.CompareCommand;
 import io.rollcall.benchmarks.consensus.ConsensusCommand;
 import io.rollcall.benchmarks.crashes.CrashesCommand;
+import io.rollcall.benchmarks.day.DayCommand;
 import io.rollcall.benchmarks.dns.DnsCommand;
 import io.rollcall.benchmarks.footprint.FootprintCommand;
 import io.rollcall.benchmarks.kubernetes.KubernetesCommand;
@@ -22,15 +23,15 @@ public final class Benchmarks {
               compare [--quick]                  beside a Spring Cloud Eureka server
               consensus writes|failover|restart  persistent entries, beside etcd
               crashes kill|cost                  crash detection in a large fleet
+              day                                a fleet's ordinary day, beside Eureka
               dns                                DNS queries, beside dnsmasq
               footprint                          commands, starts and idle nodes, beside Consul
               kubernetes                         one reading of a Kubernetes remote
               nacos --address A --pid P          Nacos clients, beside a running Nacos server
-              scale                              cost by instances, watchers and nodes
+              scale                              cost by the number and the state of instances
               tls connections|arrival|move       new TLS connections, beside Consul and Eureka
-              load builds|compare|ways|credentials|maintenance|renew|register|full|delta
-                                                 requests over HTTP
-              jmh [JMH options and regex]        parts of the server alone
+              load builds|credentials|maintenance
+                                                 requests over HTTP, beside another build or setting
             With --help, a command lists its flags. See benchmarks/README.md.
             """;
 
@@ -55,9 +56,10 @@ public final class Benchmarks {
             case "compare" -> CompareCommand.run(rest);
             case "consensus" -> ConsensusCommand.run(rest);
             case "crashes" -> CrashesCommand.run(rest);
+            case "day" -> DayCommand.run(rest);
             case "dns" -> DnsCommand.run(rest);
             case "footprint" -> FootprintCommand.run(rest);
-            case "jmh" -> org.openjdk.jmh.Main.main(rest);
+
             case "kubernetes" -> KubernetesCommand.run(rest);
             case "load" -> LoadCommand.run(rest);
             case "nacos" -> NacosCommand.run(rest);

@@ -30,18 +30,6 @@ public final class Figures {
         return nanos.getValueAtPercentile(percentile) / 1e6;
     }
 
-    /** Describes times in nanoseconds by their percentiles in milliseconds. */
-    public static String percentiles(Histogram nanos) {
-        return String.format(
-                Locale.ROOT,
-                "p50 %.3f, p90 %.3f, p99 %.3f, p99.9 %.3f, max %.3f",
-                millis(nanos, 50),
-                millis(nanos, 90),
-                millis(nanos, 99),
-                millis(nanos, 99.9),
-                millis(nanos, 100));
-    }
-
     /** Formats a number with zero to three decimals, the fewer the larger it is. */
     public static String digits(double number) {
         double size = Math.abs(number);

@@ -48,8 +48,14 @@ public record Fleet(int applications, int perApplication) {
 
     /** The i-th instance at a loopback address of its own, to which a node may connect. */
     public Instance onLoopback(int i, int port) {
+        return onLoopback(i, 0, port);
+    }
+
+    /** The instance that has replaced the i-th one in a number of rollouts. Each rollout uses new addresses. */
+    public Instance onLoopback(int i, int rollouts, int port) {
+        int address = rollouts * size() + i;
         // The JDK cannot bind a loopback address that ends in 255.
-        return instance(i, "127." + (1 + (i >> 15)) + "." + ((i >> 7) & 255) + "." + (i & 127), port);
+        return instance(i, "127." + (1 + (address >> 15)) + "." + ((address >> 7) & 255) + "." + (address & 127), port);
     }
 
     private Instance instance(int i, String host, int port) {

@@ -3,6 +3,7 @@ package io.rollcall.benchmarks;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,7 +20,30 @@ public record ProcessUsage(long pid) {
 
     /** Processor time so far, user and system. */
     public long cpuMillis() {
-        String stat = read("stat");
+        return cpuMillis(read("stat"));
+    }
+
+    /** The part of {@link #cpuMillis} that the JVM's running JIT compiler threads have used. */
+    public long compilerMillis() throws IOException {
+        long millis = 0;
+        try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/" + pid + "/task"))) {
+            for (Path thread : threads) {
+                try {
+                    String stat = Files.readString(thread.resolve("stat"));
+                    millis += stat.contains(" CompilerThre") ? cpuMillis(stat) : 0;
+                } catch (IOException ended) {
+                    // A thread has ended since the listing.
+                }
+            }
+        }
+        return millis;
+    }
+
+    public double residentMib() {
+        return Long.parseLong(read("status").replaceFirst("(?s).*VmRSS:\\s*(\\d+).*", "$1")) / 1_024.0;
+    }
+
+    private static long cpuMillis(String stat) {
         // The name, in parentheses, may contain blanks. User and system time are the 12th and 13th field after it.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) * 1_000 / TICKS_A_SECOND;

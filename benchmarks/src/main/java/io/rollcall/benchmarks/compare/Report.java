@@ -2,7 +2,6 @@ package io.rollcall.benchmarks.compare;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.benchmarks.Spread;
-import jakarta.ws.rs.HEAD;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -68,13 +68,11 @@ final class RunningCluster implements AutoCloseable {
     }
 
     /** Mean resident memory of a node. */
-    double residentMib() throws IOException {
-        double kib = 0;
-        for (TestProcess process : processes) {
-            String status = Files.readString(Path.of("/proc/" + process.pid() + "/status"));
-            kib += Long.parseLong(status.replaceFirst("(?s).*VmRSS:\\s*(\\d+).*", "$1"));
-        }
-        return kib / 1_024 / processes.size();
+    double residentMib() {
+        return processes.stream()
+                .mapToDouble(process -> new ProcessUsage(process.pid()).residentMib())
+                .average()
+                .orElseThrow();
     }
 
     void stop() {

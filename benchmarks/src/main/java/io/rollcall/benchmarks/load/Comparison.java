@@ -3,7 +3,6 @@ package io.rollcall.benchmarks.load;
 import io.rollcall.benchmarks.Disk;
 import io.rollcall.benchmarks.Figures;
 import io.rollcall.benchmarks.Fleet;
-import io.rollcall.benchmarks.Jvm;
 import io.rollcall.benchmarks.Server;
 import io.rollcall.benchmarks.Spread;
 import io.rollcall.benchmarks.StartScript;
@@ -20,56 +19,18 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Compares Rollcall with a {@link BareServer}. Each runs in its own process, and all get the same requests in turns.
+ * Compares nodes that differ in one thing. Each runs in its own process, and all get the same requests in turns.
  * Other work on the machine affects all of them, so the ratio of neighbouring rounds is more reliable than any rate.
  */
 final class Comparison implements AutoCloseable {
+    /** A short retention: otherwise each delta would contain all the registrations that were just made. */
+    private static final String[] SHORT_DELTAS = {"--delta.retention", "2s"};
+
     private final LoadSettings settings;
     private final List<Server> servers = new ArrayList<>();
 
     Comparison(LoadSettings settings) {
         this.settings = settings;
-    }
-
-    /** Compares with a server that returns the same full answer. */
-    void withBareServer() throws IOException, InterruptedException {
-        Path answer = Files.createTempFile("full-answer", ".gz");
-        try {
-            Files.write(answer, rollcall("Rollcall", settings.jvm()));
-            bare("bare", answer.toString());
-            Figures.say(
-                    "%d instances, full answer %d bytes compressed; %s%n",
-                    settings.fleet().size(), Files.size(answer), conditions());
-            Figures.say("| requests | connections | Rollcall/s | bare/s | ratio, median (range) |"
-                    + " Rollcall CPU µs | bare CPU µs | ratio of CPU, median |");
-            Figures.say("|---|---|---|---|---|---|---|---|");
-            compare("renewals", LoadRequest.renewals(settings.fleet()));
-            compare("cached full reads", LoadRequest.full());
-        } finally {
-            Files.delete(answer);
-        }
-    }
-
-    /** Compares the fast lane, the resources, and a server that does nothing, with and without Jersey. */
-    void ofWays() throws IOException, InterruptedException {
-        Path nothing = Files.createTempFile("no-answer", "");
-        try {
-            rollcall("Rollcall, fast lane", settings.jvm());
-            List<String> flags = new ArrayList<>(settings.jvm());
-            flags.add("-Drollcall.lane=off");
-            rollcall("Rollcall, resource", flags);
-            bare("bare Jersey", nothing.toString());
-            bare("bare Grizzly", nothing.toString(), BareServer.GRIZZLY);
-            Figures.say(
-                    "%d instances, %d connections; %s; medians (ranges)%n",
-                    settings.fleet().size(), settings.connections(), conditions());
-            Figures.say("| requests | way | requests/s | CPU µs a request |");
-            Figures.say("|---|---|---|---|");
-            list("renewals", LoadRequest.renewals(settings.fleet()));
-            list("registrations", LoadRequest.changes(settings.fleet()));
-        } finally {
-            Files.delete(nothing);
-        }
     }
 
     /**
@@ -137,9 +98,9 @@ final class Comparison implements AutoCloseable {
 
     /** Compares registrations at a node without maintenance rules and at one with many. */
     void ofMaintenance() throws IOException, InterruptedException {
-        ready(LoadCommand.SHORT_DELTAS);
+        ready(SHORT_DELTAS);
         // The rules come first, because the fleet's leases could end meanwhile.
-        MaintenanceRules.create(ready(LoadCommand.SHORT_DELTAS), settings.fleet());
+        MaintenanceRules.create(ready(SHORT_DELTAS), settings.fleet());
         for (Server server : servers) {
             Load.send(server.port(), settings.connections(), LoadRequest.registrations(settings.fleet()));
         }
@@ -153,16 +114,16 @@ final class Comparison implements AutoCloseable {
     void ofBuilds() throws IOException, InterruptedException {
         List<String> beforeFlags = new ArrayList<>(settings.jvm());
         beforeFlags.addAll(settings.beforeJvm());
-        rollcall(
-                "before",
-                settings.before(),
-                StartScript.flags(settings.before(), beforeFlags),
-                LoadCommand.SHORT_DELTAS);
-        rollcall(
-                "now",
-                settings.server(),
-                StartScript.flags(settings.server(), settings.jvm()),
-                LoadCommand.SHORT_DELTAS);
+        List<Build> builds = List.of(
+                new Build(settings.before(), StartScript.flags(settings.before(), beforeFlags)),
+                new Build(settings.server(), StartScript.flags(settings.server(), settings.jvm())));
+        if (settings.requests().equals("start")) {
+            compareStarts(builds);
+            return;
+        }
+        for (Build build : builds) {
+            startWithFleet(build.jar, build.flags);
+        }
         List<List<Pressure.Cost>> costs = settings.requests().equals("cancel")
                 ? measureCancels()
                 : measure(LoadRequest.ofKind(settings.requests(), settings.fleet()));
@@ -175,6 +136,21 @@ final class Comparison implements AutoCloseable {
         Figures.say("|---|---|---|---|");
         compare("CPU µs a request", costs, Pressure.Cost::cpuMicros);
         compare("requests/s", costs, Pressure.Cost::perSecond);
+    }
+
+    private record Build(Path jar, List<String> flags) {}
+
+    /** Measures the time from the start of a process without a class archive to its first answer. */
+    private void compareStarts(List<Build> builds) throws IOException, InterruptedException {
+        List<List<Double>> seconds = Turns.measure(builds, settings.rounds(), (build, round) -> {
+            long begin = System.nanoTime();
+            Server server = Server.rollcall(build.jar, build.flags);
+            double taken = (System.nanoTime() - begin) / 1e9;
+            server.close();
+            return taken;
+        });
+        Figures.say("| start | %s | %s | ratio |%n|---|---|---|---|", settings.before(), settings.server());
+        compare("s to the first answer", seconds, Double::doubleValue);
     }
 
     /** Cancels the whole fleet in each round, and registers it again outside the measurement. Half of the rounds warm up. */
@@ -198,7 +174,7 @@ final class Comparison implements AutoCloseable {
                 .toList();
     }
 
-    private static void compare(String what, List<List<Pressure.Cost>> costs, ToDoubleFunction<Pressure.Cost> figure) {
+    private static <T> void compare(String what, List<List<T>> costs, ToDoubleFunction<T> figure) {
         Figures.say(
                 "| %s | %s | %s | %s |",
                 what,
@@ -216,24 +192,12 @@ final class Comparison implements AutoCloseable {
                 settings.seconds());
     }
 
-    /** Starts a node, registers all instances, and returns its full answer. */
-    private byte[] rollcall(String name, List<String> flags, String... more) throws IOException {
-        return rollcall(name, settings.server(), flags, more);
-    }
-
-    private byte[] rollcall(String name, Path jar, List<String> flags, String... more) throws IOException {
-        Server server = Server.rollcall(jar, flags, more);
-        servers.add(new Server(name, server.port(), server.process()));
+    /** Starts a node, and registers all instances. */
+    private void startWithFleet(Path jar, List<String> flags) throws IOException {
+        Server server = Server.rollcall(jar, flags, SHORT_DELTAS);
+        servers.add(server);
         Load.send(server.port(), settings.connections(), LoadRequest.registrations(settings.fleet()));
-        return server.awaitShown(settings.fleet().size());
-    }
-
-    private void bare(String name, String... arguments) throws IOException {
-        int port = Ports.free();
-        List<String> all = new ArrayList<>(List.of(String.valueOf(port)));
-        all.addAll(List.of(arguments));
-        ProcessBuilder program = Jvm.command(settings.jvm(), BareServer.class, all.toArray(new String[0]));
-        servers.add(Server.start(name, port, program).awaitAnswer("/eureka/apps"));
+        server.awaitShown(settings.fleet().size());
     }
 
     /** A server with its requests, which continue in the next window where they stopped. */
@@ -262,37 +226,6 @@ final class Comparison implements AutoCloseable {
                 .stream()
                 .map(windows -> windows.subList(rounds, 2 * rounds))
                 .toList();
-    }
-
-    private void compare(String what, LoadRequest... requests) throws IOException, InterruptedException {
-        List<List<Pressure.Cost>> costs = measure(requests);
-        List<Pressure.Cost> ours = costs.get(0);
-        List<Pressure.Cost> bare = costs.get(1);
-        Spread rates = Spread.ofRatios(ours, bare, Pressure.Cost::perSecond);
-        Figures.say(
-                "| %s | %d | %.0f | %.0f | **%.2f** (%.2f to %.2f) | %.1f | %.1f | %.2f |",
-                what,
-                settings.connections(),
-                Spread.of(ours, Pressure.Cost::perSecond).median(),
-                Spread.of(bare, Pressure.Cost::perSecond).median(),
-                rates.median(),
-                rates.least(),
-                rates.most(),
-                Spread.of(ours, Pressure.Cost::cpuMicros).median(),
-                Spread.of(bare, Pressure.Cost::cpuMicros).median(),
-                Spread.ofRatios(ours, bare, Pressure.Cost::cpuMicros).median());
-    }
-
-    private void list(String what, LoadRequest... requests) throws IOException, InterruptedException {
-        List<List<Pressure.Cost>> costs = measure(requests);
-        for (int i = 0; i < servers.size(); i++) {
-            Figures.say(
-                    "| %s | %s | %s | %s |",
-                    what,
-                    servers.get(i).name(),
-                    Spread.of(costs.get(i), Pressure.Cost::perSecond).text(),
-                    Spread.of(costs.get(i), Pressure.Cost::cpuMicros).text());
-        }
     }
 
     @Override

@@ -95,19 +95,25 @@ public record LoadRequest(String name, byte[] bytes, int expected, boolean count
     }
 
     public static LoadRequest full() {
-        return get("full", "");
+        return get("full", "/eureka/apps/");
     }
 
     public static LoadRequest application(String name) {
-        return get("application", name);
+        return get("application", "/eureka/apps/" + name);
     }
 
     public static LoadRequest delta() {
-        return get("delta", "delta");
+        return get("delta", "/eureka/apps/delta");
     }
 
     private static LoadRequest get(String name, String path) {
-        return new LoadRequest(name, ascii("GET /eureka/apps/" + path + COMMON + "\r\n"), 200, true);
+        return new LoadRequest(name, ascii("GET " + path + COMMON + "\r\n"), 200, true);
+    }
+
+    /** Returns a read by a program that is no Eureka client. */
+    public static LoadRequest read(String path, String accepted) {
+        String head = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nAccept: " + accepted;
+        return new LoadRequest(path, ascii(head + "\r\nAccept-Encoding: gzip\r\n\r\n"), 200, true);
     }
 
     public static LoadRequest cancel(Instance instance) {

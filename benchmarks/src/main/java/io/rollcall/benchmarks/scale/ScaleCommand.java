@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Repeats measurements while the number of instances, watchers or nodes grows tenfold. */
+/** Repeats measurements while the number of instances grows tenfold. */
 public final class ScaleCommand {
     private static final Duration LONGEST = Duration.ofMinutes(60);
 
@@ -27,12 +27,7 @@ public final class ScaleCommand {
             switch (part) {
                 case "instances" -> ByInstances.run(settings, report);
                 case "states" -> ByStates.run(settings, report);
-                case "watchers" -> ByWatchers.run(settings, report);
-                case "nodes" -> ByNodes.run(settings, report);
-                case "simulated" -> Simulated.run(settings, report);
-                default ->
-                    throw new IllegalArgumentException(
-                            "--only " + part + ": there are instances, states, watchers, nodes and simulated");
+                default -> throw new IllegalArgumentException("--only " + part + ": there are instances and states");
             }
             report.write(settings.out().resolve("scale.json"));
         }

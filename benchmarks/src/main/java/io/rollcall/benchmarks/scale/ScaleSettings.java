@@ -10,11 +10,8 @@ import java.util.List;
  * measures the idle CPU time for {@code rest} seconds.
  */
 public record ScaleSettings(
-        @Default("instances,states,watchers,nodes,simulated") List<String> only,
+        @Default("instances,states") List<String> only,
         @Default("1000,10000,100000,1000000") List<Integer> instances,
-        @Default("1,100,1000,10000") List<Integer> watchers,
-        @Default("1,3,5,7") List<Integer> nodes,
-        @Default("3,10,30,100") List<Integer> simulated,
         @Default(ByStates.ALL) List<String> states,
         @Default("10000") int fleet,
         @Default("60") int rest,

@@ -1,4 +1,4 @@
-/** Measures how cost grows with instances, watchers and nodes. benchmarks/README.md explains the results. */
+/** Measures how cost grows with the number of instances. benchmarks/README.md explains the results. */
 @NullMarked
 package io.rollcall.benchmarks.scale;
 

@@ -105,12 +105,12 @@ record Arrival(SecuredSetup setup) {
     private List<SslContext> contexts(boolean isGrpc, String login) throws IOException {
         SslContextBuilder builder = isGrpc ? GrpcSslContexts.forClient() : SslContextBuilder.forClient();
         if (!login.equals("certificate")) {
-            return List.of(SecuredSetup.clientTls(builder));
+            return List.of(ClientContexts.build(builder));
         }
         List<SslContext> contexts = new ArrayList<>();
         for (int i = 0; i < CERTIFICATES; i++) {
             TestIdentity own = setup.logins.authority().issue("client-" + i);
-            contexts.add(SecuredSetup.clientTls(
+            contexts.add(ClientContexts.build(
                     builder.keyManager(own.certificate().toFile(), own.key().toFile())));
         }
         return contexts;

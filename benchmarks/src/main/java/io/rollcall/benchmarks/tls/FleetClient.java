@@ -33,7 +33,7 @@ sealed interface FleetClient {
         /** @param authorization empty for a client with a certificate */
         OverHttps(SecuredSetup setup, int number, SslContext tls, String authorization) {
             Instance instance = setup.fleet.instance(number);
-            connect = port -> new HttpsConnection(setup.loop, tls, number, port);
+            connect = port -> new HttpsConnection(setup.loop, tls, TlsConnection.addressOf(number), port);
             registration = bytes(LoadRequest.register(instance), authorization);
             renewal = bytes(LoadRequest.renew(instance), authorization);
         }

@@ -24,7 +24,7 @@ final class GrpcConnection extends TlsConnection<ByteBuf> {
         super(
                 loop,
                 tls,
-                client,
+                addressOf(client),
                 port,
                 new LengthFieldBasedFrameDecoder(
                         MAX_FRAME_BYTES, 0, LENGTH_BYTES, GrpcFrames.HEAD - LENGTH_BYTES, LENGTH_BYTES));

@@ -2,20 +2,29 @@ package io.rollcall.benchmarks.tls;
 
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.FullHttpResponse;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpObjectAggregator;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpObject;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseDecoder;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 
-final class HttpsConnection extends TlsConnection<FullHttpResponse> {
-    private static final int MAX_BODY_BYTES = 1 << 20;
+/** HTTP/1.1 over TLS. It reads each answer to its end, and drops the body. */
+public final class HttpsConnection extends TlsConnection<HttpObject> {
+    private int status;
 
-    HttpsConnection(EventLoop loop, SslContext tls, int client, int port) {
-        super(loop, tls, client, port, new HttpResponseDecoder(), new HttpObjectAggregator(MAX_BODY_BYTES));
+    /** @param from the client's own address */
+    public HttpsConnection(EventLoop loop, SslContext tls, String from, int port) {
+        super(loop, tls, from, port, new HttpResponseDecoder());
     }
 
     @Override
-    protected void channelRead0(ChannelHandlerContext context, FullHttpResponse response) {
-        answered(response.status().code());
+    protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
+        if (part.decoderResult().isFailure()) {
+            exceptionCaught(context, part.decoderResult().cause());
+        } else if (part instanceof HttpResponse head) {
+            status = head.status().code();
+        } else if (part instanceof LastHttpContent) {
+            answered(status);
+        }
     }
 }

@@ -53,7 +53,7 @@ final class Move {
     }
 
     void measure(TableReport report) throws IOException {
-        SslContext tls = SecuredSetup.clientTls(SslContextBuilder.forClient());
+        SslContext tls = ClientContexts.build(SslContextBuilder.forClient());
         List<FleetClient> clients = IntStream.range(0, setup.fleet.size())
                 .<FleetClient>mapToObj(i -> new FleetClient.OverHttps(
                                 setup, i, tls, "Bearer " + setup.tokens().get(i))

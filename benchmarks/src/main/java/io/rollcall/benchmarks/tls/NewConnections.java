@@ -39,7 +39,7 @@ record NewConnections(SecuredSetup setup) {
     void measure(TableReport report) throws IOException, InterruptedException {
         Table table = report.table(
                 "CPU ms of a new connection", "key", "server", "first 500", "warm", "warm, ratio to Consul");
-        SslContext tls = SecuredSetup.clientTls(SslContextBuilder.forClient());
+        SslContext tls = ClientContexts.build(SslContextBuilder.forClient());
         Reference eureka =
                 Reference.find(setup.settings.reference(), Files.createTempDirectory(setup.folder, "eureka"));
         report.fact("compared with", eureka.version());
@@ -117,7 +117,8 @@ record NewConnections(SecuredSetup setup) {
         return CompletableFuture.completedFuture(contender.server.port())
                 .thenComposeAsync(
                         port -> {
-                            HttpsConnection connection = new HttpsConnection(setup.loop, tls, client, port);
+                            HttpsConnection connection =
+                                    new HttpsConnection(setup.loop, tls, TlsConnection.addressOf(client), port);
                             return connection
                                     .ask(contender.request)
                                     .whenComplete((status, failure) -> connection.close());

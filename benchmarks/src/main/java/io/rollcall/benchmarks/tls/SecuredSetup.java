@@ -4,12 +4,6 @@ import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
-import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSslContextOption;
-import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSslSessionContext;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
-import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.rollcall.benchmarks.Disk;
 import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.Jvm;
@@ -61,21 +55,6 @@ final class SecuredSetup implements AutoCloseable {
         program.command().addAll(List.of(security));
         program.command().addAll(List.of(more));
         return Server.start(name, port, program);
-    }
-
-    /**
-     * Builds the context of clients that use TLS 1.3 with X25519, as Java's do, and never resume a session. They use
-     * BoringSSL and check no chain, so that the load program is not the bottleneck.
-     */
-    static SslContext clientTls(SslContextBuilder builder) throws IOException {
-        SslContext context = builder.sslProvider(SslProvider.OPENSSL)
-                .protocols("TLSv1.3")
-                .option(OpenSslContextOption.GROUPS, new String[] {"x25519"})
-                .trustManager(InsecureTrustManagerFactory.INSTANCE)
-                .endpointIdentificationAlgorithm(null)
-                .build();
-        ((OpenSslSessionContext) context.sessionContext()).setSessionCacheEnabled(false);
-        return context;
     }
 
     @Override

@@ -24,7 +24,12 @@ abstract class TlsConnection<M> extends SimpleChannelInboundHandler<M> {
     private CompletableFuture<Integer> answer = new CompletableFuture<>();
 
     /** Each client has its own loopback address, because a node prefers the address of its peers. */
-    TlsConnection(EventLoop loop, SslContext tls, int client, int port, ChannelHandler... decoders) {
+    static String addressOf(int client) {
+        return "127.1." + client / 250 % 250 + "." + (1 + client % 250);
+    }
+
+    /** @param from the client's own address */
+    TlsConnection(EventLoop loop, SslContext tls, String from, int port, ChannelHandler... decoders) {
         connected = new Bootstrap()
                 .group(loop)
                 .channel(NioSocketChannel.class)
@@ -37,13 +42,11 @@ abstract class TlsConnection<M> extends SimpleChannelInboundHandler<M> {
                         channel.pipeline().addLast(handshake).addLast(decoders).addLast(TlsConnection.this);
                     }
                 })
-                .connect(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
-                        new InetSocketAddress("127.1." + client / 250 % 250 + "." + (1 + client % 250), 0));
+                .connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), new InetSocketAddress(from, 0));
     }
 
     /** Completes with the status of the answer. */
-    final CompletableFuture<Integer> ask(byte[]... request) {
+    public final CompletableFuture<Integer> ask(byte[]... request) {
         answer = new CompletableFuture<>();
         send(request);
         return answer;
@@ -63,11 +66,11 @@ abstract class TlsConnection<M> extends SimpleChannelInboundHandler<M> {
         answer.complete(status);
     }
 
-    final boolean isOpen() {
+    public final boolean isOpen() {
         return connected.channel().isOpen();
     }
 
-    final void close() {
+    public final void close() {
         ChannelFuture unused = connected.channel().close();
     }
 
