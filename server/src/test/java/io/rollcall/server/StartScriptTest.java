@@ -130,14 +130,29 @@ class StartScriptTest {
 
     @ParameterizedTest
     @CsvSource({
+        "17, false",
+        "17.0.8, false",
+        "17.0.15, true",
+        "17.0.20.1, true",
+        "21.0.1, false",
+        "25, true",
+        "25.0.1, true"
+    })
+    void only_a_java_that_can_is_told_to_return_freed_native_memory(String version, boolean can) throws Exception {
+        assertThat(started(version, Map.of()).contains("-XX:TrimNativeHeapInterval=60000"))
+                .isEqualTo(can && Files.exists(Path.of("/etc/ld.so.cache")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "always [madvise] never, -Xmx1g, true",
         "[always] madvise never, -Xmx256m -Xmx2048M, true",
-        "always [madvise] never, -Xmx4g -Xmx512m, false",
+        "always [madvise] never, -Xmx96m, true",
         "always [madvise] never, '', false",
         "always madvise [never], -Xmx1g, false",
         "'', -Xmx1g, false"
     })
-    void only_a_large_heap_gets_large_pages_where_the_kernel_has_them(String kernel, String options, boolean gets)
+    void a_heap_of_known_size_gets_large_pages_where_the_kernel_has_them(String kernel, String options, boolean gets)
             throws Exception {
         assertThat(startedWithKernelFiles(kernel, options).contains("-XX:+UseTransparentHugePages"))
                 .isEqualTo(gets);
@@ -164,6 +179,22 @@ class StartScriptTest {
             String memoryLimit, String options, boolean less) throws Exception {
         assertThat(startedWithKernelFiles(memoryLimit, options).contains("-XX:-C1UpdateMethodData"))
                 .isEqualTo(less);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-Xmx96m, true",
+        "-Xmx1g, false",
+        "'', false",
+        "-Xmx96m -XX:+UseSerialGC, false",
+        "-Xmx96m -XX:MinHeapFreeRatio=50, false",
+        "-Xmx96m -XX:+G1UseAdaptiveIHOP, false",
+        "-Xmx96m -XX:InitiatingHeapOccupancyPercent=30, false"
+    })
+    void a_small_heap_is_marked_later_unless_the_user_tunes_the_collector(String options, boolean isLater)
+            throws Exception {
+        assertThat(startedWithKernelFiles("max", options).contains("-XX:-G1UseAdaptiveIHOP"))
+                .isEqualTo(isLater);
     }
 
     /** Starts a node on a machine whose files below /sys all have this content. */
