@@ -85,7 +85,10 @@ public record ReplySender(
         if (whole.status() != HttpStatus.NO_CONTENT_204) {
             response.setContentLength(whole.length());
         }
-        if (whole.length() > SEND_BUFFER && connection.getWriteBufferSize() < LARGE_SEND_BUFFER) {
+        // Grizzly logs a stack trace if the client has left meanwhile.
+        if (whole.length() > SEND_BUFFER
+                && connection.isOpen()
+                && connection.getWriteBufferSize() < LARGE_SEND_BUFFER) {
             connection.setWriteBufferSize(LARGE_SEND_BUFFER);
         }
         boolean hasBody = whole.length() > 0 && request.getMethod() != Method.HEAD;
