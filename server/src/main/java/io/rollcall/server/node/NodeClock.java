@@ -19,6 +19,9 @@ final class NodeClock {
 
     private static final int TICKS_A_SECOND = 5;
 
+    /** After a long sleep, {@link Expiry} reports even a short delay as a pause. No operator can act on that. */
+    private static final Duration HARMLESS_PAUSE = Duration.ofSeconds(1);
+
     private final Loop loop;
     private final Expiry expiry;
     private final Pauses pauses;
@@ -43,17 +46,16 @@ final class NodeClock {
     private void sleep(long count) {
         pauses.tick();
         ticks += count;
-        loop.after(Duration.ofMillis(count * TICK_MILLIS), () -> tick(count - 1));
+        loop.after(Duration.ofMillis(count * TICK_MILLIS), this::tick);
     }
 
-    private void tick(long skipped) {
+    private void tick() {
         long untilNext = 1;
         try {
             long begin = loop.nanos();
             Duration stoodStill = expiry.tick();
             if (!stoodStill.isZero()) {
-                // After skipped ticks, Expiry reports even a harmless delay as a pause. So log short pauses as INFO.
-                log.atLevel(stoodStill.toMillis() < skipped * TICK_MILLIS ? Level.INFO : Level.WARN)
+                log.atLevel(stoodStill.compareTo(HARMLESS_PAUSE) < 0 ? Level.DEBUG : Level.WARN)
                         .log(
                                 "this process stood still for {} ms, and extended all leases by that time. If this happens often,"
                                         + " give it more memory (-Xmx) or CPU time",

@@ -12,6 +12,7 @@ import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.Pauses;
+import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;
@@ -86,5 +87,21 @@ class NodeClockTest {
 
         time.advance(Duration.ofSeconds(1));
         assertThat(replica.size()).isZero();
+    }
+
+    @Test
+    void only_a_pause_of_a_second_or_more_is_a_warning() {
+        try (CapturedLog log = new CapturedLog(Node.class.getName())) {
+            // The clock tolerates 500 ms after a sleep of a second.
+            pausedNanos += Duration.ofMillis(514).toNanos();
+            time.advance(Duration.ofSeconds(5));
+            pausedNanos += Duration.ofMillis(1_500).toNanos();
+            time.advance(Duration.ofSeconds(5));
+
+            assertThat(log.linesWith("stood still"))
+                    .extracting(line -> line.substring(0, line.indexOf(',')))
+                    .containsExactly(
+                            "DEBUG this process stood still for 14 ms", "WARN this process stood still for 1000 ms");
+        }
     }
 }
