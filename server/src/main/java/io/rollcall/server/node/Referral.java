@@ -62,10 +62,15 @@ final class Referral {
         loop.execute(() -> check(persistence.condition()));
     }
 
-    /** Checks for a better peer now, and again after {@link #INTERVAL}. The loop must call this once a second. */
+    /**
+     * Checks for a better peer now, and again after {@link #INTERVAL} if this member may lack its entries. The loop must
+     * call this once a second.
+     */
     void check(Persistence.Condition entries) {
         if (persistence.hasStore() && !node.config().get(Keys.PEERS).isEmpty()) {
-            loop.after(INTERVAL, () -> round(persistence.condition()));
+            if (entries.mayLackEntries()) {
+                loop.after(INTERVAL, () -> round(persistence.condition()));
+            }
             round(entries);
         }
     }

@@ -32,6 +32,12 @@ record HeaderHash(long a, long b, long c, long d) {
                 LONG.get(hash, 24));
     }
 
+    // The generated equals calls method handles, which the JVM's first compiler does not inline.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof HeaderHash that && a == that.a && b == that.b && c == that.c && d == that.d;
+    }
+
     @Override
     public int hashCode() {
         return (int) a;

@@ -30,6 +30,7 @@ final class TcpListener implements Runnable {
 
     private static final Logger log = LoggerFactory.getLogger(TcpListener.class);
     private static final long SWEEP_MILLIS = 250;
+    private static final long NO_TIMEOUT = 0;
 
     /** The kernel's default costs megabytes for each client that does not read. */
     private static final int SEND_BUFFER = 65_536;
@@ -84,7 +85,7 @@ final class TcpListener implements Runnable {
                 server) {
             while (!stopped) {
                 boolean isPaused = accepting.interestOps() == 0;
-                selector.select(this::handle, SWEEP_MILLIS);
+                selector.select(this::handle, isPaused || !connections.isEmpty() ? SWEEP_MILLIS : NO_TIMEOUT);
                 if (isPaused) {
                     accepting.interestOps(SelectionKey.OP_ACCEPT);
                 }

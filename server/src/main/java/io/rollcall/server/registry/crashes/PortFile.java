@@ -58,9 +58,19 @@ public final class PortFile {
         }
 
         String line() {
-            return URLEncoder.encode(key.app(), StandardCharsets.UTF_8) + " "
-                    + URLEncoder.encode(key.id(), StandardCharsets.UTF_8) + " "
+            return word(key.app()) + " " + word(key.id()) + " "
                     + target.address().getHostAddress() + " " + target.port() + " " + registrar.getHostAddress() + "\n";
+        }
+
+        /** Each save writes all rows, so it encodes only the names that {@link URLDecoder} would not read back. */
+        private static String word(String name) {
+            for (int i = 0; i < name.length(); i++) {
+                char c = name.charAt(i);
+                if (c <= ' ' || c > '~' || c == '%' || c == '+') {
+                    return URLEncoder.encode(name, StandardCharsets.UTF_8);
+                }
+            }
+            return name;
         }
     }
 

@@ -85,7 +85,9 @@ public final class EurekaLists {
         for (Rendering.Format format : Rendering.Format.values()) {
             renderTimes.put(format, new TimeHistogram());
         }
+        // The cache's upkeep after some reads costs less than waking another thread for it.
         this.answers = Caffeine.newBuilder()
+                .executor(Runnable::run)
                 .maximumWeight(cacheBytes)
                 .weigher((Key key, Rendered rendered) -> weight(key.query, rendered.answer))
                 .build();

@@ -30,7 +30,15 @@ class PortFileTest {
         Files.writeString(path, line + " later\n");
         List<PortFile.Row> rows = file.open(Stream::empty);
         assertThat(rows).extracting(PortFile.Row::key).containsExactly(new InstanceKey("DEV/SHOP", "a b"));
-        assertThat(rows.get(0).line()).isEqualTo(line + "\n");
+        assertThat(rows.get(0).line()).isEqualTo("DEV/SHOP a+b fd00:0:0:0:0:0:0:1 8080 10.0.0.7\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"host:shop:8080", "10.0.0.1#80#DEFAULT", "a b", "a+b", "100%", "%41", "käse", "a\u2028b"})
+    void a_saved_id_is_read_back(String id) {
+        PortFile.Row other = PortFile.Row.parse("SHOP a 10.0.0.1 80 10.0.0.7");
+        PortFile.Row row = new PortFile.Row(new InstanceKey("SHOP", id), other.target(), other.registrar());
+        assertThat(PortFile.Row.parse(row.line().strip())).isEqualTo(row);
     }
 
     @ParameterizedTest
