@@ -32,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 class HistoriesTest {
-    private static final int HISTORIES = Integer.getInteger("histories", 1);
     private static final long SEED = Long.getLong("seed", 1);
     private static final int MANY = 10;
     private static final int READS = 8;
@@ -44,6 +43,9 @@ class HistoriesTest {
             Fault.LOSE_POWER,
             Fault.HANG_DISK,
             Fault.HANG_LEADER_DISK);
+
+    /** By default, each fault occurs at least once. */
+    private static final int HISTORIES = Integer.getInteger("histories", ANY.size());
 
     private final Processes processes;
     private final ExecutorService asking = Executors.newFixedThreadPool(READS);
@@ -89,18 +91,6 @@ class HistoriesTest {
                     .flatMap(id -> processes.status(id).stream())
                     .anyMatch(status -> status.snapshotIndex() > 0);
         });
-    }
-
-    @Test
-    void no_write_is_acknowledged_that_only_one_disk_has() throws Exception {
-        processes.answerReads(Reads.BY_BARRIER);
-        requireExplained(new HistoryRun(processes, SEED + HISTORIES, List.of(Fault.HANG_DISK)).run());
-    }
-
-    @Test
-    void a_leader_whose_disk_hangs_is_replaced() throws Exception {
-        processes.answerReads(Reads.BY_BARRIER);
-        requireExplained(new HistoryRun(processes, SEED + HISTORIES + 1, List.of(Fault.HANG_LEADER_DISK)).run());
     }
 
     private static void requireExplained(Result result) throws IOException {

@@ -41,7 +41,7 @@ final class HistoryRun {
     private final List<Fault> faults = new ArrayList<>();
     private int given;
 
-    /** @param leaderFaults faults of which at least one hits the leader */
+    /** @param leaderFaults faults that hit the leader. Consecutive seeds begin with each of them in turn */
     HistoryRun(Processes processes, long seed, List<Fault> leaderFaults) {
         this.processes = processes;
         this.seed = seed;
@@ -97,9 +97,10 @@ final class HistoryRun {
         if (random.nextInt(3) == 0) {
             strike(Fault.CUT_FOLLOWER);
         }
-        do {
+        strike(leaderFaults.get(Math.floorMod(seed, leaderFaults.size())));
+        while ((recording.unknown() == 0 || random.nextInt(6) == 0) && faults.size() < MOST_FAULTS) {
             strike(leaderFaults.get(random.nextInt(leaderFaults.size())));
-        } while ((recording.unknown() == 0 || random.nextInt(6) == 0) && faults.size() < MOST_FAULTS);
+        }
         give(OPERATIONS - given);
         trickle(0, () -> recording.size() >= OPERATIONS);
     }
