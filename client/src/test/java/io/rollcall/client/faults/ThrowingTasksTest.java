@@ -8,6 +8,7 @@ import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.testkit.random.Repetitions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,14 +22,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Repeats one seeded life of a client, and throws from another call of its tasks and callbacks each time. */
 class ThrowingTasksTest {
-    private static final long FIRST_SEED = Long.getLong("seed", 1);
-    private static final int SEEDS = Integer.getInteger("repeat", 1);
     private static final Duration LEASE = Duration.ofSeconds(30);
 
     @ParameterizedTest(name = "pushed: {0}, on demand: {1}")
     @CsvSource({"true, false", "false, false", "true, true"})
     void the_instance_stays_listed_and_its_view_current_wherever_a_task_throws(boolean pushed, boolean onDemand) {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+        for (long seed : Repetitions.seeds(1)) {
             FaultyHost healthy = new FaultyHost(0);
             live(healthy, pushed, onDemand, seed);
             assertThat(healthy.calls()).isGreaterThan(200);

@@ -11,6 +11,7 @@ import io.rollcall.client.RegistryClient;
 import io.rollcall.client.following.SimulatedNodes.Condition;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.testkit.random.Repetitions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -30,14 +31,12 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class SeededFollowingTest {
 
-    private static final long FIRST_SEED = Long.getLong("seed", 1);
-    private static final int SEEDS = Integer.getInteger("repeat", 20);
     private static final int APPLICATIONS = 60;
     private static final Duration WAIT = ofSeconds(2);
 
     @Test
     void while_one_node_answers_both_clients_find_the_same(@TempDir Path folder) {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+        for (long seed : Repetitions.seeds(20)) {
             try {
                 new Sequence(seed, folder.resolve("snapshot-" + seed)).run();
             } catch (AssertionError | RuntimeException failure) {

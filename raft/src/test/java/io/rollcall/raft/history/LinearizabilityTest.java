@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.raft.history.Operation.Kind;
 import io.rollcall.raft.history.Operation.Outcome;
+import io.rollcall.testkit.random.Repetitions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -116,7 +117,7 @@ class LinearizabilityTest {
     @Test
     @Tag("system")
     void planted_stale_reads_in_long_histories_are_noticed() {
-        for (int seed = 0; seed < 5 * Integer.getInteger("repeat", 1); seed++) {
+        for (long seed : Repetitions.seeds(5)) {
             Random random = new Random(seed);
             List<Operation> history = rightHistory(random, 1_000);
             assertThat(Linearizability.holds(history)).as("seed %s", seed).isTrue();

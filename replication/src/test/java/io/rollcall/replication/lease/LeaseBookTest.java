@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.Repetitions;
+import io.rollcall.testkit.random.Repetitions;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -141,7 +141,7 @@ class LeaseBookTest {
     /** The wheel against the plainest book there is: a map of due times. */
     @Test
     void the_wheel_finds_just_what_a_map_of_due_times_finds() {
-        for (long seed = 1; seed <= Repetitions.of(50); seed++) {
+        for (long seed : Repetitions.seeds(50)) {
             RandomGenerator random =
                     RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
             LeaseBook wheel = new LeaseBook(Duration.ofSeconds(5), false);

@@ -1,7 +1,7 @@
 package io.rollcall.replication.lease;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.Repetitions;
+import io.rollcall.testkit.random.Repetitions;
 import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;

@@ -6,14 +6,13 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.InstanceFixtures;
-import io.rollcall.replication.Repetitions;
+import io.rollcall.testkit.random.Repetitions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,7 +22,7 @@ class DigestLawsTest {
     private static final DigestKey KEY = new DigestKey(0x1234, -5);
     private static final NodeId OTHER = new NodeId("other", 3);
 
-    static LongStream seeds() {
+    static long[] seeds() {
         return Repetitions.seeds(20);
     }
 

@@ -3,19 +3,18 @@ package io.rollcall.replication.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.Repetitions;
+import io.rollcall.testkit.random.Repetitions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Merging the same records gives the same table in any order and with any repetitions. */
 class MergeLawsTest {
-    static LongStream seeds() {
+    static long[] seeds() {
         return Repetitions.seeds(40);
     }
 

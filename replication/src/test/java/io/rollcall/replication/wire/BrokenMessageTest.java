@@ -3,7 +3,7 @@ package io.rollcall.replication.wire;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.rollcall.replication.Repetitions;
+import io.rollcall.testkit.random.Repetitions;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -31,7 +31,7 @@ class BrokenMessageTest {
     @ParameterizedTest
     @EnumSource
     void a_truncated_message_is_refused(PeerRequest.Kind kind) {
-        for (long seed = 1; seed <= Repetitions.of(1); seed++) {
+        for (long seed : Repetitions.seeds(1)) {
             MessageGenerator generator = new MessageGenerator(seed);
             byte[] request = request(kind, generator);
             byte[] answer = answer(kind, generator);
@@ -49,7 +49,7 @@ class BrokenMessageTest {
     @ParameterizedTest
     @EnumSource
     void a_message_with_flipped_bits_is_decoded_or_refused(PeerRequest.Kind kind) {
-        for (long seed = 1; seed <= Repetitions.of(50); seed++) {
+        for (long seed : Repetitions.seeds(50)) {
             MessageGenerator generator = new MessageGenerator(seed);
             byte[] request = broken(request(kind, generator), generator.random());
             byte[] answer = broken(answer(kind, generator), generator.random());

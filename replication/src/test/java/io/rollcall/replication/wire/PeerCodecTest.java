@@ -3,12 +3,12 @@ package io.rollcall.replication.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.Repetitions;
 import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.record.Version;
+import io.rollcall.testkit.random.Repetitions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,12 +19,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Messages survive encoding and decoding, and are small. */
 class PeerCodecTest {
-    private static final int MESSAGES = Repetitions.of(50);
+    private static final int MESSAGES = 50;
 
     @ParameterizedTest
     @EnumSource
     void a_request_survives_encoding_and_decoding(PeerRequest.Kind kind) throws MalformedMessageException {
-        for (long seed = 1; seed <= MESSAGES; seed++) {
+        for (long seed : Repetitions.seeds(MESSAGES)) {
             MessageGenerator generator = new MessageGenerator(seed);
             FromPeer<PeerRequest> said = new FromPeer<>(generator.node(), Releases.CURRENT, 0, generator.request(kind));
             byte[] bytes = PeerCodec.encode(said.sender(), said.message());
@@ -35,7 +35,7 @@ class PeerCodecTest {
     @ParameterizedTest
     @EnumSource
     void an_answer_survives_encoding_and_decoding(PeerRequest.Kind kind) throws MalformedMessageException {
-        for (long seed = 1; seed <= MESSAGES; seed++) {
+        for (long seed : Repetitions.seeds(MESSAGES)) {
             MessageGenerator generator = new MessageGenerator(seed);
             long newest = generator.random().nextLong();
             FromPeer<PeerAnswer> said =

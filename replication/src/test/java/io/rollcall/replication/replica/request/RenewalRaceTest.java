@@ -5,10 +5,10 @@ import static io.rollcall.replication.InstanceFixtures.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.ActionType;
-import io.rollcall.replication.Repetitions;
 import io.rollcall.replication.lease.HeadStart;
 import io.rollcall.replication.replica.TestNode;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.testkit.random.Repetitions;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CyclicBarrier;

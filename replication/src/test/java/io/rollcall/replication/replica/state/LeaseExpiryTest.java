@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.settings.Settings;
-import io.rollcall.replication.Repetitions;
 import io.rollcall.replication.replica.ReadStreams;
 import io.rollcall.replication.replica.TestNode;
 import io.rollcall.replication.replica.request.RequestOutcome;
+import io.rollcall.testkit.random.Repetitions;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
@@ -35,7 +35,7 @@ class LeaseExpiryTest {
     /** Whatever the phase of the ticks, the first one that finds a lease run out ends it. */
     @Test
     void the_first_tick_after_a_lease_ran_out_ends_it() {
-        for (long seed = 1; seed <= Repetitions.of(60); seed++) {
+        for (long seed : Repetitions.seeds(60)) {
             RandomGenerator random =
                     RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
             TestNode any = new TestNode();

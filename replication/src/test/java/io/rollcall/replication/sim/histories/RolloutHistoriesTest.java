@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.settings.Settings;
-import io.rollcall.replication.Repetitions;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.sim.Chance;
 import io.rollcall.replication.sim.SimSettings;
 import io.rollcall.replication.wire.PeerRequest.Kind;
+import io.rollcall.testkit.random.Repetitions;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,14 +83,14 @@ class RolloutHistoriesTest {
                 .sum();
     }
 
-    static IntStream seeds() {
-        return IntStream.range(0, Repetitions.of(2));
+    static long[] seeds() {
+        return Repetitions.seeds(2);
     }
 
     /** The seed decides the speed, how far the new instances are ahead, and their homes. */
     @ParameterizedTest
     @MethodSource("seeds")
-    void a_rollout_with_killed_instances_leaves_no_dead_one_after_two_leases(int seed) {
+    void a_rollout_with_killed_instances_leaves_no_dead_one_after_two_leases(long seed) {
         Chance chance = new Chance(seed);
         int size = 90;
         int pause = chance.below(5);

@@ -2,9 +2,9 @@ package io.rollcall.replication.sim.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.replication.Repetitions;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.sim.Trace;
+import io.rollcall.testkit.random.Repetitions;
 import java.util.Map;
 import java.util.PrimitiveIterator;
 import java.util.TreeMap;

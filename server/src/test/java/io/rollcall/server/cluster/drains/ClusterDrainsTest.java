@@ -21,6 +21,7 @@ import io.rollcall.server.registry.drains.LastingDrains;
 import io.rollcall.server.registry.drains.RuleTarget;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.random.Repetitions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +33,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,8 +94,8 @@ class ClusterDrainsTest {
         assertThat(spread).isCompleted();
     }
 
-    static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("seeds", 3));
+    static long[] seeds() {
+        return Repetitions.seeds(3);
     }
 
     @ParameterizedTest

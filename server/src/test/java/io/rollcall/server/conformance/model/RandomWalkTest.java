@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Compares random histories with {@link ReferenceModel}. {@code -Dseeds=2000} runs more histories, {@code -Dseed=17}
- * repeats one. With {@code -Drollcall.test.deviations=off} the model is that of the reference, and the reference must
+ * names the first. With {@code -Drollcall.test.deviations=off} the model is that of the reference, and the reference must
  * pass.
  */
 class RandomWalkTest {
@@ -20,12 +20,8 @@ class RandomWalkTest {
     @Test
     @Timeout(value = 1, unit = TimeUnit.DAYS) // for many seeds
     void random_histories_match_the_model() {
-        Long single = Long.getLong("seed");
-        if (single != null) {
-            walk(single, single);
-        } else {
-            walk(1, Integer.getInteger("seeds", 5));
-        }
+        long first = Long.getLong("seed", 1);
+        walk(first, first + Integer.getInteger("seeds", 5) - 1);
     }
 
     @Test

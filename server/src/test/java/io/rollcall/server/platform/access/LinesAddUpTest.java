@@ -10,6 +10,7 @@ import io.rollcall.server.platform.access.proof.ProofStanding;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.testkit.ManualLoop;
+import io.rollcall.testkit.random.Repetitions;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -92,7 +93,7 @@ class LinesAddUpTest {
     @ParameterizedTest
     @EnumSource
     void several_lines_permit_all_that_one_permits_and_nothing_else(ProofStanding.Valid standing) {
-        for (int seed = 0; seed < 200; seed++) {
+        for (long seed : Repetitions.seeds(200)) {
             SplittableRandom random = new SplittableRandom(seed);
             List<String> lines = Stream.generate(() -> line(random))
                     .limit(random.nextInt(2, 5))

@@ -2,6 +2,7 @@ package io.rollcall.server.platform.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.testkit.random.Repetitions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -57,7 +58,7 @@ class HeapBudgetTest {
 
     @Test
     void shares_that_fill_in_any_order_stay_within_the_budget_once_the_droppable_ones_shrink() {
-        for (int seed = 0; seed < 200; seed++) {
+        for (long seed : Repetitions.seeds(200)) {
             HeapBudget filled = new HeapBudget(256 * MIB);
             List<Share> order = new ArrayList<>(List.of(Share.values()));
             Collections.shuffle(order, new Random(seed));

@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.testkit.random.Repetitions;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -54,7 +55,7 @@ class NumberWindowTest {
 
     @Test
     void random_sequences_give_the_same_result_as_a_set_of_used_numbers() {
-        for (int seed = 0; seed < 50; seed++) {
+        for (long seed : Repetitions.seeds(50)) {
             SplittableRandom random = new SplittableRandom(seed);
             NumberWindow walked = new NumberWindow();
             Set<Long> used = new HashSet<>();

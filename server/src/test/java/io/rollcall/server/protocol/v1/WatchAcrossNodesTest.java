@@ -43,6 +43,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class WatchAcrossNodesTest {
     private static final int SEEDS = Integer.getInteger("walks", 2);
 
+    /** This seed and the next have four reconnections after a silent home. */
+    private static final long USUAL_SEED = 3;
+
+    private static final long FIRST_SEED = Long.getLong("seed", USUAL_SEED);
+
     /** The number of random walks that have ended. */
     private static int walks;
     /** The number of reconnections that would lead to a wrong list if tokens did not contain the silent homes. */
@@ -247,14 +252,13 @@ class WatchAcrossNodesTest {
     /** A single random walk may not contain this case, but all of them together must. */
     @AfterAll
     static void a_walk_contained_a_reconnection_after_a_silent_home() {
-        if (walks == SEEDS) {
+        if (walks == SEEDS && FIRST_SEED == USUAL_SEED) {
             assertThat(broughtBySilence).isPositive();
         }
     }
 
-    /** The first two seeds have that case four times. */
     static LongStream seeds() {
-        return LongStream.range(3, 3 + SEEDS);
+        return LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
     }
 
     /** Random operations, broken links, restarts and clock changes, with watchers that reconnect to any node. */

@@ -2,6 +2,7 @@ package io.rollcall.server.registry.format;
 
 import io.rollcall.client.internal.net.AnswerFuzz;
 import io.rollcall.server.protocol.nacos.grpc.ProtobufFuzz;
+import io.rollcall.testkit.random.Repetitions;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the properties of the fuzz targets for each seed, and for random changes of each. */
 class SeedCorpusTest {
-    private static final int CHANGES = 50 * Integer.getInteger("repeat", 1);
+    private static final int CHANGES = Repetitions.of(50);
 
     static Stream<Arguments> seeds() {
         return Stream.of(
@@ -35,7 +36,7 @@ class SeedCorpusTest {
     void a_changed_document_is_rejected_with_a_message_or_carried_unchanged(
             String name, byte[] seed, Consumer<byte[]> property) {
         property.accept(seed);
-        RandomGenerator random = new SplittableRandom(seed.length);
+        RandomGenerator random = new SplittableRandom(Repetitions.firstSeed() + seed.length);
         for (int i = 0; i < CHANGES; i++) {
             property.accept(changed(seed, random));
         }

@@ -11,6 +11,7 @@ import io.rollcall.client.model.Port;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.testkit.Instances;
+import io.rollcall.testkit.random.Repetitions;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -23,11 +24,11 @@ import javax.xml.parsers.ParserConfigurationException;
 import org.junit.jupiter.api.Test;
 
 class XmlRoundTripTest {
-    private static final int ROUNDS = 1_000 * Integer.getInteger("repeat", 1);
+    private static final int ROUNDS = 1_000;
 
     @Test
     void a_generated_instance_is_unchanged_after_writing_and_reading_xml() {
-        for (int seed = 0; seed < ROUNDS; seed++) {
+        for (long seed : Repetitions.seeds(ROUNDS)) {
             RegisteredInstance made = GeneratedInstances.of(seed);
 
             RegisteredInstance read = EurekaXml.readRegistration(EurekaXml.instance(made), 7);
@@ -41,7 +42,7 @@ class XmlRoundTripTest {
 
     @Test
     void an_instance_registered_as_json_has_the_same_meaning_in_xml() {
-        for (int seed = 0; seed < ROUNDS; seed++) {
+        for (long seed : Repetitions.seeds(ROUNDS)) {
             Instance made = GeneratedInstances.of(seed).instance();
 
             RegisteredInstance json = EurekaJson.readRegistration(EurekaJson.registration(made), 7);

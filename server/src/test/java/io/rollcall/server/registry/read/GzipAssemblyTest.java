@@ -22,6 +22,7 @@ import io.rollcall.server.registry.health.OddServer;
 import io.rollcall.server.registry.view.ViewFixtures;
 import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.testkit.Gzip;
+import io.rollcall.testkit.random.Repetitions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +52,7 @@ class GzipAssemblyTest {
 
     @Test
     void separately_compressed_parts_decompress_to_one_text() {
-        for (long seed = 1; seed <= 300; seed++) {
+        for (long seed : Repetitions.seeds(300)) {
             RandomGenerator random = seeded(seed);
             ByteArrayOutputStream expected = new ByteArrayOutputStream();
             List<Deflated> whole = new ArrayList<>();
@@ -82,11 +83,11 @@ class GzipAssemblyTest {
     /** A cached part must still fit after any change of its neighbours and any number of renewals. */
     @Test
     void compressed_answers_stay_valid_while_instances_change_and_renew() {
-        RandomGenerator random = seeded(11);
+        RandomGenerator random = seeded(Repetitions.firstSeed());
         ViewPublisher publisher = ViewFixtures.publisher();
         // Every instance has a new renewal time each time it is written.
         RegistryReader reader = reader(publisher, lease -> random.nextLong(1L << 40), 64 << 20);
-        for (int step = 0; step < 500 * Integer.getInteger("repeat", 1); step++) {
+        for (int step = 0; step < Repetitions.of(500); step++) {
             LiveInstance shown = shown(
                     "APP" + random.nextInt(2),
                     "i" + random.nextInt(400),

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.StatusCounts;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.testkit.random.Repetitions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -84,7 +85,7 @@ class ApplicationViewTest {
 
     @Test
     void changes_can_be_added_together() {
-        for (long seed = 1; seed <= 15 * Integer.getInteger("repeat", 1); seed++) {
+        for (long seed : Repetitions.seeds(15)) {
             RandomGenerator random = seeded(seed);
             for (int round = 0; round < 8; round++) {
                 TreeMap<String, LiveInstance> batch = new TreeMap<>();

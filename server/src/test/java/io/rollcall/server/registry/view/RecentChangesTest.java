@@ -11,6 +11,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.view.changes.ChangeTimes;
+import io.rollcall.testkit.random.Repetitions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -59,7 +60,7 @@ class RecentChangesTest {
 
     @Test
     void recent_changes_equal_those_of_a_plain_list_after_any_changes_and_expiries() {
-        for (int seed = 0; seed < 3 * Integer.getInteger("repeat", 1); seed++) {
+        for (long seed : Repetitions.seeds(3)) {
             RandomGenerator random = seeded(seed);
             int instances = random.nextInt(1, 6_000);
             AtomicLong now = new AtomicLong();

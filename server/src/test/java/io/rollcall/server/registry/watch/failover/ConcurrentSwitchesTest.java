@@ -7,6 +7,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.registry.watch.WatchFilter;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.random.Repetitions;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Real threads switch the sources and change instances, while watchers join, stall and resume. */
 class ConcurrentSwitchesTest {
     private static final int APPLICATIONS = 30;
-    private static final int BURSTS = 40 * Integer.getInteger("repeat", 1);
+    private static final int BURSTS = Repetitions.of(40);
     private static final List<WatchFilter> FILTERS =
             List.of(WatchFilter.ALL, TwoRegions.ONE_APPLICATION, TwoRegions.FOLLOWER, allOf("west"), allOf("dev"));
 
@@ -49,7 +50,7 @@ class ConcurrentSwitchesTest {
 
     @Test
     void each_watcher_ends_with_the_list_of_the_node_after_one_snapshot() {
-        SplittableRandom seeds = new SplittableRandom(1);
+        SplittableRandom seeds = new SplittableRandom(Repetitions.firstSeed());
         for (int burst = 0; burst < BURSTS; burst++) {
             watchers.add(node.watch(FILTERS.get(burst % FILTERS.size()), burst % 3 == 2));
             CompletableFuture.allOf(
