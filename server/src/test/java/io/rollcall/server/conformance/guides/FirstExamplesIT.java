@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FirstExamplesIT {
     /** The pages that this test leaves out. Each value names the test that runs the example, or the reason. */
     private static final Map<String, String> OTHER_PAGES = Map.ofEntries(
+            entry("README.md", "no example"),
             entry("backup.md", "BackupGuideTest"),
             entry("concepts.md", "no example"),
             entry("eureka-clients.md", "SpringSettingsIT"),
