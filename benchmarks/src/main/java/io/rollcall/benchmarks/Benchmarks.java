@@ -59,7 +59,6 @@ public final class Benchmarks {
             case "day" -> DayCommand.run(rest);
             case "dns" -> DnsCommand.run(rest);
             case "footprint" -> FootprintCommand.run(rest);
-
             case "kubernetes" -> KubernetesCommand.run(rest);
             case "load" -> LoadCommand.run(rest);
             case "nacos" -> NacosCommand.run(rest);
