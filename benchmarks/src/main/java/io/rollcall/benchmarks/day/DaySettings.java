@@ -21,7 +21,7 @@ public record DaySettings(
         @Default("60") int warmUp,
         @Default("5") int rounds,
         @Default("60") int seconds,
-        @Default(value = "-Xmx96m", separator = " ") List<String> jvm,
+        @Default(value = "-Xmx80m", separator = " ") List<String> jvm,
         @Default(value = "-Xmx256m", separator = " ") List<String> eurekaJvm,
         @Default("server/target/rollcall.jar") Path server,
         @Default("before.jar") Path before,
