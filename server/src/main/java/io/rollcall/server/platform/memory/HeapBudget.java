@@ -115,13 +115,18 @@ public final class HeapBudget {
      * shares, at the expense of the garbage collector.
      */
     public long roomForPeers() {
-        long room = limitBytes - used(Share.REGISTRY);
+        return limitBytes - used(Share.REGISTRY) - takenFromRegistry();
+    }
+
+    /** What other shares use beyond their guaranteed parts, and cannot drop. */
+    private long takenFromRegistry() {
+        long taken = 0;
         for (Share other : SHARES) {
             if (other != Share.REGISTRY && !other.isDroppable()) {
-                room -= Math.max(0, used(other) - guaranteed(other));
+                taken += Math.max(0, used(other) - guaranteed(other));
             }
         }
-        return room;
+        return taken;
     }
 
     /** Whether a registry of this size fits into the heap at all. */
@@ -141,9 +146,9 @@ public final class HeapBudget {
 
     /** The message of a node that cannot hold {@code what}, with which the registry has the given size. */
     public String tooSmallFor(String what, long registryBytes) {
+        long neededMib = heapMibFor(registryBytes + takenFromRegistry());
         return "this node's heap of " + mib(heapBytes) + " MiB is too small for " + what + ": the registry takes "
-                + mib(registryBytes) + " MiB or more. Start it with -Xmx" + heapMibFor(registryBytes)
-                + "m in ROLLCALL_JAVA_OPTS";
+                + mib(registryBytes) + " MiB or more. Start it with -Xmx" + neededMib + "m in ROLLCALL_JAVA_OPTS";
     }
 
     /** Counts a refusal, and returns the message for the caller or the log. */

@@ -110,4 +110,13 @@ class HeapBudgetTest {
                 .contains("heap budget", "request bodies", "28 of 28 MiB", "heap of 256 MiB", "-Xmx");
         assertThat(budget.refusals(Share.REQUEST_BODIES)).isEqualTo(1);
     }
+
+    @Test
+    void the_advised_heap_has_room_for_the_open_connections() {
+        HeapBudget small = new HeapBudget(128 * MIB);
+        assertThat(small.tooSmallFor("more instances", 43 * MIB)).contains("-Xmx128m");
+
+        small.take(Share.CONNECTIONS, 30 * MIB);
+        assertThat(small.tooSmallFor("more instances", 43 * MIB)).contains("-Xmx192m");
+    }
 }
