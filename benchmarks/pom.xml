@@ -15,10 +15,6 @@
       <groupId>io.rollcall</groupId>
       <artifactId>rollcall-client</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.rollcall</groupId>
-      <artifactId>rollcall-replication</artifactId>
-    </dependency>
     <!-- The test kit. -->
     <dependency>
       <groupId>io.rollcall</groupId>

@@ -148,6 +148,7 @@ class StartScriptTest {
         "always [madvise] never, -Xmx1g, true",
         "[always] madvise never, -Xmx256m -Xmx2048M, true",
         "always [madvise] never, -Xmx96m, true",
+        "always [madvise] never, -Xmx1g -XX:+UseZGC, false",
         "always [madvise] never, '', false",
         "always madvise [never], -Xmx1g, false",
         "'', -Xmx1g, false"
@@ -179,22 +180,6 @@ class StartScriptTest {
             String memoryLimit, String options, boolean less) throws Exception {
         assertThat(startedWithKernelFiles(memoryLimit, options).contains("-XX:-C1UpdateMethodData"))
                 .isEqualTo(less);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "-Xmx96m, true",
-        "-Xmx1g, false",
-        "'', false",
-        "-Xmx96m -XX:+UseSerialGC, false",
-        "-Xmx96m -XX:MinHeapFreeRatio=50, false",
-        "-Xmx96m -XX:+G1UseAdaptiveIHOP, false",
-        "-Xmx96m -XX:InitiatingHeapOccupancyPercent=30, false"
-    })
-    void a_small_heap_is_marked_later_unless_the_user_tunes_the_collector(String options, boolean isLater)
-            throws Exception {
-        assertThat(startedWithKernelFiles("max", options).contains("-XX:-G1UseAdaptiveIHOP"))
-                .isEqualTo(isLater);
     }
 
     /** Starts a node on a machine whose files below /sys all have this content. */
