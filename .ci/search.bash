@@ -1,7 +1,7 @@
 # Runs the random tests with new seeds: .ci/run search MINUTES [NAME...]. docs/testing.md describes the output.
 
-# A name, the property for the number of seeds, the seeds of one batch, and Maven's arguments. A batch takes at most
-# a few minutes. Without a property, a batch counts as one seed.
+# A name, the property for the number of seeds, the seeds of one batch, and Maven's arguments. Small batches report
+# failures early. Without a property, a batch counts as one seed.
 searches() {
   local others
   others=$(grep -rlE 'Repetitions\.(seeds|firstSeed)\(' {client,replication,raft,server}/src/test |
