@@ -142,10 +142,10 @@ public record NacosCommand(NacosSettings settings) {
                 join(connection.subscribe("connected-" + Math.max(0, service - 1)));
             }
             Pace.pause(Duration.ofSeconds(settings.seconds()));
-            String status = Files.readString(Path.of("/proc/" + side.usage().pid() + "/status"));
+            double residentMib = side.usage().residentMib();
             long stillOpen = open.stream().filter(each -> !each.hasEnded()).count();
             return new Footprint(
-                    number(status, "VmRSS:\\s+(\\d+) kB") * 1_024 / MIB,
+                    residentMib,
                     number(side.usage().jcmd("GC.class_histogram"), "Total\\s+\\d+\\s+(\\d+)") / MIB,
                     stillOpen);
         } finally {
