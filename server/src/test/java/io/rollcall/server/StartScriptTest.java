@@ -138,9 +138,9 @@ class StartScriptTest {
         "25, true",
         "25.0.1, true"
     })
-    void only_a_java_that_can_is_told_to_return_freed_native_memory(String version, boolean can) throws Exception {
+    void only_a_jvm_with_the_flag_trims_its_native_heap(String version, boolean hasFlag) throws Exception {
         assertThat(started(version, Map.of()).contains("-XX:TrimNativeHeapInterval=60000"))
-                .isEqualTo(can && Files.exists(Path.of("/etc/ld.so.cache")));
+                .isEqualTo(hasFlag && Files.exists(Path.of("/etc/ld.so.cache")));
     }
 
     @ParameterizedTest
