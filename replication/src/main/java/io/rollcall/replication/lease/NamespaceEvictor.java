@@ -172,8 +172,9 @@ public final class NamespaceEvictor {
                 && overdue.stream().anyMatch(lease -> now - lastTooMany < lease.renewalWithinNanos());
     }
 
+    /** Includes the waiting leases whose silent node is released before the next tick. */
     void release() {
-        released = hasOverdue();
+        released = hasOverdue() || !waiting.isEmpty();
     }
 
     boolean isReleased() {
