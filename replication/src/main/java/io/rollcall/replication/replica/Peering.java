@@ -71,6 +71,7 @@ public final class Peering {
     public void takeOverNewer(InstanceKey key, RegistryRecord newer) {
         synchronized (replica) {
             parts.merger.merge(newer);
+            parts.takeovers.noteRouteThroughHome(key);
             parts.takeovers.takeOver(key, ReplicationCounter.TAKEOVER_NEWER);
         }
     }

@@ -81,6 +81,19 @@ public final class TakeoverRules {
         }
     }
 
+    /** Records a home of which this node has just learned from a conflict, because the client may renew there too. */
+    public void noteRouteThroughHome(InstanceKey key) {
+        InstanceRecord record = state.table().live(key);
+        LiveInstance instance = state.live().get(key);
+        // A lease without routes gets its renewals from Eureka servers, which send each to every node.
+        if (record != null
+                && instance != null
+                && !state.table().isHome(record)
+                && !instance.lease().routes().isEmpty()) {
+            instance.lease().renewsThrough(record.version().home(), state.now());
+        }
+    }
+
     /** Takes an instance over if it still has another home, and has renewed here within its lease. */
     public void takeOver(InstanceKey key, ReplicationCounter why) {
         InstanceRecord record = state.table().live(key);

@@ -96,6 +96,16 @@ class AllReadersTest {
         run(seed, parse(faults), "JAVA", folder);
     }
 
+    @Tag("system")
+    @ParameterizedTest(name = "seed {0}")
+    @CsvSource(
+            delimiter = ' ',
+            value = {"61201 RESTART_IN_SPLIT", "200001 RESTART_IN_SPLIT,SPLIT,ONE_WAY"})
+    void each_reader_gets_a_true_list_in_a_run_with_all_sdks_that_once_failed(
+            long seed, String faults, @TempDir Path folder) {
+        run(seed, parse(faults), "JAVA,GO,PYTHON", folder);
+    }
+
     private static List<ClusterFault> parse(String faults) {
         return Stream.of(faults.split(",")).map(ClusterFault::valueOf).toList();
     }
@@ -106,6 +116,7 @@ class AllReadersTest {
             try {
                 scenario.run(faults);
             } catch (AssertionError | RuntimeException failure) {
+                scenario.printHistories(String.valueOf(failure.getMessage()));
                 throw new AssertionError(
                         "seed %d failed: %s\n%s\nreplay: mvn test -pl server -am -Dtest='AllReadersTest#*fault' -Dseeds=1 -Dseed=%d -Dsdks=%s -Dfaults=%s"
                                 .formatted(

@@ -27,6 +27,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * One run: a cluster, its writers and readers, and faults one after the other. In each second, an {@link InstanceAction} may
@@ -330,12 +332,19 @@ final class FaultRun implements AutoCloseable {
             @Override
             public void registered(Claim claim) {
                 reachSide();
-                // A paused node may get the registration too, and become the home when it wakes.
                 truth.registered(
                         writer,
-                        cluster.members().stream()
-                                .filter(home -> home.equals(writer.lastNode()) || !(home.isRunning() || home.isDown()))
-                                .toList());
+                        cluster.members().stream().filter(this::mayBecomeHome).toList());
+            }
+
+            /**
+             * A paused node may get the registration too. A former home behind a split takes the instance back if the
+             * record arrives while the new home still seems silent.
+             */
+            private boolean mayBecomeHome(VirtualNode node) {
+                return node.equals(writer.lastNode())
+                        || !(node.isRunning() || node.isDown())
+                        || (!passesRenewals(writer.lastNode(), node) && truth.mayBeHome(writer, node));
             }
 
             @Override
@@ -452,6 +461,17 @@ final class FaultRun implements AutoCloseable {
         events.add(line);
         // Puts the event between the log lines of the nodes.
         System.out.println(line);
+    }
+
+    /** Prints what each running node knows about the instance that a failure names. */
+    void printHistories(String failure) {
+        Matcher address = Pattern.compile("10\\.0\\.\\d+\\.\\d+").matcher(failure);
+        if (address.find()) {
+            String request = "GET /api/v1/instances/ORDERS/" + address.group() + ":8080/history";
+            runningNodes()
+                    .forEach(node -> System.out.println(
+                            "history at " + node + ": " + node.send(request).text()));
+        }
     }
 
     List<String> lastEvents(int count) {

@@ -324,6 +324,10 @@ final class Truth {
         }
     }
 
+    boolean mayBeHome(InstanceWriter writer, VirtualNode node) {
+        return of(writer).home.mayBe(node);
+    }
+
     /** A node has accepted a renewal. */
     void renewed(InstanceWriter writer) {
         Facts facts = of(writer);
@@ -351,7 +355,7 @@ final class Truth {
     }
 
     /**
-     * The known issue "A drained instance that kept running is UP again". The side that the client had left has evicted
+     * The known issue "A drained instance gets calls again". The side that the client had left has evicted
      * the instance, and takes its registration for that of a new process.
      */
     private boolean returnsAfterItsLease(Facts facts, Renewal last) {

@@ -30,6 +30,11 @@ class EurekaWriter extends InstanceWriter {
     }
 
     @Override
+    public boolean mayRenewAtUnusedNode(long sinceSecond) {
+        return kind == Kind.EUREKA && nodes.hasLeft();
+    }
+
+    @Override
     public void resume() {
         seconds = -1;
         tick();

@@ -205,7 +205,7 @@ public abstract class InstanceWriter {
         return nodes.node();
     }
 
-    /** Whether the client spreads its renewals, and some node has got none of them since that second. */
+    /** Whether the next renewal may go to a node that has got none since that second, or since the client chose it. */
     public boolean mayRenewAtUnusedNode(long sinceSecond) {
         return false;
     }

@@ -19,6 +19,7 @@ public final class NodeChoice {
 
     private int last;
     private int unread;
+    private boolean hasLeft;
 
     private NodeChoice(VirtualCluster cluster, int start, IntUnaryOperator first) {
         this.cluster = cluster;
@@ -54,6 +55,12 @@ public final class NodeChoice {
     /** Lets a sticky client go on with the next node. */
     public void leave() {
         last = (last + 1) % cluster.members().size();
+        hasLeft = true;
+    }
+
+    /** Whether the client has left a node, and no node has answered it since. */
+    boolean hasLeft() {
+        return hasLeft;
     }
 
     /** Asks the running nodes in turn, until one gives a result. */
@@ -103,6 +110,7 @@ public final class NodeChoice {
             Optional<T> result = attempt.apply(cluster.members().get(index));
             if (result.isPresent()) {
                 last = index;
+                hasLeft = false;
                 return result;
             }
         }
