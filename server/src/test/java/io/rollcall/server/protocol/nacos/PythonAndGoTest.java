@@ -157,6 +157,19 @@ class PythonAndGoTest {
         }
 
         @Test
+        void a_python_instance_stays_if_a_partition_begins_before_its_client_registers_at_the_next_node() {
+            a.disconnect(List.of(provider(a, PYTHON, "")));
+            a.pass(20);
+            cluster.isolate(cluster.member("b"));
+            a.pass(10);
+            GrpcClient moved = provider(b, PYTHON, "");
+
+            b.pass(120, moved);
+
+            assertThat(a.ids("ORDERS")).containsExactly(ORDERS.id());
+        }
+
+        @Test
         void a_python_instance_outlasts_a_move_until_the_timer_of_its_client() {
             GrpcClient client = provider(a, PYTHON, "");
             a.local.state.mayBeRead(false);

@@ -54,6 +54,9 @@ public final class ConnectionInstances {
     /** Whether the client has sent a message after another registration had replaced one of its own. */
     private volatile boolean isShared;
 
+    /** The peers that were linked when the connection closed. Only a client that repeats its requests late has any. */
+    private volatile Set<String> possibleNextNodes = Set.of();
+
     private boolean isQuiet;
     private volatile boolean hasEnded;
 
@@ -336,6 +339,9 @@ public final class ConnectionInstances {
             watched.closedByClient();
         }
         if (end()) {
+            if (client.has(ClientKind.Trait.REPEATS_LATE)) {
+                possibleNextNodes = leases.linkedPeers();
+            }
             leases.closed(this, client.reconnectTime());
         }
     }
@@ -371,13 +377,21 @@ public final class ConnectionInstances {
         all().forEach(owned -> leases.shared.handOver(owned.versioned().key(), true, others -> {}));
     }
 
+    /** Leaves the instances to their leases if a link has failed since the close: it may hide the next registration. */
     void removeAll() {
+        boolean hasLostPeer =
+                !possibleNextNodes.isEmpty() && !leases.linkedPeers().containsAll(possibleNextNodes);
         for (Owned owned : all()) {
             InstanceKey key = owned.versioned().key();
             Caller last = owned.caller();
             Caller ended = new Caller(
                     last.origin(), last.identity(), last.address(), "a Nacos connection that ended", last.request());
-            if (leases.handOver(key) == 0) {
+            if (leases.handOver(key) > 0) {
+                continue;
+            }
+            if (hasLostPeer) {
+                leases.naming.registry().clientMoved(key);
+            } else {
                 attempt(
                         key,
                         () -> leases.naming.disconnect(key, owned.versioned().lastDirtyTimestamp(), ended));

@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.nacos.lease;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.server.cluster.Peers;
 import io.rollcall.server.protocol.nacos.naming.ClientMemory;
 import io.rollcall.server.protocol.nacos.naming.Naming;
@@ -13,6 +14,7 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +40,7 @@ public final class ConnectionLeases {
     final Naming naming;
     final ClientMemory memory;
     final SharedInstances shared;
+    private final Supplier<Peers> peers;
     private final Loop loop;
 
     /** Open connections that have instances. */
@@ -60,6 +63,7 @@ public final class ConnectionLeases {
     public ConnectionLeases(Naming naming, ClientMemory memory, Supplier<Peers> peers, Loop loop) {
         this.naming = naming;
         this.memory = memory;
+        this.peers = peers;
         this.loop = loop;
         shared = new SharedInstances(peers, loop, this::handOver);
     }
@@ -123,6 +127,14 @@ public final class ConnectionLeases {
             }
         }
         return false;
+    }
+
+    /** The peers that exchange messages with this node in both directions. */
+    Set<String> linkedPeers() {
+        return peers.get().view().peers().stream()
+                .filter(peer -> peer.link() == ClusterView.Link.UP)
+                .map(ClusterView.Peer::name)
+                .collect(Collectors.toSet());
     }
 
     synchronized void closed(ConnectionInstances instances, Duration reconnectTime) {
