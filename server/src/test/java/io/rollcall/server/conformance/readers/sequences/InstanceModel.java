@@ -56,6 +56,9 @@ final class InstanceModel implements InstanceWriter.Listener {
     /** Until when a node that has renewed the lease for an operator may refute the end of a connection. */
     private long refutedUntil;
 
+    /** Only the home records the end of a stay, so a stopped node's last list may bring the instance back at a restart of all. */
+    private boolean isRememberedByStoppedNode;
+
     private boolean mayLackHome;
     private boolean isSplit;
     private boolean areAllStopped;
@@ -248,6 +251,7 @@ final class InstanceModel implements InstanceWriter.Listener {
 
     private void leaseBegins() {
         presence = Presence.REGISTERED;
+        isRememberedByStoppedNode = false;
         goesAt(Moment.at(now() + lease));
         hasRenewedFirst = false;
         mayLackHome = false;
@@ -270,6 +274,7 @@ final class InstanceModel implements InstanceWriter.Listener {
     }
 
     void cancelled() {
+        isRememberedByStoppedNode = false;
         status.endSettings(false);
         if (status.isPersistent) {
             status.endSettings(true);
@@ -375,6 +380,14 @@ final class InstanceModel implements InstanceWriter.Listener {
         holdEnds = mayOutlastHome() ? holdEnds.or(now() + SILENT_HOME) : Moment.at(now() + SILENT_HOME);
     }
 
+    void oneNodeStops() {
+        isRememberedByStoppedNode = isRemembered();
+    }
+
+    void oneNodeStarts() {
+        isRememberedByStoppedNode = false;
+    }
+
     /** The other nodes do not know the last renewal, so they count a whole lease. */
     void homeMayChange() {
         mayLackHome = true;
@@ -391,6 +404,10 @@ final class InstanceModel implements InstanceWriter.Listener {
      */
     void allNodesStop(long firstStop, boolean isKill, boolean keepsHolds) {
         areAllStopped = true;
+        if (isRememberedByStoppedNode && !isListed()) {
+            presence = Presence.REMEMBERED;
+        }
+        isRememberedByStoppedNode = false;
         if (isListed() && !status.isPersistent) {
             Moment stayEnds = unlisted().isAhead(now()) && !mayBeHeld() ? Moment.NEVER : Moment.NEVER.or(now());
             mayKeepEarlierHold = mayBeHeld() && !notReturned().hasPassed(now());

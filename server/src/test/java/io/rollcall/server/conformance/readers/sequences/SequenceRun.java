@@ -231,6 +231,7 @@ final class SequenceRun implements Run {
     private void stopOne(VirtualNode node, boolean isKill) {
         end(List.of(node), isKill);
         stop = new Stop(node, cluster.second(), isKill);
+        models().forEach(InstanceModel::oneNodeStops);
         models().forEach(InstanceModel::homeMayChange);
         reconnectedBy = cluster.second() + RECONNECTION;
     }
@@ -244,6 +245,7 @@ final class SequenceRun implements Run {
         stop = null;
         passUntilReady();
         lastStart = cluster.second();
+        models().forEach(InstanceModel::oneNodeStarts);
         models().forEach(InstanceModel::homeMayChange);
     }
 
