@@ -10,14 +10,15 @@ import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.replica.state.InstanceEventListener;
 import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.replication.replica.values.Marks;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.compose.RemoteNamespace;
+import io.rollcall.server.registry.holds.HoldReason;
+import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.verdict.InstanceFailures.State;
-import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,13 +27,13 @@ import org.jspecify.annotations.Nullable;
  * holding their locks. Renewals cause no call.
  */
 final class IncidentRecorder implements InstanceEventListener, RemoteNamespace.Listener {
-    private static final int TIMESTAMP_DIGITS = 13;
-
     private final Incidents incidents;
     private final LongSupplier nanos;
     private final BooleanSupplier isRecording;
+    private final Supplier<Holds> holds;
 
-    IncidentRecorder(Incidents incidents, LongSupplier nanos, BooleanSupplier isRecording) {
+    IncidentRecorder(Incidents incidents, LongSupplier nanos, BooleanSupplier isRecording, Supplier<Holds> holds) {
+        this.holds = holds;
         this.incidents = incidents;
         this.nanos = nanos;
         this.isRecording = isRecording;
@@ -142,7 +143,7 @@ final class IncidentRecorder implements InstanceEventListener, RemoteNamespace.L
 
     private void registeredAgain(InstanceKey key, EncodedInstance old, EncodedInstance next) {
         boolean startsAgain = old.status() == InstanceStatus.UP && next.status() == InstanceStatus.STARTING;
-        if (startsAgain || isOfNextProcess(old, next)) {
+        if (startsAgain || followsCrash(key, old, next)) {
             long now = nanos.getAsLong();
             incidents.open(StoredName.of(key), now, incident -> {
                 incident.ended(old);
@@ -155,21 +156,15 @@ final class IncidentRecorder implements InstanceEventListener, RemoteNamespace.L
         }
     }
 
-    /**
-     * Whether only the timestamp is new. A running client raises it only with a change of its data. Nacos instances are
-     * an exception, because a node gives them a timestamp for each connection.
-     */
-    private static boolean isOfNextProcess(EncodedInstance old, EncodedInstance next) {
-        long runMillis = next.lastDirtyTimestamp() - old.lastDirtyTimestamp();
-        int length = old.members().length;
-        if (runMillis < InstanceFailures.SHORTEST_RUN.toMillis()
-                || runMillis > InstanceFailures.KEPT.toMillis()
-                || old.status() != next.status()
-                || length != next.members().length) {
-            return false;
-        }
-        int rest = Math.min(length, Arrays.mismatch(old.members(), next.members()) + TIMESTAMP_DIGITS);
-        return Arrays.equals(old.members(), rest, length, next.members(), rest, length) && !Marks.isOfNacos(next);
+    /** Whether a new process registers as UP after crash detection has found the last one dead. */
+    private boolean followsCrash(InstanceKey key, EncodedInstance old, EncodedInstance next) {
+        return old.status() == InstanceStatus.UP
+                && next.status() == InstanceStatus.UP
+                && next.lastDirtyTimestamp() - old.lastDirtyTimestamp() >= InstanceFailures.SHORTEST_RUN.toMillis()
+                && holds.get()
+                        .reason(key)
+                        .filter(reason -> reason != HoldReason.EXPIRED && reason != HoldReason.NOT_RETURNED)
+                        .isPresent();
     }
 
     @Override

@@ -66,7 +66,7 @@ public final class Verdicts {
         this.pods = pods;
         this.wall = wall;
         incidents = new Incidents(Math.min(publisher.budget().heapBytes() / HEAP_PART, MAX_BYTES));
-        recorder = new IncidentRecorder(incidents, publisher::nanos, this::isReady);
+        recorder = new IncidentRecorder(incidents, publisher::nanos, this::isReady, views::holds);
     }
 
     /** The listener for {@link JoinedPods#follow}. */

@@ -6,10 +6,12 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.network.PortConnector.Result;
 import io.rollcall.server.registry.crashes.Workload.Program;
 import io.rollcall.server.registry.holds.HoldReason;
 import io.rollcall.server.registry.holds.PortFindings;
+import io.rollcall.server.registry.verdict.VerdictKind;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -47,6 +49,28 @@ class CrashesInClusterTest {
         return cluster.node("a").node.crashes().findings();
     }
 
+    @ParameterizedTest(name = "keeps its connection: {0}")
+    @CsvSource({"true, 5", "false, 40"})
+    void a_killed_process_is_skipped_at_all_nodes_in_the_promised_time(boolean keepsConnection, int seconds) {
+        fleet.startWitness(cluster.node("a"));
+        shop.keepsConnection = keepsConnection;
+        shop.renew();
+        shop.kill();
+        fleet.pass(seconds);
+        assertListedAs("UNKNOWN");
+    }
+
+    @Test
+    void an_instance_whose_address_is_reused_is_skipped_at_all_nodes_within_40_s() {
+        fleet.startWitness(cluster.node("a"));
+        shop.renew();
+        shop.fallSilent(Result.ACCEPTED);
+        fleet.pass(1);
+        fleet.start(cluster.node("b"), "BILLING", "10.0.0.9");
+        fleet.pass(39);
+        assertListedAs("UNKNOWN");
+    }
+
     @Test
     void a_dead_host_is_skipped_at_all_nodes_within_a_minute() {
         fleet.startWitness(cluster.node("a"));
@@ -55,6 +79,25 @@ class CrashesInClusterTest {
         shop.fallSilent(Result.UNANSWERED);
         fleet.pass(60);
         assertListedAs("UNKNOWN");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b"})
+    void three_restarts_within_the_lease_are_flapping_at_all_nodes(String nextHome) {
+        Program running = shop;
+        for (int restart = 1; restart <= 3; restart++) {
+            running.kill();
+            fleet.pass(6);
+            running = fleet.start(cluster.node(nextHome), "SHOP", "10.0.0.9");
+            fleet.pass(6);
+            assertThat(cluster.nodes())
+                    .extracting(node -> node.node
+                            .verdicts()
+                            .of(StoredName.of(shop.key))
+                            .orElseThrow()
+                            .verdict())
+                    .containsOnly(restart < 3 ? VerdictKind.HEALTHY : VerdictKind.FLAPPING);
+        }
     }
 
     @Test

@@ -6,7 +6,6 @@ import static io.rollcall.client.model.InstanceStatus.STARTING;
 import static io.rollcall.client.model.InstanceStatus.UP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.CommandRun;
@@ -167,17 +166,11 @@ class OutageRulesTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "version, 1, FLAPPING",
-        "load, RUN, HEALTHY",
-        "rollcall.optional, true, HEALTHY",
-        Destination.PROTOCOL + ", nacos, HEALTHY"
-    })
-    void registrations_that_differ_only_in_their_timestamp_are_a_crash_loop(String name, String value, String verdict) {
-        for (int run = 0; run < 4; run++) {
-            node.register(scene.lasting("ORDERS", "1").withMetadata(Map.of(name, value.replace("RUN", "" + run))));
-            assertAfter(20, run < 3 ? "HEALTHY" : verdict);
+    @Test
+    void a_client_that_registers_instead_of_renewing_is_not_flapping() {
+        for (int run = 0; run < 5; run++) {
+            node.register(scene.lasting("ORDERS", "1"));
+            assertAfter(20, "HEALTHY");
         }
     }
 }
