@@ -225,6 +225,11 @@ public final class VirtualTime implements InstantSource {
         loops.stream().filter(loop -> loop.name.equals(name)).forEach(VirtualLoop::pause);
     }
 
+    /** Returns the first open loop of this name. */
+    public VirtualLoop find(String name) {
+        return loops.stream().filter(loop -> loop.name.equals(name)).findFirst().orElseThrow();
+    }
+
     /** Creates a loop, which the caller closes. */
     public VirtualLoop loop(String name) {
         VirtualLoop loop = new VirtualLoop(name);
@@ -282,6 +287,12 @@ public final class VirtualTime implements InstantSource {
         public void pause() {
             synchronized (tasks) {
                 postponed = new ArrayList<>();
+            }
+        }
+
+        public boolean hasPostponedTasks() {
+            synchronized (tasks) {
+                return postponed != null && !postponed.isEmpty();
             }
         }
 

@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.http;
 
+import io.rollcall.client.internal.http.HttpTransport;
 import io.rollcall.server.platform.Pauses;
 import io.rollcall.server.platform.http.connections.HangUps;
 import io.rollcall.server.platform.http.reply.Problem;
@@ -10,6 +11,7 @@ import java.util.function.LongSupplier;
 import org.glassfish.grizzly.Grizzly;
 import org.glassfish.grizzly.attributes.Attribute;
 import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.glassfish.grizzly.http.Method;
 import org.glassfish.grizzly.nio.NIOConnection;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +36,11 @@ public final class AbandonedWrites {
         this.nanos = nanos;
     }
 
-    /** Notes that a request begins to wait for a worker. */
+    /** Notes that a request begins to wait for the check of its login, or for a worker. The first wait counts. */
     void queued(HttpRequestPacket request) {
-        QUEUED_AT_NANOS.set(request, nanos.getAsLong());
+        if (QUEUED_AT_NANOS.peek(request) == null) {
+            QUEUED_AT_NANOS.set(request, nanos.getAsLong());
+        }
     }
 
     /** Returns the answer to a dropped request; null if it may run. The whole body must have been read. */
@@ -49,7 +53,9 @@ public final class AbandonedWrites {
 
     /** Whether to drop a write whose whole body has been read. The answer must then be 503, which ends the connection. */
     public boolean drops(HttpRequestPacket write) {
-        boolean drops = mayHaveWaited(write) && HangUps.hasHungUp((NIOConnection) write.getConnection());
+        boolean drops = mayHaveWaited(write)
+                && !namesItsRegistration(write)
+                && HangUps.hasHungUp((NIOConnection) write.getConnection());
         if (drops) {
             countDropped();
         }
@@ -60,6 +66,11 @@ public final class AbandonedWrites {
         Long queuedAt = QUEUED_AT_NANOS.peek(request);
         return pauses.isRecovering()
                 || (queuedAt != null && nanos.getAsLong() - queuedAt >= Pauses.LONG_WAIT.toNanos());
+    }
+
+    /** The registry refuses such a cancel if the instance has registered since, so it can run at any time. */
+    private static boolean namesItsRegistration(HttpRequestPacket write) {
+        return write.getMethod() == Method.DELETE && write.containsHeader(HttpTransport.REGISTRATION_HEADER);
     }
 
     public Pauses pauses() {

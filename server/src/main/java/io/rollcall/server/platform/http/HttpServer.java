@@ -120,7 +120,8 @@ public final class HttpServer implements AutoCloseable {
             insertAfterCodec(requests);
         }
         if (access != null) {
-            insertBeforeDispatcher(new AccessFilter(access, routes, connections.hasTls(), refusals));
+            insertBeforeDispatcher(
+                    new AccessFilter(access, routes, connections.hasTls(), refusals, shared.abandoned()::queued));
         }
         lane = new FastLane(shared, routes, sender, later, System::nanoTime);
         if (tuning.fastLane()) {

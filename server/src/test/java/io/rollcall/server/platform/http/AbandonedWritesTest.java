@@ -2,9 +2,11 @@ package io.rollcall.server.platform.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.internal.http.HttpTransport;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.Pauses;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.platform.http.workers.Workers;
@@ -149,6 +151,38 @@ class AbandonedWritesTest {
             release.complete(null);
             connection.read().expect(status);
         }
+    }
+
+    private HttpAnswer abandonDuringLogin(RawRequest write, Duration check, Path folder) throws IOException {
+        node.close();
+        node = new AccessList(folder).addShop("operate").node();
+        node.register(LocalNode.instance("SHOP", "shop-1").withLastDirtyTimestamp(1_000));
+        VirtualTime.VirtualLoop checks = node.time.find("passwords");
+        checks.pause();
+        try (HttpConnection connection = new HttpConnection(node.port())) {
+            connection.send(
+                    write.header("Authorization", AccessList.basic("shop")).bytes());
+            connection.socket().shutdownOutput();
+            Eventually.until(checks::hasPostponedTasks);
+            node.pass(check);
+            checks.resume();
+            return connection.read();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1999, 200", "2000, 503"})
+    void the_check_of_a_password_counts_as_a_wait(int millis, int status, @TempDir Path folder) throws IOException {
+        abandonDuringLogin(CANCEL, Duration.ofMillis(millis), folder).expect(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 200", "999, 412"})
+    void a_late_cancel_that_names_its_registration_runs_unless_a_later_one_exists(
+            String registration, int status, @TempDir Path folder) throws IOException {
+        RawRequest cancel = CANCEL.header(HttpTransport.REGISTRATION_HEADER, registration);
+
+        abandonDuringLogin(cancel, Pauses.LONG_WAIT, folder).expect(status);
     }
 
     @ParameterizedTest

@@ -19,6 +19,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.glassfish.grizzly.Grizzly;
@@ -55,9 +56,19 @@ public final class AccessFilter extends BaseFilter {
     private final RouteTable routes;
     private final AccessJournal journal;
     private final FilterRefusals refusals;
+    private final Consumer<HttpRequestPacket> onWait;
 
-    /** @param speaksTls whether the port speaks TLS, so that callers with plain HTTP are noted */
-    public AccessFilter(AccessControl access, RouteTable routes, boolean speaksTls, FilterRefusals refusals) {
+    /**
+     * @param speaksTls whether the port speaks TLS, so that callers with plain HTTP are noted
+     * @param onWait gets each request that begins to wait for the check of its password or token
+     */
+    public AccessFilter(
+            AccessControl access,
+            RouteTable routes,
+            boolean speaksTls,
+            FilterRefusals refusals,
+            Consumer<HttpRequestPacket> onWait) {
+        this.onWait = onWait;
         this.journal = new AccessJournal(access, speaksTls);
         this.access = access;
         this.routes = routes;
@@ -147,6 +158,7 @@ public final class AccessFilter extends BaseFilter {
         if (check.isDone()) {
             return decide(context, request, check.join(), began);
         }
+        onWait.accept(request);
         // Suspend the connection until the password or token is checked, so that no thread has to wait.
         context.suspend();
         NextAction suspended = context.getSuspendAction();
