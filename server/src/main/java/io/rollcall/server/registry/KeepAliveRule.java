@@ -8,6 +8,7 @@ import io.rollcall.replication.lease.ImportMark;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.status.StatusState;
+import io.rollcall.replication.replica.values.Marks;
 
 /**
  * Decides which changes a token may make within its grace period. Renewals are not enough, because a client registers
@@ -21,6 +22,28 @@ record KeepAliveRule(Replica replica, ConsistencyRules rules) {
                 || (change instanceof Change.Register register && isRepetition(register));
     }
 
+    /**
+     * Gives the registration of a Nacos client the stored metadata. Its client must register at each new connection, and
+     * does not know an operator's edit.
+     */
+    Change withStoredMetadata(Change change) {
+        if (!(change instanceof Change.Register register)) {
+            return change;
+        }
+        LiveInstance present = replica.present(register.key());
+        if (present == null || !Marks.isOfNacos(present.encoded())) {
+            return change;
+        }
+        RegisteredInstance incoming = register.incoming();
+        Instance kept = incoming.instance()
+                .withMetadata(StatusState.unmarked(present.encoded().instance()).metadata());
+        return new Change.Register(
+                new RegisteredInstance(kept, incoming.registration()),
+                register.mode(),
+                register.precondition(),
+                register.kind());
+    }
+
     private boolean isRepetition(Change.Register register) {
         RegisteredInstance incoming = register.incoming();
         LiveInstance present = replica.present(register.key());
@@ -31,12 +54,12 @@ record KeepAliveRule(Replica replica, ConsistencyRules rules) {
         }
         InstanceStatus override = incoming.registration().overriddenStatus();
         return (override == InstanceStatus.UNKNOWN || override == present.overriddenStatus())
-                && differsOnlyInTimestamp(incoming.instance(), present.encoded());
+                && differsOnlyInStatus(incoming.instance(), present.encoded());
     }
 
-    private static boolean differsOnlyInTimestamp(Instance sent, EncodedInstance stored) {
-        Instance registered = StatusState.unmarked(stored.instance())
-                .withStatus(StatusState.markOf(stored).orElse(stored.status()));
+    /** The status may improve too, or one failed health check would keep an instance down for the whole grace. */
+    private static boolean differsOnlyInStatus(Instance sent, EncodedInstance stored) {
+        Instance registered = StatusState.unmarked(stored.instance()).withStatus(sent.status());
         // Both sides pass through the encoding, which fills in defaults.
         return EncodedInstance.of(sent.withLastDirtyTimestamp(stored.lastDirtyTimestamp()))
                 .instance()

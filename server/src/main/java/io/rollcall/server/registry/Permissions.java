@@ -78,6 +78,11 @@ public final class Permissions {
         return why == null ? null : refuse(caller, Namespace.shown(key).toString(), why);
     }
 
+    /** Returns the change without the parts that an expired token leaves as they are. */
+    Change limit(Caller caller, Change change) {
+        return caller.hasExpiredToken() ? keepAlive.withStoredMetadata(change) : change;
+    }
+
     /**
      * Returns the reason why the caller may not make a change, or null if the change is allowed.
      *

@@ -88,7 +88,8 @@ public final class Registry {
      *
      * @throws InvalidInstanceException if the change is malformed; the message is for the caller
      */
-    public Outcome apply(Change change, Caller caller) {
+    public Outcome apply(Change requested, Caller caller) {
+        Change change = permissions.limit(caller, requested);
         Outcome refusal = permissions.refusal(caller, change, this::registered);
         if (refusal != null) {
             return refusal;
@@ -101,7 +102,7 @@ public final class Registry {
 
     /** Checks only the caller's rights, for a change that a protocol applies after it has answered. */
     public Optional<Outcome> refusal(Change change, Caller caller) {
-        return Optional.ofNullable(permissions.refusal(caller, change, this::registered));
+        return Optional.ofNullable(permissions.refusal(caller, permissions.limit(caller, change), this::registered));
     }
 
     private Outcome route(Change change, Caller caller) {
@@ -304,11 +305,11 @@ public final class Registry {
      * namespaces, unless the caller is limited to some.
      */
     public void releaseProtection(Namespace namespace, Caller caller) {
-        releaseHeld(namespace);
         Identity identity = caller.identity();
         if (identity == null || identity.operatesWholeNode()) {
             replica.expiry().releaseSilentHomes();
         }
+        releaseHeld(namespace);
     }
 
     /** Evicts at the next tick the instances of a namespace that this node's self-preservation holds. */

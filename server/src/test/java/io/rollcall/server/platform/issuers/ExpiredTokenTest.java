@@ -82,10 +82,21 @@ class ExpiredTokenTest {
     }
 
     @Test
+    void an_instance_reports_its_failure_and_its_recovery() {
+        long timestamp = ORDERS.lastDirtyTimestamp();
+        for (InstanceStatus status : List.of(InstanceStatus.DOWN, InstanceStatus.UP)) {
+            register(PATH, ORDERS.withStatus(status).withLastDirtyTimestamp(++timestamp))
+                    .expect(204);
+
+            assertThat(Objects.requireNonNull(kube.node().find("ORDERS", "o-1")).status())
+                    .isEqualTo(status);
+        }
+    }
+
+    @Test
     void a_registration_can_neither_add_nor_change_an_instance() {
         List<Instance> others = List.of(
                 LocalNode.instance("ORDERS", "o-2"),
-                ORDERS.withStatus(InstanceStatus.DOWN),
                 ORDERS.withSecurePort(new Port(1, true)),
                 ORDERS.withLease(new LeaseTerms(30, 3_600)),
                 ORDERS.withMoreMetadata(Map.of("rollcall.weight", "9")));

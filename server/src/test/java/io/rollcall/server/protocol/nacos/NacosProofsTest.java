@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Metadata;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.platform.http.TestProofs;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.Caller;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -225,6 +227,18 @@ class NacosProofsTest {
             assertThat(node.ids("ORDERS")).containsExactly("10.0.0.1:1");
             node.pass(10, client);
             client.next(MOVE);
+        }
+
+        @Test
+        void a_new_connection_keeps_its_instance_and_the_metadata_of_an_operator() {
+            GrpcClient first = reconnected();
+            InstanceKey key = NacosNode.key("ORDERS", 1);
+            node.local.registry.apply(new Change.PutMetadata(key, Map.of("owner", "anna")), Caller.NODE);
+            node.disconnect(List.of(first));
+
+            node.pass(40, registered(token));
+
+            assertThat(node.local.stored(key).encoded().instance().metadata()).containsEntry("owner", "anna");
         }
 
         @Test
