@@ -9,6 +9,7 @@ import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,13 @@ public final class DiffCommand implements Subcommand {
     @Option(names = "--watch", description = "Looks each second until both are equal for a while.")
     private boolean watches;
 
+    @Option(
+            names = "--except",
+            paramLabel = "APP",
+            split = ",",
+            description = "Applications to leave out, such as the Eureka servers' own.")
+    private List<String> excepted = List.of();
+
     @Option(names = "--json", description = "Writes one JSON document instead of lines.")
     private boolean json;
 
@@ -75,7 +83,8 @@ public final class DiffCommand implements Subcommand {
         options.checkGroups(one, other);
         Supplier<Listing> first = options.reader(one, access, http, console);
         Supplier<Listing> second = options.reader(other, access, http, console);
-        Supplier<DiffReport> comparison = () -> DiffReport.of(first.get(), second.get());
+        Supplier<DiffReport> comparison =
+                () -> DiffReport.of(first.get().without(excepted), second.get().without(excepted));
         if (watches) {
             return watch(comparison, console);
         }

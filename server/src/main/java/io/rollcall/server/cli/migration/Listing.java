@@ -31,6 +31,14 @@ public record Listing(
                 .toList();
     }
 
+    /** Leaves out the applications with these names, in any case. */
+    Listing without(List<String> names) {
+        List<Application> kept = applications.stream()
+                .filter(application -> names.stream().noneMatch(application.name()::equalsIgnoreCase))
+                .toList();
+        return new Listing(base, kept, unusable, borrowed);
+    }
+
     public Stream<RegisteredInstance> sharedPods() {
         return borrowed.stream().filter(Origin::isOriginal).map(pod -> new RegisteredInstance(pod, Registration.NONE));
     }

@@ -91,6 +91,16 @@ class DiffCommandTest {
     }
 
     @Test
+    void a_watch_ends_although_an_excepted_application_differs() {
+        theirs.lists(up("ORDERS", "o-1"), up("EUREKA-SERVER", "old-1"));
+        diff("--except", "stock").expect(1);
+
+        CommandRun run = diff("--except", "stock,eureka-server", "--watch", "--for", "0s");
+
+        assertThat(run.expect(0).out()).contains("No difference.");
+    }
+
+    @Test
     void each_difference_is_printed_on_a_line_and_the_exit_code_is_1() {
         theirs.lists(Listings.json(
                 shown(up("ORDERS", "o-1").instance().withMetadata(Map.of("colour", "blue"))), up("STOCK", "s-1")));

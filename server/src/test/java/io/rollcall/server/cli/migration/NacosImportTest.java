@@ -91,7 +91,7 @@ class NacosImportTest {
 
             assertThat(before.out()).contains("SHOP/10.0.0.1:80: only at the first (UP)");
             assertThat(run.out() + run.err())
-                    .contains("2 instances came over")
+                    .contains("2 instances came over", "Nacos lists no disabled instance")
                     .contains(
                             "Each ephemeral one lives for one lease now, 90 s, unless its client comes to this registry.");
             assertThat(CommandRun.at(node, "get", "shop", "10.0.0.1:80").out())
@@ -142,9 +142,9 @@ class NacosImportTest {
         CommandRun named = dryRun(url(), "--group", "DEFAULT_GROUP,PAY");
 
         assertThat(plain.out()).contains("1 instance would come over");
-        assertThat(plain.err()).hasLineCount(1).contains("only DEFAULT_GROUP is read", "--group");
+        assertThat(plain.err()).hasLineCount(2).contains("only DEFAULT_GROUP is read", "--group");
         assertThat(named.out()).contains("2 instances would come over");
-        assertThat(named.err()).isEmpty();
+        assertThat(named.err()).hasLineCount(1).contains("Nacos lists no disabled instance");
     }
 
     @Test
