@@ -16,6 +16,7 @@ import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** The requests in flight to one follower. Their answers, on any thread, update the follower's progress in the engine. */
 final class AppendRequests {
@@ -89,8 +90,13 @@ final class AppendRequests {
                 return;
             }
             receive(sent, AppendEntriesReplyProto.parseFrom(answer));
-        } catch (InvalidProtocolBufferException | RuntimeException failed) {
-            log.warn("an answer of the member {} cannot be used: {}", follower.getId(), failed.getMessage());
+        } catch (InvalidProtocolBufferException malformed) {
+            log.warn("an answer of the member {} cannot be read: {}", follower.getId(), malformed.getMessage());
+        } catch (RuntimeException failed) {
+            // Answers still arrive after the end of the term, and then have no use.
+            log.atLevel(appender.isRunning() ? Level.WARN : Level.DEBUG)
+                    .setCause(failed)
+                    .log("the leader failed to process an answer of the member {}", follower.getId());
         }
     }
 
