@@ -2,6 +2,7 @@ package io.rollcall.server.system.proxies;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.rollcall.server.registry.routing.Backends;
 import io.rollcall.testkit.Eventually;
@@ -12,6 +13,9 @@ import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** An instance of the application ORDERS, which answers each call with its id. */
 final class Backend implements AutoCloseable {
@@ -59,13 +63,18 @@ final class Backend implements AutoCloseable {
     }
 
     /** Drains this instance. The node must count the proxies, which all call from one address. */
-    void drainAt(HttpTarget node) {
-        Eventually.asserted(() -> assertThat(node.post(path() + "/drain?wait=1s", "")
-                        .expect(200)
-                        .json()
-                        .path("pollers")
-                        .asInt())
-                .isPositive());
+    /** Repeats the drain until it is complete, and returns the time that the polling callers still need. */
+    Duration drainAt(HttpTarget node) {
+        AtomicReference<JsonNode> last = new AtomicReference<>();
+        Eventually.asserted(() -> {
+            JsonNode answer =
+                    node.post(path() + "/drain?wait=1s", "").expect(200).json();
+            assertThat(answer.required("complete").asBoolean()).as("%s", answer).isTrue();
+            assertThat(answer.required("pollers").asInt()).isPositive();
+            last.set(answer);
+        });
+        return Duration.ofMillis(
+                Objects.requireNonNull(last.get()).required("slowestPollMillis").asLong());
     }
 
     void cancelAt(HttpTarget node) {

@@ -87,6 +87,7 @@ class DeploymentRecipesIT {
                     add("canary", this::canary),
                     add("bad-canary", this::badCanary),
                     add("broken", this::brokenRelease));
+            Deployment drained = add("drained", this::drainAndWait);
             Deployment control = add("control", this::rebootWithoutMaintenance);
             Map<String, UnaryOperator<String>> callers = spring.securedWithCaches(setup, clientUrls(), nacosPorts);
             for (Deployment each : scenarios.keySet()) {
@@ -100,7 +101,7 @@ class DeploymentRecipesIT {
                 script.get();
             }
 
-            assertThat(safe).allSatisfy(each -> assertThat(each.failures())
+            assertThat(Stream.concat(safe.stream(), Stream.of(drained))).allSatisfy(each -> assertThat(each.failures())
                     .allSatisfy((caller, failed) ->
                             assertThat(failed).as("%s, %s", each.app, caller).isEmpty()));
             assertThat(control.failures()).hasSize(4).doesNotContainValue(List.of());
@@ -143,6 +144,19 @@ class DeploymentRecipesIT {
         assertThat(shell.run("rollcall ls " + orders.app).lines())
                 .filteredOn(line -> line.matches("\\S+ +up .*"))
                 .hasSize(2);
+    }
+
+    /** Waits as docs/commands.md says: for the time that {@code drain} prints, and for the cache of Spring's load balancer. */
+    private void drainAndWait(Deployment orders) throws IOException {
+        String script =
+                """
+                until answer=$(rollcall drain orders web-3 --json); do :; done
+                millis=$(echo "$answer" | sed -n 's/.*"slowestPollMillis" *: *\\([0-9]*\\).*/\\1/p')
+                sleep $(((millis + 999) / 1000 + 35))
+                reboot-host web-3
+                """;
+        orders.run(shell, script, UP, 0);
+        orders.awaitCallsTo("1 blue", "2 blue");
     }
 
     /** Shows that each caller notices a stop that comes too early. */

@@ -79,14 +79,13 @@ class ProxiesUnderLoadIT {
         traffic.every(INTERVAL, Duration.ZERO, () -> calls.add(proxy.call()));
     }
 
-    /** Stops the old instance as soon as no proxy calls it, which is sooner than the drain advises. */
+    /** Stops the old instance after the time that its drain names, without a look at the calls. */
     private void replaceOldest(String id, RollcallProcess node) throws IOException {
         backends.add(new Backend(id));
         backends.getLast().registerAt(node);
         awaitCallsToAllBackends();
         try (Backend old = backends.removeFirst()) {
-            old.drainAt(node);
-            awaitCallsToAllBackends();
+            Eventually.pass(old.drainAt(node));
             old.cancelAt(node);
         }
     }

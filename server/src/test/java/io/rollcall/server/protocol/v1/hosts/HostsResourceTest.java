@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HostsResourceTest {
     private static final String DRAIN = "/api/v1/hosts/web-1/drain";
@@ -76,8 +78,9 @@ class HostsResourceTest {
         assertThat(node.stored(db).status()).isEqualTo(InstanceStatus.DOWN);
     }
 
-    @Test
-    void an_undrain_at_a_node_that_lacks_the_drain_ends_it_after_the_split(@TempDir Path folder) {
+    @ParameterizedTest(name = "the split ends {0} s after the undrain")
+    @ValueSource(ints = {0, 870})
+    void an_undrain_at_a_node_that_lacks_the_drain_ends_it_after_the_split(int seconds, @TempDir Path folder) {
         try (VirtualCluster cluster = new VirtualCluster(folder, 3).start()) {
             InstanceKey shop = cluster.node("a").register(on(1, "SHOP"));
             cluster.passSecond();
@@ -86,6 +89,10 @@ class HostsResourceTest {
             cluster.time.pass(Duration.ofSeconds(30));
 
             cluster.node("c").post("/api/v1/hosts/web-1/undrain", "").expect(200);
+            for (int passed = 0; passed < seconds; passed += 30) {
+                cluster.node("a").renew(shop);
+                cluster.time.pass(Duration.ofSeconds(30));
+            }
             cluster.heal();
             cluster.time.pass(Duration.ofSeconds(30));
 
