@@ -8,7 +8,6 @@ import io.rollcall.replication.lease.ImportMark;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.status.StatusState;
-import io.rollcall.replication.replica.values.Marks;
 
 /**
  * Decides which changes a token may make within its grace period. Renewals are not enough, because a client registers
@@ -22,16 +21,13 @@ record KeepAliveRule(Replica replica, ConsistencyRules rules) {
                 || (change instanceof Change.Register register && isRepetition(register));
     }
 
-    /**
-     * Gives the registration of a Nacos client the stored metadata. Its client must register at each new connection, and
-     * does not know an operator's edit.
-     */
+    /** Gives a registration the stored metadata, because its client does not know an operator's edit. */
     Change withStoredMetadata(Change change) {
         if (!(change instanceof Change.Register register)) {
             return change;
         }
         LiveInstance present = replica.present(register.key());
-        if (present == null || !Marks.isOfNacos(present.encoded())) {
+        if (present == null) {
             return change;
         }
         RegisteredInstance incoming = register.incoming();

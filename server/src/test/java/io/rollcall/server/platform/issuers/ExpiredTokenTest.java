@@ -94,12 +94,27 @@ class ExpiredTokenTest {
     }
 
     @Test
+    void a_registration_keeps_the_stored_metadata_with_the_edit_of_an_operator() {
+        kube.node()
+                .put(PATH + "/o-1/metadata?owner=anna", "Authorization", AccessList.basic("ops"))
+                .expect(200);
+        Instance failed = ORDERS.withStatus(InstanceStatus.DOWN)
+                .withMoreMetadata(Map.of("rollcall.weight", "9", "colour", "red"))
+                .withLastDirtyTimestamp(2_000);
+
+        register(PATH, failed).expect(204);
+
+        var stored = Objects.requireNonNull(kube.node().find("ORDERS", "o-1"));
+        assertThat(stored.status()).isEqualTo(InstanceStatus.DOWN);
+        assertThat(stored.encoded().instance().metadata()).isEqualTo(Map.of("owner", "anna"));
+    }
+
+    @Test
     void a_registration_can_neither_add_nor_change_an_instance() {
         List<Instance> others = List.of(
                 LocalNode.instance("ORDERS", "o-2"),
                 ORDERS.withSecurePort(new Port(1, true)),
-                ORDERS.withLease(new LeaseTerms(30, 3_600)),
-                ORDERS.withMoreMetadata(Map.of("rollcall.weight", "9")));
+                ORDERS.withLease(new LeaseTerms(30, 3_600)));
 
         others.forEach(other -> register(PATH, other).expectProblem(401, "expired"));
         register(PATH + "?ephemeral=false", ORDERS).expectProblem(401, "expired");
