@@ -9,8 +9,10 @@ import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -47,7 +49,8 @@ public final class DiffCommand implements Subcommand {
     @Option(
             names = "--except",
             paramLabel = "APP",
-            split = ",",
+            split = "\\s*,\\s*",
+            splitSynopsisLabel = ",",
             description = "Applications to leave out, such as the Eureka servers' own.")
     private List<String> excepted = List.of();
 
@@ -83,8 +86,8 @@ public final class DiffCommand implements Subcommand {
         options.checkGroups(one, other);
         Supplier<Listing> first = options.reader(one, access, http, console);
         Supplier<Listing> second = options.reader(other, access, http, console);
-        Supplier<DiffReport> comparison =
-                () -> DiffReport.of(first.get().without(excepted), second.get().without(excepted));
+        Set<String> unchecked = new LinkedHashSet<>(excepted);
+        Supplier<DiffReport> comparison = () -> compare(first.get(), second.get(), unchecked, console);
         if (watches) {
             return watch(comparison, console);
         }
@@ -94,6 +97,14 @@ public final class DiffCommand implements Subcommand {
         DiffReport report = comparison.get();
         print(report, console);
         return report.isEqual() ? 0 : DIFFERENT;
+    }
+
+    /** @param unchecked the names of {@code --except} that no comparison has looked for yet, so that a watch warns once */
+    private DiffReport compare(Listing first, Listing second, Set<String> unchecked, Console console) {
+        unchecked.stream().filter(name -> !first.has(name) && !second.has(name)).forEach(name -> console.err()
+                .println("rollcall: neither registry has the application '" + name + "'; --except takes whole names"));
+        unchecked.clear();
+        return DiffReport.of(first.without(excepted), second.without(excepted));
     }
 
     /** Compares until the registries were equal without a break. Progress goes to standard error, apart from the report. */

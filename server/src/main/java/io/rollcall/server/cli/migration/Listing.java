@@ -31,7 +31,11 @@ public record Listing(
                 .toList();
     }
 
-    /** Leaves out the applications with these names, in any case. */
+    /** Letter case does not matter. */
+    boolean has(String name) {
+        return applications.stream().map(Application::name).anyMatch(name::equalsIgnoreCase);
+    }
+
     Listing without(List<String> names) {
         List<Application> kept = applications.stream()
                 .filter(application -> names.stream().noneMatch(application.name()::equalsIgnoreCase))

@@ -95,9 +95,10 @@ class DiffCommandTest {
         theirs.lists(up("ORDERS", "o-1"), up("EUREKA-SERVER", "old-1"));
         diff("--except", "stock").expect(1);
 
-        CommandRun run = diff("--except", "stock,eureka-server", "--watch", "--for", "0s");
+        CommandRun run = diff("--except", "stock, eureka-server", "--watch", "--for", "0s");
 
         assertThat(run.expect(0).out()).contains("No difference.");
+        assertThat(run.err()).containsOnlyOnce("neither registry has the application 'stock'");
     }
 
     @Test
