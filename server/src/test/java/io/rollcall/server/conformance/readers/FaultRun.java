@@ -177,6 +177,7 @@ final class FaultRun implements AutoCloseable {
         cluster.passSecond();
         noteLinks();
         largerSide.forEach(truth::missesRenewals);
+        largerSide.forEach(peer -> sideOf(peer).forEach(node -> truth.meets(node, peer)));
         truth.tick();
         ports.takeConnects().forEach(truth::checkConnect);
         readers.forEach(this::check);

@@ -379,6 +379,13 @@ final class Truth {
         }
     }
 
+    /** After a split, a node may take over a skip from a peer, until the next renewal ends it. */
+    void meets(VirtualNode node, VirtualNode peer) {
+        byAddress.values().stream()
+                .filter(facts -> facts.skippers.contains(peer))
+                .forEach(facts -> facts.skippers.add(node));
+    }
+
     /** A node skips no instance of a running home that it cannot ask. */
     void cannotCall(VirtualNode caller, VirtualNode called) {
         for (Facts facts : byAddress.values()) {

@@ -39,6 +39,9 @@ final class Region implements AutoCloseable {
     /** The crashed instances whose port still accepts. */
     final Set<String> hung = new HashSet<>();
 
+    /** Whether a node has restarted while an instance was held. Its home may then connect at once after a restart of all. */
+    boolean hasHeldThroughRestart;
+
     private final String name;
     private final List<ListReader> readers;
     private final Map<ListReader, ListReader.Listing> lastLists = new HashMap<>();

@@ -227,6 +227,7 @@ final class RegionRun implements Run {
         region.hung.forEach(ip -> region.ports.set(ip, Result.REFUSED));
         region.hung.clear();
         region.holding.remove(node);
+        region.hasHeldThroughRestart = region.hasHeld();
         return region.hasHeld() ? LEASE : PATIENCE;
     }
 
@@ -242,14 +243,20 @@ final class RegionRun implements Run {
         region.cluster.members().forEach(VirtualNode::start);
         lastArrival = east.cluster.second() + PATIENCE;
         lastStart = east.cluster.second();
+        boolean mayConnectAtOnce = region.hasHeldThroughRestart;
+        region.hasHeldThroughRestart = false;
         if (!region.hasHeld()) {
             return PATIENCE;
         }
 
-        settle(region, PATIENCE + LAG);
+        if (mayConnectAtOnce) {
+            follow(region);
+        } else {
+            settle(region, PATIENCE + LAG);
+        }
         region.model.own.replaceAll(
                 (ip, state) -> state == State.HELD && !region.hung.contains(ip) ? State.DEAD : state);
-        return LEASE - PATIENCE;
+        return mayConnectAtOnce ? LEASE + LAG : LEASE - PATIENCE;
     }
 
     private static void end(VirtualNode node, Step step) {

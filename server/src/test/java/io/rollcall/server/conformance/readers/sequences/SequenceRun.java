@@ -137,7 +137,7 @@ final class SequenceRun implements Run {
             case EVICT_HELD -> isHolding;
             default ->
                 address.allows(step)
-                        && (split == null || split.allows(address, step, node(step)))
+                        && (split == null || split.allows(address, step, node(step), cluster.second()))
                         && (isHolding ? address.model.isListed() : deaths.size() < FEW || !leavesLease(address, step));
         };
     }

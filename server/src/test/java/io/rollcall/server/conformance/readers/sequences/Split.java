@@ -112,11 +112,15 @@ final class Split {
         return open.contains(address) ? Set.of() : earlier.getOrDefault(address, Set.of(Answer.ABSENT));
     }
 
-    boolean allows(Address address, Step step, VirtualNode node) {
+    boolean allows(Address address, Step step, VirtualNode node, long now) {
         boolean isIsolated = receiver(address, step, node).equals(isolated);
         InstanceModel model = address.model;
         if (step.verb() == Step.Verb.CRASH) {
             return true;
+        }
+        // Either side may have evicted a stranger by now, and would refuse the step.
+        if (strangers.contains(address) && mayHold(address, now)) {
+            return false;
         }
         // Allow no step for a gRPC client at the isolated node. That node sends such clients away, and misses their
         // next registration.
