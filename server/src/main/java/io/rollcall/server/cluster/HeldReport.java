@@ -35,13 +35,20 @@ import org.slf4j.LoggerFactory;
  * add fields.
  *
  * @param stamp identifies the report; a peer that sends this stamp does not get the report again
+ * @param afterWrite the home's last write when a hold last ended there; 0 from release 7
  * @param isTooLong whether the node holds more instances than a report may name; it then names only applications
  * @param applications in a report that is too long, the applications whose UP instances at this home are all held
  * @param findings has the reasons of those {@code keys} that have not merely expired
  */
-record HeldReport(String stamp, HeldKeys keys, boolean isTooLong, Set<StoredName> applications, PortFindings findings) {
+record HeldReport(
+        String stamp,
+        long afterWrite,
+        HeldKeys keys,
+        boolean isTooLong,
+        Set<StoredName> applications,
+        PortFindings findings) {
     /** The empty report. As an answer, it means that the asking node's copy is up to date. */
-    static final HeldReport NONE = new HeldReport("", HeldKeys.NONE, false, Set.of(), PortFindings.NONE);
+    static final HeldReport NONE = new HeldReport("", 0, HeldKeys.NONE, false, Set.of(), PortFindings.NONE);
 
     private static final String UNCHANGED = "unchanged";
 
@@ -56,9 +63,10 @@ record HeldReport(String stamp, HeldKeys keys, boolean isTooLong, Set<StoredName
      * Creates a report of the held instances. If they are too many, the report names only the applications that pass
      * {@code isHeldWhole}.
      */
-    static HeldReport of(String stamp, HeldKeys held, PortFindings findings, Predicate<StoredName> isHeldWhole) {
+    static HeldReport of(
+            String stamp, long afterWrite, HeldKeys held, PortFindings findings, Predicate<StoredName> isHeldWhole) {
         if (characters(held) + characters(findings.accepting()) <= MAX_CHARACTERS) {
-            return new HeldReport(stamp, held, false, Set.of(), findings);
+            return new HeldReport(stamp, afterWrite, held, false, Set.of(), findings);
         }
         Set<StoredName> whole = new HashSet<>();
         long characters = 0;
@@ -71,7 +79,7 @@ record HeldReport(String stamp, HeldKeys keys, boolean isTooLong, Set<StoredName
                 whole.add(application);
             }
         }
-        return new HeldReport(stamp, HeldKeys.NONE, true, whole, PortFindings.NONE);
+        return new HeldReport(stamp, afterWrite, HeldKeys.NONE, true, whole, PortFindings.NONE);
     }
 
     private static long characters(Set<InstanceKey> keys) {
@@ -140,6 +148,7 @@ record HeldReport(String stamp, HeldKeys keys, boolean isTooLong, Set<StoredName
         report.path("applications").forEach(name -> applications.add(new StoredName(name.asText())));
         return new HeldReport(
                 report.path("stamp").asText(),
+                report.path("afterWrite").asLong(),
                 HeldKeys.copyOf(keys),
                 report.path("tooLong").asBoolean(),
                 applications,
@@ -172,6 +181,7 @@ record HeldReport(String stamp, HeldKeys keys, boolean isTooLong, Set<StoredName
                 Json.write(json -> {
                     json.writeStartObject();
                     json.writeStringField("stamp", stamp);
+                    json.writeNumberField("afterWrite", afterWrite);
                     json.writeBooleanField("tooLong", isTooLong);
                     writeKeys(json, "held", keys);
                     json.writeArrayFieldStart("applications");

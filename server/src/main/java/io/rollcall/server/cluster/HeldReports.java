@@ -116,8 +116,10 @@ final class HeldReports {
 
     /** Updates this node's report of its held instances, if they have changed. */
     void report(HeldKeys heldHere, PortFindings findings, Predicate<StoredName> isHeldWhole) {
+        ClusterView view = peers.get().view();
+        long afterWrite = heldHere.containsAll(own.keys()) ? own.afterWrite() : lastWrite(view.self(), view);
         HeldReport now =
-                HeldReport.of(stampStart(peers.get().view().self()) + ++reports + ">", heldHere, findings, isHeldWhole);
+                HeldReport.of(stampStart(view.self()) + ++reports + ">", afterWrite, heldHere, findings, isHeldWhole);
         if (!now.hasContentOf(own)) {
             own = now;
         }
@@ -189,6 +191,19 @@ final class HeldReports {
         return node.sinceVouched().filter(age -> age.compareTo(time) < 0).isPresent();
     }
 
+    /** Returns the last write of a node that this node has merged. */
+    private static long lastWrite(NodeId id, ClusterView view) {
+        return view.nodes().stream()
+                .filter(node -> node.id().equals(id))
+                .mapToLong(KnownNode::seq)
+                .reduce(0, Math::max);
+    }
+
+    /** An eviction ends a hold too. If the report counted before that write, the dead instance would get calls. */
+    private static boolean isAheadOfWrites(HeldReport report, NodeId home, ClusterView view) {
+        return report.stamp().startsWith(stampStart(home)) && report.afterWrite() > lastWrite(home, view);
+    }
+
     private static String stampStart(NodeId node) {
         return "<" + node.name().hashCode() + "." + node.incarnation() + ".";
     }
@@ -216,7 +231,9 @@ final class HeldReports {
                 continue;
             }
             home.hasAnswered = answer != null;
-            if (answer != null) {
+            if (answer != null && isAheadOfWrites(answer, node.id(), view)) {
+                home.unanswered = 0;
+            } else if (answer != null) {
                 // The answer may come from a later incarnation.
                 boolean isNew = answer.stamp().startsWith(stampStart(node.id()));
                 home.report = isNew ? answer : home.report;
@@ -239,8 +256,10 @@ final class HeldReports {
         peers.get().questions().ask(RELAY, known, mergesAnswers, answers -> {
             home.isAskedThroughPeers = false;
             for (HeldReport answer : answers.byNode().values()) {
-                home.report = answer.isNewerThan(home.report) ? answer : home.report;
-                home.isAwaited = false;
+                if (!isAheadOfWrites(answer, id, peers.get().view())) {
+                    home.report = answer.isNewerThan(home.report) ? answer : home.report;
+                    home.isAwaited = false;
+                }
                 home.unanswered = 0;
             }
         });

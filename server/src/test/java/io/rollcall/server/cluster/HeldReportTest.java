@@ -18,7 +18,7 @@ class HeldReportTest {
     private static final InstanceKey CART = new InstanceKey("CART", "1");
 
     private static HeldReport received(List<InstanceKey> held, PortFindings findings) {
-        HeldReport sent = HeldReport.of("7", HeldKeys.copyOf(held), findings, any -> true);
+        HeldReport sent = HeldReport.of("7", 41, HeldKeys.copyOf(held), findings, any -> true);
         return HeldReport.CODEC.decode(HeldReport.CODEC.encode(sent)).orElseThrow();
     }
 
@@ -27,13 +27,13 @@ class HeldReportTest {
         var findings = new PortFindings(Map.of(ORDER, HoldReason.CRASHED), Set.of(new InstanceKey("CART", "2")));
 
         assertThat(received(List.of(ORDER, CART), findings))
-                .isEqualTo(new HeldReport("7", HeldKeys.copyOf(List.of(ORDER, CART)), false, Set.of(), findings));
+                .isEqualTo(new HeldReport("7", 41, HeldKeys.copyOf(List.of(ORDER, CART)), false, Set.of(), findings));
     }
 
     @Test
     void a_reason_of_a_later_release_counts_as_an_expired_lease() {
         assertThat(HeldReport.CODEC.decode("{\"stamp\":\"7\",\"held\":[\"CART\",\"1\"],\"reasons\":[\"LATER\"]}"))
-                .contains(received(List.of(CART), PortFindings.NONE));
+                .contains(new HeldReport("7", 0, HeldKeys.copyOf(List.of(CART)), false, Set.of(), PortFindings.NONE));
     }
 
     @Test
@@ -43,7 +43,7 @@ class HeldReportTest {
                 .toList();
 
         assertThat(received(held, PortFindings.NONE))
-                .isEqualTo(
-                        new HeldReport("7", HeldKeys.NONE, true, Set.of(new StoredName("ORDERS")), PortFindings.NONE));
+                .isEqualTo(new HeldReport(
+                        "7", 41, HeldKeys.NONE, true, Set.of(new StoredName("ORDERS")), PortFindings.NONE));
     }
 }

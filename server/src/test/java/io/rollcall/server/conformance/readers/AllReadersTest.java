@@ -100,7 +100,11 @@ class AllReadersTest {
     @ParameterizedTest(name = "seed {0}")
     @CsvSource(
             delimiter = ' ',
-            value = {"61201 RESTART_IN_SPLIT", "200001 RESTART_IN_SPLIT,SPLIT,ONE_WAY"})
+            value = {
+                "61201 RESTART_IN_SPLIT",
+                "200001 RESTART_IN_SPLIT,SPLIT,ONE_WAY",
+                "500179 PAUSE,KILL,BACK_OFF,NEW_DISK,DNS_OUTAGE,LOST_HOST"
+            })
     void each_reader_gets_a_true_list_in_a_run_with_all_sdks_that_once_failed(
             long seed, String faults, @TempDir Path folder) {
         run(seed, parse(faults), "JAVA,GO,PYTHON", folder);

@@ -1,6 +1,7 @@
 package io.rollcall.server.conformance.readers;
 
 import static io.rollcall.server.conformance.readers.crashes.OperatorView.State.HELD;
+import static io.rollcall.server.conformance.readers.crashes.OperatorView.State.LIVING;
 import static io.rollcall.server.conformance.readers.crashes.OperatorView.State.SKIPPED;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +15,7 @@ import io.rollcall.server.registry.holds.PortFindings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -78,6 +80,20 @@ class LastingSkipsTest {
             fleet.pass(1);
             fleet.assertOperatorsSee(SKIPPED, dead, nodes);
         }
+    }
+
+    @Test
+    void an_evicted_instance_gets_no_calls_at_a_node_that_learns_of_the_eviction_late() {
+        skipDead();
+        Stream.of("a", "b").forEach(name -> fleet.cluster.blockCalls(node(name), node("c")));
+
+        node("a").send("DELETE /api/v1/protection");
+
+        for (int tenth = 0; tenth < 30; tenth++) {
+            fleet.cluster.time.pass(Duration.ofMillis(100));
+            fleet.assertOperatorsSee(LIVING, living, "c");
+        }
+        fleet.assertOperatorsSee(SKIPPED, List.of(), "a");
     }
 
     @Test
