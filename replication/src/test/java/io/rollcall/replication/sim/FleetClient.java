@@ -49,7 +49,7 @@ public final class FleetClient {
     private String says;
     private long dirty;
 
-    /** By the clock of the node that accepted the last registration. */
+    /** The time of the last accepted registration, by the later of the client's clock and the node's. */
     private long registeredAtMillis;
 
     private @Nullable RegisteredInstance registered;
@@ -135,7 +135,9 @@ public final class FleetClient {
         RegisteredInstance statement = statement();
         registered = statement;
         pending = call("register", false, replica -> replica.register(statement, RequestOrigin.CLIENT)) == null;
-        registeredAtMillis = machine.millis();
+        if (!pending) {
+            registeredAtMillis = Math.max(dirty, machine.millis());
+        }
     }
 
     private RegisteredInstance statement() {
@@ -316,10 +318,9 @@ public final class FleetClient {
                 && stored.version().dirty() == stored.requireEncoded().lastDirtyTimestamp();
     }
 
-    /** Whether wrong clocks date its registration before a cancel. That is a known issue, which its next renewal ends. */
+    /** Whether wrong clocks date its registration before a cancel. docs/status.md allows that until its next renewal. */
     public boolean seemsToPrecede(@Nullable InstanceRecord cancel) {
-        return cancel != null
-                && Math.max(dirty, registeredAtMillis) < cancel.version().life();
+        return cancel != null && registeredAtMillis < cancel.version().life();
     }
 
     public boolean isSetRight() {
