@@ -102,7 +102,11 @@ public record RecordMerger(
                     && hasOutlived(lease, instance.version().home())) {
                 // A record from a last list or from beyond a partition has replaced this node's takeover.
                 // Other nodes must learn again that the client runs.
-                writer.takeOver(instance, lease, ReplicationCounter.TAKEOVER_DEAD);
+                if (former != null && state.table().isHome(former)) {
+                    writer.takeBack(instance, lease);
+                } else {
+                    writer.takeOver(instance, lease, ReplicationCounter.TAKEOVER_DEAD);
+                }
             }
         }
     }

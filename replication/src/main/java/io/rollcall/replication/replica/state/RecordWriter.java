@@ -105,6 +105,12 @@ public final class RecordWriter {
         writeNextEpoch(stored, lease);
     }
 
+    /** Restores this node as the home. The client has not moved, so the hold of the replaced home does not apply. */
+    public void takeBack(InstanceRecord stored, Lease lease) {
+        state.count(ReplicationCounter.TAKEOVER_DEAD, stored.key());
+        writeNextEpoch(stored, lease);
+    }
+
     public void writeNextEpoch(InstanceRecord stored, Lease lease) {
         Version version = stored.version().movedTo(table.self());
         writeLive(

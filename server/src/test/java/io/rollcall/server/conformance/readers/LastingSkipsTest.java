@@ -9,6 +9,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.cluster.ClusterHolds;
+import io.rollcall.server.conformance.readers.crashes.OperatorView;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.registry.holds.HoldReason;
 import io.rollcall.server.registry.holds.PortFindings;
@@ -94,6 +95,26 @@ class LastingSkipsTest {
             fleet.assertOperatorsSee(LIVING, living, "c");
         }
         fleet.assertOperatorsSee(SKIPPED, List.of(), "a");
+    }
+
+    @Test
+    void a_move_in_an_outdated_last_list_does_not_hold_an_instance_that_has_settled_elsewhere() {
+        List<String> moving = dead.subList(0, 1);
+        node("b").stop();
+        node("a").stop();
+        fleet.renewAt("c", moving);
+        fleet.pass(LEASE);
+        node("c").stop();
+        node("b").start();
+        fleet.renewAt("b", dead);
+        fleet.pass(2 * LEASE);
+        node("c").start();
+        fleet.pass(Truth.LAG);
+
+        fleet.kill(moving);
+        fleet.pass(LEASE + Truth.LAG);
+
+        assertThat(OperatorView.at(node("b")).states()).hasSize(11).doesNotContainKey(moving.get(0));
     }
 
     @Test
