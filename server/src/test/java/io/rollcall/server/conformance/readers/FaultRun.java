@@ -353,6 +353,8 @@ final class FaultRun implements AutoCloseable {
                 reachSide();
                 if (isAccepted) {
                     truth.renewed(writer);
+                } else {
+                    truth.refusedRenewal(writer);
                 }
             }
 

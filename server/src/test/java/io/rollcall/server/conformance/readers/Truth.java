@@ -342,6 +342,10 @@ final class Truth {
         }
     }
 
+    void refusedRenewal(InstanceWriter writer) {
+        of(writer).home.refused();
+    }
+
     /** A registration or a renewal has reached this node's side of any split. */
     void reached(InstanceWriter writer, VirtualNode node) {
         Facts facts = of(writer);

@@ -59,6 +59,13 @@ public final class HomeModel {
         homes.add(new Run(node));
     }
 
+    /** A node with an outdated record takes the instance over before it asks for a new registration. */
+    public void refused() {
+        if (mayHaveStopped()) {
+            takeover = clock.getAsLong();
+        }
+    }
+
     /** The second of the last renewal or registration. */
     public long lastRenewal() {
         return lastRenewal;
