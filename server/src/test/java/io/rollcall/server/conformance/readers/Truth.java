@@ -380,6 +380,14 @@ final class Truth {
                     && second.getAsLong() - last.at >= (last.starts == node.starts() ? lease * 3 / 2 : lease)) {
                 facts.skippers.add(node);
             }
+            // Only a running home knows that the client also renews on the other side.
+            if (facts.writer.kind == InstanceWriter.Kind.NACOS_HTTP
+                    && facts.end == null
+                    && last != null
+                    && second.getAsLong() - last.at >= lease
+                    && facts.home.mayHold(lease)) {
+                changedSides(facts.writer);
+            }
         }
     }
 
