@@ -161,9 +161,9 @@ class KubernetesIT {
         check(user, 3, "wrong setting");
         assertThat(cluster.run("kubectl get configmaps,pods -o yaml")).doesNotContain("sesame");
 
-        cluster.run("kubectl delete pod rollcall-0");
+        replacePods("rollcall-0");
         check(user, 3, "one deleted pod");
-        cluster.run("kubectl delete pods --all");
+        replacePods("rollcall-{0..2}");
         check(user, 3, "all deleted pods");
         cluster.run(GUIDE.text("replace-volume"));
         check(user, 3, "lost volume");
@@ -178,7 +178,8 @@ class KubernetesIT {
         check(user, 3, "removed pod");
 
         // The rollback deletes the Secret of this pod's revision, so the pod must wait for its turn.
-        cluster.run("helm rollback rollcall 1; kubectl delete pod rollcall-0");
+        cluster.run("helm rollback rollcall 1");
+        replacePods("rollcall-0");
         awaitPods(3);
         // A recovery loses the writes that have not reached the remaining member.
         user.say("stop writing");
@@ -342,8 +343,18 @@ class KubernetesIT {
     private void mistypeSettingAndDeleteOldPod() {
         cluster.run(UPGRADE + "--set settings.limits.instance=1");
         cluster.await("kubectl logs rollcall-2 | grep -w limits.instance");
-        cluster.run("kubectl delete pod rollcall-0");
+        replacePods("rollcall-0");
         cluster.await("kubectl wait pod/rollcall-0 --for condition=Ready");
+    }
+
+    /**
+     * Deletes pods of the StatefulSet, and waits until they have ended. The wait of kubectl can hang on the new pod
+     * with the same name (kubernetes/kubernetes#135562).
+     */
+    private void replacePods(String names) {
+        cluster.run("kubectl get pods " + names + " -o custom-columns=:metadata.uid --no-headers >old-pods");
+        cluster.run("kubectl delete pods --wait=false " + names);
+        cluster.await("kubectl get pods -o 'jsonpath={..uid}' >pods && ! grep -qFf old-pods pods");
     }
 
     private void logInWithToken() {
