@@ -38,7 +38,7 @@ class HeapLimitTest {
         }
 
         @Override
-        public Optional<String> whyTooSmall(long bytes) {
+        public Optional<String> whyTooSmall(long bytes, long logBytes) {
             return bytes > entries ? Optional.of("needs a heap for " + bytes) : Optional.empty();
         }
     }
@@ -60,7 +60,8 @@ class HeapLimitTest {
         try (Stores stores = stores(3)) {
             RaftStore store = stores.start("a");
             await(store, StoreStatus.State.FAILED);
-            assertThat(store.status().why()).contains(says);
+            // A started engine would need more heap, and would name the log entry that it cannot apply.
+            assertThat(store.status().why()).isEqualTo(says);
         }
         try (Stores stores = stores(5)) {
             RaftStore store = stores.start("a");

@@ -2,6 +2,7 @@ package io.rollcall.raft.disk;
 
 import io.rollcall.raft.entry.EntryTable;
 import io.rollcall.raft.entry.HeapTooSmallException;
+import io.rollcall.raft.log.LogFile;
 import io.rollcall.raft.log.SnapshotName;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,10 +25,14 @@ public final class LogReplay {
     /**
      * Fills an empty table, and returns the log index that it corresponds to; -1 if it stays empty. It reads the log twice
      * instead of keeping it, so that a start needs no more heap than the entries.
+     *
+     * @throws HeapTooSmallException if the entries do not fit. Do not start the engine then: it would stop at the same
+     *     entry, and its buffers could exhaust the nearly full heap
      */
     public static long into(EntryTable table, Path group, AppliedMark.Positions applied) {
         AtomicLong restored = new AtomicLong(-1);
         try {
+            table.reserveForLog(LogFile.heapFor(group));
             Optional<SnapshotName> snapshot = SavedLog.newestSnapshot(group);
             if (snapshot.isPresent()) {
                 table.load(snapshot.get().path());
@@ -37,7 +42,7 @@ public final class LogReplay {
                 SavedLog.batch(entry).ifPresent(table::apply);
                 restored.set(entry.getIndex());
             });
-        } catch (IOException | IllegalArgumentException | HeapTooSmallException unreadable) {
+        } catch (IOException | IllegalArgumentException unreadable) {
             log.info("this node lists its persistent entries only after Raft has started: {}", unreadable.getMessage());
         }
         return restored.get();

@@ -60,8 +60,7 @@ public final class EngineProperties {
     }
 
     private static void log(RaftProperties properties, RaftSettings settings) {
-        // The engine keeps up to four segments in memory, which the heap budget of a node does not count.
-        Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("4MB"));
+        Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(LogFile.MAX_BYTES));
         Log.setPreallocatedSize(properties, SizeInBytes.valueOf("1MB"));
         Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(LogFile.MAX_ENTRY_BYTES));
         // Must be larger than the limit of the appender above.

@@ -43,12 +43,19 @@ public final class EntryTable {
     /** The heap of all entries. */
     private long bytes;
 
+    private volatile long logBytes;
+
     public EntryTable() {
         this(HeapLimit.NONE);
     }
 
     public EntryTable(HeapLimit heap) {
         this.heap = heap;
+    }
+
+    /** Leaves this much heap to the engine's log. */
+    public void reserveForLog(long bytes) {
+        logBytes = bytes;
     }
 
     /**
@@ -147,7 +154,7 @@ public final class EntryTable {
     }
 
     private void requireRoom(long total) {
-        heap.whyTooSmall(total).ifPresent(why -> {
+        heap.whyTooSmall(total, logBytes).ifPresent(why -> {
             throw new HeapTooSmallException(why);
         });
     }
@@ -201,7 +208,9 @@ public final class EntryTable {
                 return Optional.of(stored);
             }
             // Keeps nothing more once the heap is full, but counts on, so that the message names the whole size.
-            return heap.whyTooSmall(total.addAndGet(bytes(read))).isEmpty() ? Optional.of(read) : Optional.empty();
+            return heap.whyTooSmall(total.addAndGet(bytes(read)), logBytes).isEmpty()
+                    ? Optional.of(read)
+                    : Optional.empty();
         });
         requireRoom(total.get());
         replace(copy);

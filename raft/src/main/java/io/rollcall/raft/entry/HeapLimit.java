@@ -16,8 +16,12 @@ public interface HeapLimit {
         return 0;
     }
 
-    /** Why the process cannot hold entries of this total size, and which heap it needs; empty if it can. */
-    default Optional<String> whyTooSmall(long bytes) {
+    /**
+     * Why the process cannot hold entries of this total size, and which heap it needs; empty if it can.
+     *
+     * @param logBytes the part of the log that the engine keeps in memory beside them
+     */
+    default Optional<String> whyTooSmall(long bytes, long logBytes) {
         return Optional.empty();
     }
 }

@@ -24,6 +24,7 @@ import io.rollcall.raft.engine.Snapshotter;
 import io.rollcall.raft.engine.StartCheck;
 import io.rollcall.raft.entry.EntryTable;
 import io.rollcall.raft.entry.GroupIdentity;
+import io.rollcall.raft.entry.HeapTooSmallException;
 import io.rollcall.raft.group.GroupSurvey.Leader;
 import io.rollcall.raft.log.DamagedStoreException;
 import io.rollcall.raft.model.GroupView;
@@ -232,8 +233,8 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
             engine.set(started);
             joiner.join(started, bootstrap);
             loop.after(CHECK_INTERVAL, this::check);
-        } catch (DamagedStoreException damaged) {
-            fail(String.valueOf(damaged.getMessage()));
+        } catch (DamagedStoreException | HeapTooSmallException unusable) {
+            fail(String.valueOf(unusable.getMessage()));
         } catch (IOException | RuntimeException failed) {
             Optional<String> obstacle = Failures.obstacle(failed);
             String why = obstacle.orElseGet(() -> "the engine does not start: " + Failures.reason(failed));

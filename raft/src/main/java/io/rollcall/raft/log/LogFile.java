@@ -20,6 +20,11 @@ public record LogFile(Path path, long from, long to, boolean open) {
     /** One batch and a few short fields. */
     public static final int MAX_ENTRY_BYTES = 1 << 20;
 
+    /** The size at which the engine begins a new file. */
+    public static final int MAX_BYTES = 4 << 20;
+
+    private static final int FILES_IN_MEMORY = 4;
+
     private static final Pattern CLOSED = Pattern.compile("log_(\\d{1,18})-(\\d{1,18})");
     private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d{1,18})");
 
@@ -36,6 +41,15 @@ public record LogFile(Path path, long from, long to, boolean open) {
         }
         files.sort(Comparator.comparingLong(LogFile::from).thenComparing(LogFile::open));
         return files;
+    }
+
+    /** The heap that the engine needs for this log. The heap budget of a node does not count it. */
+    public static long heapFor(Path group) throws IOException {
+        long bytes = 0;
+        for (LogFile file : in(group)) {
+            bytes += Files.size(file.path());
+        }
+        return Math.min(bytes, FILES_IN_MEMORY * MAX_BYTES);
     }
 
     /** The entries up to a torn end, each as the engine's protobuf message. Reads the whole file into memory. */

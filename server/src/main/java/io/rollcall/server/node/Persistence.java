@@ -166,7 +166,7 @@ final class Persistence implements AutoCloseable {
 
     /**
      * The heap for committed entries. They may exceed the budget, as data of an earlier release or of a node with a larger
-     * heap can, up to all the heap that the ephemeral instances leave.
+     * heap can, up to all the heap that the ephemeral instances and the log leave.
      */
     private record EntryHeap(HeapBudget budget, Replica replica) implements HeapLimit {
         @Override
@@ -175,9 +175,9 @@ final class Persistence implements AutoCloseable {
         }
 
         @Override
-        public Optional<String> whyTooSmall(long bytes) {
+        public Optional<String> whyTooSmall(long bytes, long logBytes) {
             long registry = bytes + replica.bytes();
-            return budget.canHold(registry)
+            return budget.canHold(registry, logBytes)
                     ? Optional.empty()
                     : Optional.of(budget.tooSmallFor("its persistent entries", registry));
         }

@@ -129,9 +129,9 @@ public final class HeapBudget {
         return taken;
     }
 
-    /** Whether a registry of this size fits into the heap at all. */
-    public boolean canHold(long registryBytes) {
-        return registryBytes <= heapBytes - BASE_BYTES;
+    /** Whether a registry of this size fits into the heap at all. Beyond the budget, it competes with the Raft log. */
+    public boolean canHold(long registryBytes, long logBytes) {
+        return registryBytes <= Math.max(limitBytes, heapBytes - BASE_BYTES - logBytes);
     }
 
     /** The value of {@code -Xmx} in MiB with which a registry of this size can still grow by a tenth. */

@@ -31,6 +31,17 @@ class HeapBudgetTest {
     }
 
     @Test
+    void a_registry_beyond_the_budget_leaves_room_for_the_raft_log() {
+        HeapBudget medium = new HeapBudget(128 * MIB);
+        HeapBudget small = new HeapBudget(64 * MIB);
+
+        assertThat(medium.canHold(104 * MIB, 0)).isTrue();
+        assertThat(medium.canHold(88 * MIB, 16 * MIB)).isTrue();
+        assertThat(medium.canHold(89 * MIB, 16 * MIB)).isFalse();
+        assertThat(small.canHold(small.limitBytes(), 16 * MIB)).isTrue();
+    }
+
+    @Test
     void copies_give_way_to_instances() {
         long forInstances = budget.capacity(Share.REGISTRY);
         budget.take(Share.COPIES, budget.capacity(Share.COPIES));

@@ -13,6 +13,7 @@ import io.rollcall.testkit.RawRequest;
 import io.rollcall.testkit.TestIdentity;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,9 +70,14 @@ class SmallHeapIT {
     private int awaitNeededMib(TestProcess process, String what) {
         Pattern message = Pattern.compile("too small for " + what + ".*-Xmx(\\d+)m");
         int mib = Integer.parseInt(process.awaitLine(message, PATIENCE).group(1));
-        Eventually.until(() ->
-                message.matcher(node.get("/health/ready").expect(503).text()).find());
-        node.get("/health/live").expect(200);
+        try {
+            Eventually.until(
+                    () -> message.matcher(node.get("/health/ready").expect(503).text())
+                            .find());
+            node.get("/health/live").expect(200);
+        } catch (UncheckedIOException failure) {
+            throw new AssertionError(process.output(), failure);
+        }
         return mib;
     }
 
