@@ -353,17 +353,20 @@ final class Truth {
         if (facts.drain != null
                 && last != null
                 && node.equals(writer.lastNode())
-                && returnsAfterItsLease(facts, last)) {
+                && returnsAfterItsLease(facts, last, node)) {
             facts.mayHaveLostDrain = true;
         }
     }
 
     /**
      * The known issue "A drained instance gets calls again". The side that the client had left has evicted
-     * the instance, and takes its registration for that of a new process.
+     * the instance, and takes its registration for that of a new process. A Nacos client has one more minute, unless the
+     * node has restarted.
      */
-    private boolean returnsAfterItsLease(Facts facts, Renewal last) {
-        return facts.writer.kind == InstanceWriter.Kind.EUREKA
+    private boolean returnsAfterItsLease(Facts facts, Renewal last, VirtualNode node) {
+        InstanceWriter.Kind kind = facts.writer.kind;
+        boolean hasRestarted = last.starts != node.starts();
+        return (kind == InstanceWriter.Kind.EUREKA || (kind == InstanceWriter.Kind.NACOS_HTTP && hasRestarted))
                 && facts.hasChangedSides
                 && second.getAsLong() - last.at >= facts.writer.leaseSeconds;
     }
