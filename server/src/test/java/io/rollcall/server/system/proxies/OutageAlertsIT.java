@@ -108,6 +108,7 @@ class OutageAlertsIT {
             at(second, () -> {
                 early.report("STARTING");
                 early.crash();
+                late.report("STARTING");
                 late.report("UP");
                 late.crash();
                 cancelling.report("STARTING");
@@ -134,6 +135,13 @@ class OutageAlertsIT {
         Client single = start("MUST-RESTART");
         at(130, single::stop);
         at(175, () -> single.report("UP"));
+        Client registering = start("MUST-NEVER-RENEWS");
+        for (int second = 0; second <= SECONDS; second += 20) {
+            at(second, () -> {
+                registering.report("UP");
+                registering.crash();
+            });
+        }
         Client old = start("MUST-ROLL");
         at(10, () -> start("MUST-ROLL"));
         at(15, old::stop);
