@@ -150,7 +150,8 @@ class QuestionTextsTest {
     void held_instances_travel_as_json_with_a_stamp() throws MalformedMessageException {
         cluster.start().node("a").holdTen();
         cluster.time.pass(Duration.ofSeconds(5));
-        String rest = "\",\"tooLong\":false,\"held\":\\[(\"HELD\",\"held-\\d\",?)+],\"applications\":\\[]}";
+        String rest = "\",\"afterWrite\":0,\"tooLong\":false,\"held\":\\[(\"HELD\",\"held-\\d\",?)+],"
+                + "\"applications\":\\[]}";
 
         String report = answerOfSent("nacos-held ");
 
