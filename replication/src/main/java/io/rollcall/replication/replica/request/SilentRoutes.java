@@ -33,8 +33,7 @@ public record SilentRoutes(ReplicaState state, SilentHomes silentHomes, HomeHold
 
     @Override
     public boolean spares(Lease lease) {
-        // A node that falls silent again and again must not keep a dead instance.
-        return state.now() - lease.dueAt() < state.settings().silentHome().toNanos()
+        return isWithinLimit(lease)
                 && (mayHaveMoved(lease)
                         || mayLackRoutes(lease)
                         || lease.routes().stream().anyMatch(route -> spares(lease, route)));
@@ -42,7 +41,12 @@ public record SilentRoutes(ReplicaState state, SilentHomes silentHomes, HomeHold
 
     @Override
     public boolean postpones(Lease lease) {
-        return holds.isHeldForFormerHome(lease);
+        return isWithinLimit(lease) && holds.isHeldForFormerHome(lease);
+    }
+
+    /** Nodes that fall silent or stop again and again must not keep a dead instance. */
+    private boolean isWithinLimit(Lease lease) {
+        return state.now() - lease.dueAt() < state.settings().silentHome().toNanos();
     }
 
     /** A node that started during a silence cannot know whether an older instance has used the silent node. */

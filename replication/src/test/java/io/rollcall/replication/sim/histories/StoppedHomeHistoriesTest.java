@@ -198,6 +198,24 @@ class StoppedHomeHistoriesTest {
     }
 
     @Test
+    void a_former_home_that_stops_after_the_lease_has_ended_does_not_extend_the_hold() {
+        story.renew(peer, "x");
+        story.pass(2);
+        story.cutOff(home);
+        story.passRenewing(31, peer, "x");
+        assertThat(story.home(peer, "x")).isEqualTo("n1");
+        story.pass(LEASE + 200);
+        story.network.heal();
+        story.pass(15);
+        assertThat(story.shows(peer, "x")).isTrue();
+
+        home.crash();
+        story.pass(HELD - 210);
+
+        assertThat(story.shows(peer, "x")).isFalse();
+    }
+
+    @Test
     void instances_from_a_stopped_home_count_for_self_preservation_and_are_released_with_their_namespace() {
         String[] moved = {"m1", "m2", "m3", "m4", "m5"};
         Stream.of(moved).forEach(id -> story.register(home, up(id)));
