@@ -229,14 +229,16 @@ final class HoldTracker {
         HoldReason last = heldProcess(instance.key(), home).isPresent()
                 ? evidence.getOrDefault(application, HoldEvidence.NONE).held().get(id)
                 : null;
-        if (!unlisted.remove(instance.key()) || (last != null && last.isConclusive())) {
+        if (!unlisted.remove(instance.key())) {
             return last;
         }
         Optional<KnownHolds.Hold> hold = KnownHolds.find(inherited, instance);
         hold.map(KnownHolds.Hold::skipWait).ifPresent(wait -> inheritedWaits
                 .computeIfAbsent(application, first -> new HashMap<>())
                 .put(id, wait));
-        return hold.map(KnownHolds.Hold::reason).orElse(last);
+        return last != null && last.isConclusive()
+                ? last
+                : hold.map(KnownHolds.Hold::reason).orElse(last);
     }
 
     /** If the instance will expire later, this also records that time in {@link #dueAt}. */

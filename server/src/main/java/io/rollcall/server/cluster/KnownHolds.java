@@ -44,12 +44,24 @@ record KnownHolds(boolean isSaved, long changedAtMillis, Map<InstanceKey, Hold> 
 
     /** @param registration the instance's lastDirtyTimestamp */
     record Hold(HoldReason reason, @Nullable SkipWait skipWait, long registration) {
-        private static final Comparator<Hold> PROGRESS = Comparator.comparing((Hold hold) -> hold.reason.isConclusive())
-                .thenComparing(Hold::isSkipped)
-                .thenComparingLong(Hold::waitedSeconds);
+        private static final Comparator<Hold> BY_WAIT =
+                Comparator.comparing(Hold::hasWaited).thenComparingLong(Hold::waitedSeconds);
+        private static final Comparator<Hold> BY_REASON =
+                Comparator.comparing((Hold hold) -> hold.reason.isConclusive()).thenComparing(BY_WAIT);
 
         boolean isSkipped() {
-            return reason.isConclusive() || (skipWait != null && skipWait.isOver());
+            return reason.isConclusive() || hasWaited();
+        }
+
+        /** A conclusive reason does not replace a wait, because a successful connect can withdraw the reason. */
+        private Hold mergedWith(Hold other) {
+            Hold stronger = BY_REASON.compare(this, other) >= 0 ? this : other;
+            Hold longer = BY_WAIT.compare(this, other) >= 0 ? this : other;
+            return new Hold(stronger.reason, longer.skipWait, stronger.registration);
+        }
+
+        private boolean hasWaited() {
+            return skipWait != null && skipWait.isOver();
         }
 
         private long waitedSeconds() {
@@ -98,11 +110,11 @@ record KnownHolds(boolean isSaved, long changedAtMillis, Map<InstanceKey, Hold> 
                 .toList();
     }
 
-    /** Returns the hold of an instance that is nearest to a skip. */
+    /** Returns the reason and the wait of an instance that are nearest to a skip. */
     static Optional<Hold> find(List<KnownHolds> sources, LiveInstance instance) {
         return sources.stream()
                 .flatMap(source -> source.find(instance).stream())
-                .max(Hold.PROGRESS);
+                .reduce(Hold::mergedWith);
     }
 
     /** A file says nothing about an instance that has renewed or registered since. */
@@ -149,7 +161,7 @@ record KnownHolds(boolean isSaved, long changedAtMillis, Map<InstanceKey, Hold> 
                         json.writeStartArray();
                         json.writeString(hold.reason.name());
                         json.writeNumber(hold.waitedSeconds());
-                        json.writeBoolean(hold.skipWait != null && hold.skipWait.isOver());
+                        json.writeBoolean(hold.hasWaited());
                         json.writeNumber(hold.registration);
                         json.writeEndArray();
                     }
