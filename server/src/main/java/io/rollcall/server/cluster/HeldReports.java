@@ -255,8 +255,9 @@ final class HeldReports {
         String known = home.report.stamp().isEmpty() ? stampStart(id) : home.report.stamp();
         peers.get().questions().ask(RELAY, known, mergesAnswers, answers -> {
             home.isAskedThroughPeers = false;
+            ClusterView view = peers.get().view();
             for (HeldReport answer : answers.byNode().values()) {
-                if (!isAheadOfWrites(answer, id, peers.get().view())) {
+                if (!isAheadOfWrites(answer, id, view)) {
                     home.report = answer.isNewerThan(home.report) ? answer : home.report;
                     home.isAwaited = false;
                 }
