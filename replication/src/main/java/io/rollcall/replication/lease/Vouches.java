@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * Records which homes are alive, and when each last vouched for its instances. Each node numbers its rounds of
- * summaries. Nodes exchange only these numbers, called beats, never ages, so a relay cannot make a dead home look
+ * summaries. Only these numbers, called beats, prove life, so a relay cannot make a dead home look
  * alive. A home is alive when a higher beat of it arrives, directly or through a relay. It has vouched when this node
  * has also merged everything that the home had written by that beat; otherwise a vouch could renew instances that the
  * home has already removed.
@@ -74,6 +74,17 @@ public final class Vouches {
             known.beat = Math.max(known.beat, beat);
             known.aliveAt = later ? vouchedAt : Math.min(known.aliveAt, vouchedAt);
             known.vouchedAt = later ? vouchedAt : Math.min(known.vouchedAt, vouchedAt);
+        }
+    }
+
+    /**
+     * Takes the earlier time that a summary gives for the highest known beat of a home, if this node has never heard that
+     * home. A node that cannot pull has no other source, and would count from its own start.
+     */
+    public void dateBack(NodeId home, long beat, long vouchedAt) {
+        Home known = homes.get(home);
+        if (known != null && beat == known.beat) {
+            add(home, beat, vouchedAt);
         }
     }
 

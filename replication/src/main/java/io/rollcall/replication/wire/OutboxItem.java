@@ -6,6 +6,7 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.Version;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -135,10 +136,15 @@ public sealed interface OutboxItem {
             return 0;
         }
 
-        /** Progress of a writer; {@code beat} is the highest by which it vouched at the sender, 0 if none. */
-        public record Progress(NodeId writer, long seq, long beat, Silence silence) {
+        /**
+         * The progress of a writer.
+         *
+         * @param beat the highest by which the writer vouched at the sender, 0 if none
+         * @param sinceVouched zero for a writer that is alive or remembered, and in release 7
+         */
+        public record Progress(NodeId writer, long seq, long beat, Silence silence, Duration sinceVouched) {
             public Progress(NodeId writer, long seq, long beat) {
-                this(writer, seq, beat, Silence.NONE);
+                this(writer, seq, beat, Silence.NONE, Duration.ZERO);
             }
 
             private static Progress read(MessageReader in) throws IOException {
@@ -146,18 +152,20 @@ public sealed interface OutboxItem {
                         in.node("writer"),
                         in.natural("seq"),
                         in.natural("beat"),
-                        in.added(Silence::read, Silence.NONE));
+                        in.added(Silence::read, Silence.NONE),
+                        in.added(age -> Duration.ofNanos(age.natural("nanoseconds since its vouch")), Duration.ZERO));
             }
 
             private void write(MessageWriter out) throws IOException {
                 out.node("writer", writer)
                         .number("seq", seq)
                         .number("beat", beat)
-                        .since(8, silence::write);
+                        .since(8, silence::write)
+                        .since(8, age -> age.nanos("sinceVouched", sinceVouched));
             }
 
             private Progress with(Silence other) {
-                return new Progress(writer, seq, beat, other);
+                return new Progress(writer, seq, beat, other, sinceVouched);
             }
         }
     }

@@ -168,8 +168,8 @@ public final class MessageGenerator {
             return new OutboxItem.Push(from, from + natural() / 2, some(this::write));
         }
         return new OutboxItem.Summary(
-                some(() ->
-                        new OutboxItem.Summary.Progress(node(), natural(), natural(), any(List.of(Silence.values())))),
+                some(() -> new OutboxItem.Summary.Progress(
+                        node(), natural(), natural(), any(List.of(Silence.values())), Duration.ZERO)),
                 retired(),
                 List.copyOf(new LinkedHashSet<>(some(this::node))));
     }

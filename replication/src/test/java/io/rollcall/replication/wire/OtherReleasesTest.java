@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OtherReleasesTest {
     private static final NodeId A = new NodeId("a", 1);
     private static final NodeId B = new NodeId("b", 2);
-    private static final Progress HELD = new Progress(B, 5, 6, Silence.HELD);
+    private static final Progress HELD = new Progress(B, 5, 6, Silence.HELD, Duration.ZERO);
 
     private static PeerRequest summary(Progress... writers) {
         return new PeerRequest.Batch(List.of(new OutboxItem.Summary(List.of(writers), new TreeMap<>(), List.of())));
@@ -62,7 +62,7 @@ class OtherReleasesTest {
     void each_release_gets_the_fields_that_it_knows() throws IOException {
         assertThat(tokens(7, summary(HELD))).isEqualTo("[ 1 1 a 1 [ [ 1 [ b 2 5 6 1 5 6 ] [ ] [ ] ] ] ]");
         assertThat(tokens(8, summary(HELD)))
-                .isEqualTo("[ 2 " + Releases.CURRENT + " 1 a 1 [ [ 1 [ [ b 2 5 6 1 ] ] [ ] [ ] ] ] ]");
+                .isEqualTo("[ 2 " + Releases.CURRENT + " 1 a 1 [ [ 1 [ [ b 2 5 6 1 0 ] ] [ ] [ ] ] ] ]");
 
         PeerRequest pull = new PeerRequest.Pull(Vector.EMPTY, false, null);
         assertThat(tokens(7, pull)).isEqualTo("[ 1 2 a 1 [ rollcall:home-report 0 0 ] false null ]");
@@ -78,6 +78,17 @@ class OtherReleasesTest {
         assertThat(PeerCodec.decodeRequest(PeerRequest.Kind.TOLD, PeerCodec.encode(A, query))
                         .message())
                 .isEqualTo(query);
+    }
+
+    @Test
+    void only_release_8_gets_the_age_of_a_vouch_in_a_summary() throws IOException {
+        PeerRequest aged = summary(new Progress(B, 5, 6, Silence.HELD, Duration.ofMinutes(5)));
+
+        for (int release : List.of(7, 8)) {
+            assertThat(PeerCodec.decodeRequest(PeerRequest.Kind.BATCH, PeerCodec.encodeFor(release, A, aged))
+                            .message())
+                    .isEqualTo(release == 7 ? summary(HELD) : aged);
+        }
     }
 
     @Test
@@ -144,8 +155,11 @@ class OtherReleasesTest {
     @Test
     void unknown_items_and_unknown_fields_of_rows_shift_no_later_node() throws IOException {
         MessageWriter.Fields unknown = out -> out.since(99, OtherReleasesTest::unknownFields);
-        MessageWriter.Writing<Integer> row = (silence, out) -> unknown.write(
-                out.node("writer", B).number("seq", 5).number("beat", 6).number("silence", silence));
+        MessageWriter.Writing<Integer> row = (silence, out) -> unknown.write(out.node("writer", B)
+                .number("seq", 5)
+                .number("beat", 6)
+                .number("silence", silence)
+                .number("sinceVouched", 0));
         byte[] batch = ofRelease99(
                 out -> out.number("kind", 1).node("sender", A).list("items", List.of(42, 1), (form, item) -> {
                     item.open(form);

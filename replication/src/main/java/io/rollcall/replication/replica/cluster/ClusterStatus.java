@@ -52,9 +52,19 @@ public final class ClusterStatus {
         List<OutboxItem.Summary.Progress> writers = new ArrayList<>();
         for (NodeId writer : table.writers()) {
             long beat = writer.equals(table.self()) ? identity.beat() : vouches.beat(writer);
-            writers.add(new OutboxItem.Summary.Progress(writer, table.reached(writer), beat, silentHomes.of(writer)));
+            writers.add(new OutboxItem.Summary.Progress(
+                    writer, table.reached(writer), beat, silentHomes.of(writer), sinceVouched(writer)));
         }
         return new OutboxItem.Summary(writers, coverage.retired(), List.copyOf(preserved));
+    }
+
+    private Duration sinceVouched(NodeId home) {
+        long vouchedAt = vouches.vouchedAt(home);
+        return vouchedAt == 0
+                        || vouches.isAlive(home, state.now(), beatTimeout())
+                        || state.stays().has(home)
+                ? Duration.ZERO
+                : Duration.ofNanos(state.now() - vouchedAt);
     }
 
     /** Processes a peer's summary, and returns the peer's progress with each writer. */
@@ -86,6 +96,9 @@ public final class ClusterStatus {
             progress.put(id, writer.seq());
             knownSeq.merge(id, writer.seq(), Math::max);
             vouches.heard(sender, id, writer.beat(), writer.seq(), table.reached(id), state.now(), timeout);
+            if (!writer.sinceVouched().isZero() && !state.stays().has(id)) {
+                vouches.dateBack(id, writer.beat(), before(writer.sinceVouched()));
+            }
             silentHomes.reported(id, writer.silence(), writer.beat());
         }
         return new Vector(progress);
@@ -100,7 +113,7 @@ public final class ClusterStatus {
         List<NodeId> heard = state.stays().endHeard();
         for (HomeAge each : part.homes()) {
             if (heard.contains(each.home())) {
-                vouches.correct(each.home(), each.beat(), vouchedAt(each));
+                vouches.correct(each.home(), each.beat(), before(each.sinceVouched()));
                 silentHomes.reported(each.home(), each.silence(), each.beat());
             } else if (part.report().heard().reached().containsKey(each.home())) {
                 state.stays().missedFor(each.home(), each.sinceVouched(), each.silence() == Silence.RELEASED);
@@ -109,8 +122,8 @@ public final class ClusterStatus {
         return heard;
     }
 
-    private long vouchedAt(HomeAge age) {
-        return Math.max(state.now() - age.sinceVouched().toNanos(), 1);
+    private long before(Duration age) {
+        return Math.max(state.now() - age.toNanos(), 1);
     }
 
     /** @param remembered the homes whose ages the peer has only from a last list */
@@ -123,7 +136,7 @@ public final class ClusterStatus {
             if (!coverage.isRetired(home)
                     && !remembered.contains(home)
                     && !state.stays().has(home)) {
-                vouches.add(home, each.beat(), vouchedAt(each));
+                vouches.add(home, each.beat(), before(each.sinceVouched()));
                 silentHomes.reported(home, each.silence(), each.beat());
             }
             if (home.name().equals(table.self().name())) {

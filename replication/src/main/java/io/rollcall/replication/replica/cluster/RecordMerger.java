@@ -91,7 +91,9 @@ public record RecordMerger(
                 lease.setArrival(new Arrival(state.now()));
             } else if (before != null
                     && former != null
-                    && !former.version().home().equals(instance.version().home())) {
+                    && !former.version().home().equals(instance.version().home())
+                    // The vouch of a remembered home lacks the downtime.
+                    && !state.stays().has(former.version().home())) {
                 lease.keepVouch(state.vouches().vouchedAt(former.version().home()));
             }
             publisher.publish(key, lease, state.live().nextAction(key));

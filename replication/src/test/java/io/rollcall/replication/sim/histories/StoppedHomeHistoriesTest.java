@@ -13,8 +13,10 @@ import io.rollcall.replication.replica.Expiry;
 import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.replication.sim.CallFault;
 import io.rollcall.replication.sim.Disk;
 import io.rollcall.replication.sim.Machine;
+import io.rollcall.replication.sim.SimSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -213,6 +215,43 @@ class StoppedHomeHistoriesTest {
         story.pass(HELD - 210);
 
         assertThat(story.shows(peer, "x")).isFalse();
+    }
+
+    @Test
+    void a_node_without_a_list_that_cannot_call_its_peers_ends_the_hold_with_them() {
+        Story three = Story.of(3, SimSettings.PRODUCTION);
+        Machine late = three.machine(2);
+        three.register(three.machine(0), up("x"));
+        three.pass(2);
+        three.machine(0).crash();
+        three.pass(300);
+        late.crash();
+        three.network.failCalls(late, three.machine(1), CallFault.DROPPED_BY_FIREWALL);
+        late.start(three.cluster);
+        three.pass(HELD - 310);
+        assertThat(three.shows(late, "x")).isTrue();
+
+        three.pass(15);
+
+        assertThat(three.shownNowhere("x")).isTrue();
+    }
+
+    @Test
+    void a_former_home_in_an_outdated_last_list_does_not_revive_a_hidden_instance() {
+        Machine third = story.add("n2", "n2");
+        third.start(story.cluster);
+        story.pass(5);
+        restart(third);
+        home.crash();
+        story.passRenewing(60, peer, "x");
+        assertThat(story.home(third, "x")).isEqualTo("n1");
+        peer.crash();
+        story.pass(HELD + 10);
+
+        home.start(story.cluster);
+        story.pass(5);
+
+        passUnlisted(10);
     }
 
     @Test
