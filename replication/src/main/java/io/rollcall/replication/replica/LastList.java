@@ -139,9 +139,12 @@ public final class LastList {
 
     /** An instance that is hidden only until the start ends counts as listed, because an import takes no others. */
     private @Nullable LiveInstance listedOrWaiting(InstanceRecord record) {
-        return state.stays().isWaiting(record.version().home())
-                ? replica.present(record.key())
-                : state.live().listed(record.key());
+        NodeId home = record.version().home();
+        if (!state.stays().isWaiting(home)) {
+            return state.live().listed(record.key());
+        }
+        LiveInstance waiting = replica.present(record.key());
+        return waiting == null || state.stays().staysHidden(home, waiting.lease()) ? null : waiting;
     }
 
     /** Only the home knows when an instance has renewed. */
@@ -239,7 +242,11 @@ public final class LastList {
             state.stays().begin();
             hidden = List.copyOf(state.live().allHidden().keySet());
         }
-        hidden.forEach(key -> locked(() -> parts.publisher.republish(key)));
+        hidden.forEach(key -> locked(() -> {
+            parts.publisher.republish(key);
+            // An instance that stays hidden may have been saved as listed during the start.
+            parts.unsaved.note(key);
+        }));
     }
 
     private void withoutEvents(Runnable step) {

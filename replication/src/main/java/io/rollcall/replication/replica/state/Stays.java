@@ -265,6 +265,12 @@ public final class Stays {
         }
     }
 
+    /** Whether an instance of a remembered home gets neither a stay nor a hold. */
+    public boolean staysHidden(NodeId home, Lease lease) {
+        Stay stay = stays.get(home);
+        return stay != null && stay.hold.isOver() && leases.lifetime(lease).toNanos() < stay.endedLeases;
+    }
+
     boolean wasHiddenByPeer(NodeId home, Lease lease) {
         Stay stay = stays.get(home);
         return stay != null && lease.duration().compareTo(stay.hold.hiddenLeases()) < 0;

@@ -10,7 +10,9 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.replica.Expiry;
+import io.rollcall.replication.replica.LastList;
 import io.rollcall.replication.replica.request.RequestOutcome;
+import io.rollcall.replication.replica.restart.SavedKey;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.sim.CallFault;
@@ -20,6 +22,7 @@ import io.rollcall.replication.sim.SimSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -292,6 +295,44 @@ class StoppedHomeHistoriesTest {
         passUnlisted(10);
         restart(home, peer);
         passUnlisted(20);
+    }
+
+    @Test
+    void a_node_that_saves_during_its_start_keeps_a_released_instance_hidden() {
+        home.crash();
+        story.pass(2 * LEASE);
+        expiry(peer).releaseSilentHomes();
+        story.pass(2);
+
+        restart(peer);
+
+        LastList list = peer.replica().lastList();
+        assertThat(list.takeAll())
+                .extracting(list::saved)
+                .extracting(SavedKey::isListed)
+                .containsExactly(false);
+    }
+
+    @Test
+    void the_end_of_a_start_saves_that_an_instance_has_stayed_hidden() {
+        peer.crash();
+        restart(home);
+        story.pass(2 * LEASE);
+        expiry(home).releaseSilentHomes();
+        peer.start(story.cluster);
+        LastList list = peer.replica().lastList();
+        assertThat(list.takeAll())
+                .extracting(list::saved)
+                .extracting(SavedKey::isListed)
+                .containsExactly(true);
+        story.pass(0.1);
+
+        list.settle(Set.of());
+
+        assertThat(list.takeChanges().orElseThrow().keys())
+                .extracting(list::saved)
+                .extracting(SavedKey::isListed)
+                .containsExactly(false);
     }
 
     @Test
