@@ -105,7 +105,8 @@ class AllReadersTest {
                 "200001 RESTART_IN_SPLIT,SPLIT,ONE_WAY",
                 "500179 PAUSE,KILL,BACK_OFF,NEW_DISK,DNS_OUTAGE,LOST_HOST",
                 "830076 STOP,SPLIT,NEW_DISK",
-                "900010 LOST_HOST,RESTART_IN_SPLIT,NEW_DISK"
+                "900010 LOST_HOST,RESTART_IN_SPLIT,NEW_DISK",
+                "902106 STOP,FIREWALLS,DAMAGED_MEMBER,RESTART_IN_SPLIT"
             })
     void each_reader_gets_a_true_list_in_a_run_with_all_sdks_that_once_failed(
             long seed, String faults, @TempDir Path folder) {

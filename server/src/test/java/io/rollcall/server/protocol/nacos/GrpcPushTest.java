@@ -17,6 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pushes on the stream of a connection. The tests share a node, and no service. */
 class GrpcPushTest {
@@ -149,6 +151,21 @@ class GrpcPushTest {
         assertThat(ports(client.nextPush())).containsExactly(1);
         NODE.pass(10, client);
         assertThat(client.unread()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {GrpcClient.GO, GrpcClient.PYTHON})
+    void a_client_that_discards_older_lists_gets_its_first_push_once_more_with_a_later_time(String version) {
+        GrpcClient moved = NODE.connect(version);
+        moved.subscribe("moved");
+        NODE.pass(1, moved);
+        long now = NODE.local.time.millis();
+
+        NODE.pass(1);
+
+        assertThat(moved.nextPush().required("lastRefTime").asLong()).isGreaterThan(now);
+        NODE.pass(10, moved);
+        assertThat(moved.unread()).isEmpty();
     }
 
     @Test

@@ -346,8 +346,16 @@ class PythonAndGoTest {
             b.local.register(Backends.at("ORDERS", "one", "10.0.0.1", 1));
             b.local.register(Backends.at("PAY", "one", "10.0.0.2", 1));
             a.pass(1);
-            caller.subscribe("orders");
-            a.pass(5, caller);
+            subscribe(a, caller, "orders");
+            a.pass(1, caller);
+        }
+
+        /** Acknowledges the first push and its repetition. Takes 4 s. */
+        private void subscribe(NacosNode node, GrpcClient client, String service) {
+            client.subscribe(service);
+            node.pass(2, client);
+            client.nextPush();
+            node.pass(2, client);
         }
 
         /** The clock stands still until the request has taken the application out of service. */
@@ -386,8 +394,7 @@ class PythonAndGoTest {
             assertThat(isDelivered("ORDERS")).isFalse();
             assertThat(isDelivered("PAY")).isTrue();
 
-            again.subscribe("orders");
-            a.pass(4, again);
+            subscribe(a, again, "orders");
             assertThat(isDelivered("ORDERS")).isTrue();
         }
 
@@ -461,15 +468,14 @@ class PythonAndGoTest {
             b.pass(28, again);
             assertThat(isDelivered("ORDERS")).isFalse();
 
-            again.subscribe("orders");
-            b.pass(4, again);
+            subscribe(b, again, "orders");
             assertThat(isDelivered("ORDERS")).isTrue();
         }
 
         @ParameterizedTest
         @ValueSource(strings = {"instances/PAY/one/drain", "hosts/10.0.0.2/drain?take-last=true"})
         void a_drain_ignores_a_subscription_of_another_service_that_is_behind(String route) {
-            caller.subscribe("stock");
+            subscribe(a, caller, "stock");
             drainOrders();
             assertThat(isDelivered("ORDERS")).isFalse();
             assertThat(isDelivered("STOCK")).isTrue();

@@ -60,6 +60,9 @@ final class StreamCall extends ServerCall.Listener<InputStream> {
                     && !"config".equals(setup.pairs("labels").get("module"))) {
                 session.subscriber.expectLateSubscriptions();
             }
+            if (session.kind.has(ClientKind.Trait.DISCARDS_OLDER_LISTS)) {
+                session.subscriber.repeatFirstPushes();
+            }
             sessions.setUp(session, call);
             // Clients without a table of abilities do not know the acknowledgement.
             if (setup.has("abilityTable")) {

@@ -10,13 +10,14 @@ import org.jspecify.annotations.Nullable;
 public enum ClientKind {
     JAVA("Nacos-Java-Client", 5, 30, Trait.OBEYS_MOVES),
     /** It repeats its requests at once, but may first wait 3 s for each node that hangs or is not ready. */
-    GO("Nacos-Go-Client", 15, 30, Trait.DISCARDS_EMPTY_LISTS, Trait.RARELY_RETRIES),
+    GO("Nacos-Go-Client", 15, 30, Trait.DISCARDS_EMPTY_LISTS, Trait.DISCARDS_OLDER_LISTS, Trait.RARELY_RETRIES),
     /** It notices a failed connection within 13 s. All versions 2.x send the same number, so versions do not count. */
     PYTHON(
             "Nacos-Python-Client",
             45,
             60,
             Trait.DISCARDS_EMPTY_LISTS,
+            Trait.DISCARDS_OLDER_LISTS,
             Trait.RARELY_RETRIES,
             Trait.REPEATS_LATE,
             Trait.LOGS_IN_ON_DEMAND),
@@ -28,6 +29,8 @@ public enum ClientKind {
         OBEYS_MOVES,
         /** By default, it acknowledges an empty list, and keeps calling the instances of the previous one. */
         DISCARDS_EMPTY_LISTS,
+        /** It acknowledges and discards a list whose time is not later than that of its last one, from any node. */
+        DISCARDS_OLDER_LISTS,
         /** It repeats a refused subscription late: Python after 30 s, and Go before 2.2.7 on its next connection. */
         RARELY_RETRIES,
         /** After a reconnection, it repeats its registrations and subscriptions only on a timer of 30 s. */

@@ -29,6 +29,9 @@ final class ServiceSubscription {
     /** Whether the next push is sent even if its content is that of the last one. */
     boolean isInDoubt;
 
+    /** Whether an answer, or a list from another node, may have won against the last push. */
+    boolean mayBeOvertaken;
+
     /** The push that waits for its acknowledgement; 0 if none. */
     long pushId;
 
@@ -40,7 +43,6 @@ final class ServiceSubscription {
     private long sentDigest;
     private long sentMillis;
     private long answeredAt;
-    private boolean mayBeOvertaken;
 
     ServiceSubscription(Subscriber subscriber, ServiceQuery query, @Nullable Claim claim) {
         this.subscriber = subscriber;
@@ -97,7 +99,7 @@ final class ServiceSubscription {
         pushedAt = ticks;
     }
 
-    /** Asks for a repetition if an answer may have overtaken the last push, or if its time is ahead of the clock. */
+    /** Asks for a repetition if the last push may have been overtaken, or if its time is ahead of the clock. */
     void tick(long ticks, long nowMillis) {
         if (mayBeOvertaken && ticks - answeredAt >= OVERTAKING_TICKS) {
             mayBeOvertaken = false;

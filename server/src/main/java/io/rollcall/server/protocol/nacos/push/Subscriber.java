@@ -42,6 +42,7 @@ public final class Subscriber {
     private long ticks;
     private long lastPushId;
     private boolean isClosed;
+    private boolean repeatsFirstPushes;
     private volatile boolean repeatsLate;
 
     Subscriber(PushHub hub, PushChannel channel) {
@@ -67,6 +68,11 @@ public final class Subscriber {
         }
     }
 
+    /** Sends the first push of each subscription twice, because the client's last node may have given a list a later time. */
+    public synchronized void repeatFirstPushes() {
+        repeatsFirstPushes = true;
+    }
+
     /** Notes a registration or a subscription. */
     public void noteRequest() {
         if (repeatsLate) {
@@ -83,6 +89,7 @@ public final class Subscriber {
     public synchronized ServiceListing subscribe(ServiceQuery query, @Nullable Claim claim) {
         ServiceSubscription subscription = findOrAdd(query, claim);
         subscription.isInDoubt = true;
+        subscription.mayBeOvertaken |= repeatsFirstPushes;
         changed(subscription);
         return answer(subscription);
     }
