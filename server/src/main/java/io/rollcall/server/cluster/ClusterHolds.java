@@ -197,9 +197,8 @@ public final class ClusterHolds {
         Executor merger = merge -> loop.execute(() -> updateAfter(merge));
         reports.ask(merger);
         if (saved == null) {
-            boolean mayLackSkips =
-                    !tracker.evidence().isEmpty() || core.replica().lastList().rememberedCount() > 0;
-            returning.tick(reports.heard(), mayLackSkips, merger, this::adoptSkips);
+            int remembered = core.replica().lastList().rememberedCount();
+            returning.tick(reports.heard(), !tracker.evidence().isEmpty(), remembered, merger, this::adoptSkips);
         }
         followers.forEach(follower -> follower.accept(changed));
         changed = new HashSet<>();

@@ -20,6 +20,7 @@ final class ReturningPeers {
     private final Supplier<Peers> peers;
     private final Map<NodeId, Integer> attemptsLeft = new HashMap<>();
     private boolean isAsking;
+    private int remembered;
 
     ReturningPeers(Supplier<Peers> peers) {
         this.peers = peers;
@@ -29,9 +30,22 @@ final class ReturningPeers {
      * Call this once a second.
      *
      * @param heard the other nodes that are not silent
-     * @param mayLackSkips whether any instance is held or remembered here
+     * @param nowRemembered the number of remembered instances at this node
      */
-    void tick(Set<NodeId> heard, boolean mayLackSkips, Executor executor, Consumer<Collection<KnownHolds>> merge) {
+    void tick(
+            Set<NodeId> heard,
+            boolean isAnyHeld,
+            int nowRemembered,
+            Executor executor,
+            Consumer<Collection<KnownHolds>> merge) {
+        if (!isAsking) {
+            // A peer's instances can arrive after its first beat, and after its answer.
+            if (nowRemembered > remembered) {
+                attemptsLeft.clear();
+            }
+            remembered = nowRemembered;
+        }
+        boolean mayLackSkips = isAnyHeld || nowRemembered > 0;
         attemptsLeft.keySet().retainAll(heard);
         heard.forEach(node -> attemptsLeft.putIfAbsent(node, mayLackSkips ? ATTEMPTS : 0));
         if (!isAsking && attemptsLeft.values().stream().anyMatch(left -> left > 0)) {

@@ -147,6 +147,22 @@ class LastingSkipsTest {
     }
 
     @Test
+    void a_node_with_a_new_disk_takes_the_skips_of_a_peer_that_it_hears_before_it_has_the_instances() {
+        skipDead();
+        fleet.cluster.members().forEach(VirtualNode::kill);
+        node("b").replaceDisk();
+        fleet.cluster.time.passUntil(node("b").start().node::mayBeRead);
+        fleet.cluster.blockCalls(node("b"), node("c"));
+        node("c").start();
+        fleet.pass(2);
+
+        fleet.cluster.heal();
+        fleet.pass(2 * Truth.LAG);
+
+        assertSkippedFor(3, "b", "c");
+    }
+
+    @Test
     void an_outdated_node_that_has_started_alone_takes_the_skips_when_a_peer_starts() {
         node("c").stop();
         skipDead();
