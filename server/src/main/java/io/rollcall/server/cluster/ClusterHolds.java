@@ -60,6 +60,7 @@ public final class ClusterHolds {
 
     private volatile PortFindings findings = PortFindings.NONE;
     private volatile long changedAtMillis;
+    private volatile long fileMillis;
 
     /** The content of the file; null once the node has listed its remembered instances. */
     private volatile @Nullable KnownHolds saved;
@@ -105,7 +106,7 @@ public final class ClusterHolds {
         peers.get().questions().answer(HeldReports.QUESTION, reports::answer);
         peers.get().questions().answer(HeldReports.RELAY, reports::relay);
         peers.get().questions().answer(KnownHolds.QUESTION, none -> Optional.of(
-                        Objects.requireNonNullElseGet(saved, () -> KnownHolds.of(core, changedAtMillis)))
+                        Objects.requireNonNullElseGet(saved, () -> KnownHolds.of(core, changedAtMillis, fileMillis)))
                 .filter(known -> known.changedAtMillis() > 0 || !known.holds().isEmpty()));
     }
 
@@ -124,13 +125,20 @@ public final class ClusterHolds {
     }
 
     private synchronized void inherit(Collection<KnownHolds> answers) {
-        List<KnownHolds> sources = KnownHolds.current(
-                Stream.concat(answers.stream(), Stream.ofNullable(saved)).toList());
+        List<KnownHolds> sources = trusted(answers, Objects.requireNonNullElse(saved, KnownHolds.NONE));
         changedAtMillis =
                 sources.stream().mapToLong(KnownHolds::changedAtMillis).reduce(0, Math::max);
         tracker.inherit(sources);
         update();
         loop.execute(this::tick);
+    }
+
+    /** Returns the sources to inherit from, and notes the newest file among them. */
+    private List<KnownHolds> trusted(Collection<KnownHolds> answers, KnownHolds own) {
+        List<KnownHolds> sources = KnownHolds.current(
+                Stream.concat(answers.stream(), Stream.of(own)).toList());
+        fileMillis = sources.stream().mapToLong(KnownHolds::fileMillis).reduce(fileMillis, Math::max);
+        return sources;
     }
 
     /** Gives the remembered instances their holds. Call it once, after they are listed and before the first read. */
@@ -210,10 +218,7 @@ public final class ClusterHolds {
 
     /** A peer's skip counts only if this node does not see the instance renew either. */
     private void adoptSkips(Collection<KnownHolds> answers) {
-        KnownHolds own = new KnownHolds(false, changedAtMillis, Map.of());
-        tracker.inherit(KnownHolds.current(
-                        Stream.concat(answers.stream(), Stream.of(own)).toList())
-                .stream()
+        tracker.inherit(trusted(answers, new KnownHolds(false, changedAtMillis, fileMillis, Map.of())).stream()
                 .map(source -> source.only((key, hold) -> hold.isSkipped() && isHeldOrRemembered(key)))
                 .toList());
         update();
@@ -241,7 +246,7 @@ public final class ClusterHolds {
 
     /** The other holds of a cut-off node are probably wrong, and would start a failover after a restart. */
     private void save() {
-        file.ifPresent(it -> it.save(() -> KnownHolds.of(core, changedAtMillis)
+        file.ifPresent(it -> it.save(() -> KnownHolds.of(core, changedAtMillis, fileMillis)
                 .only((key, hold) -> hold.isSkipped()
                         || !isCutOff.getAsBoolean()
                         || core.replica().expiry().isOnlyRemembered(key))

@@ -26,9 +26,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isSaved whether the holds come from a file, and not from a running node
  * @param changedAtMillis the wall time of the last change of any hold, which tells the newest of several files
+ * @param fileMillis that time in the newest file whose content these holds include. The later changes of a running node
+ *     say nothing about remembered instances, which it may not even know
  */
-record KnownHolds(boolean isSaved, long changedAtMillis, Map<InstanceKey, Hold> holds) {
-    static final KnownHolds NONE = new KnownHolds(true, 0, Map.of());
+record KnownHolds(boolean isSaved, long changedAtMillis, long fileMillis, Map<InstanceKey, Hold> holds) {
+    static final KnownHolds NONE = new KnownHolds(true, 0, 0, Map.of());
     static final TextCodec<KnownHolds> CODEC =
             TextCodec.of(KnownHolds::text, text -> HeldReport.decode(text, KnownHolds::parse));
 
@@ -70,7 +72,7 @@ record KnownHolds(boolean isSaved, long changedAtMillis, Map<InstanceKey, Hold> 
     }
 
     /** Collects what a running node knows. If that is too much, some instances are left out. */
-    static KnownHolds of(RegistryCore core, long changedAtMillis) {
+    static KnownHolds of(RegistryCore core, long changedAtMillis, long fileMillis) {
         Map<InstanceKey, Hold> holds = new LinkedHashMap<>();
         long characters = 0;
         for (var application : core.reader().holds().byApplication().entrySet()) {
@@ -89,23 +91,23 @@ record KnownHolds(boolean isSaved, long changedAtMillis, Map<InstanceKey, Hold> 
                 }
             }
         }
-        return new KnownHolds(false, changedAtMillis, holds);
+        return new KnownHolds(false, changedAtMillis, fileMillis, holds);
     }
 
     KnownHolds saved() {
-        return new KnownHolds(true, changedAtMillis, holds);
+        return new KnownHolds(true, changedAtMillis, changedAtMillis, holds);
     }
 
     KnownHolds only(BiPredicate<InstanceKey, Hold> isWanted) {
         Map<InstanceKey, Hold> wanted = new LinkedHashMap<>(holds);
         wanted.entrySet().removeIf(each -> !isWanted.test(each.getKey(), each.getValue()));
-        return new KnownHolds(isSaved, changedAtMillis, wanted);
+        return new KnownHolds(isSaved, changedAtMillis, fileMillis, wanted);
     }
 
-    /** Returns the sources that a node can trust: the running nodes, and a file if nothing else is as new. */
+    /** Returns the sources that a node can trust: the running nodes, and the newest file unless they include one as new. */
     static List<KnownHolds> current(List<KnownHolds> all) {
         Optional<KnownHolds> newest = all.stream()
-                .max(Comparator.comparingLong(KnownHolds::changedAtMillis).thenComparing(each -> !each.isSaved));
+                .max(Comparator.comparingLong(KnownHolds::fileMillis).thenComparing(each -> !each.isSaved));
         return Stream.concat(all.stream().filter(each -> !each.isSaved), newest.filter(KnownHolds::isSaved).stream())
                 .toList();
     }
@@ -142,7 +144,8 @@ record KnownHolds(boolean isSaved, long changedAtMillis, Map<InstanceKey, Hold> 
                             wait,
                             detail.path(3).asLong()));
         }
-        return new KnownHolds(isSaved, json.path("changedAt").asLong(), holds);
+        long changedAt = json.path("changedAt").asLong();
+        return new KnownHolds(isSaved, changedAt, json.path("fileAt").asLong(changedAt), holds);
     }
 
     private String text() {
@@ -156,6 +159,9 @@ record KnownHolds(boolean isSaved, long changedAtMillis, Map<InstanceKey, Hold> 
                     // Release 7 must not take saved holds for those of a running node.
                     HeldReport.writeKeys(json, isSaved ? "saved" : "held", holds.keySet());
                     json.writeNumberField("changedAt", changedAtMillis);
+                    if (!isSaved) {
+                        json.writeNumberField("fileAt", fileMillis);
+                    }
                     json.writeArrayFieldStart("details");
                     for (Hold hold : holds.values()) {
                         json.writeStartArray();

@@ -33,6 +33,7 @@ class KnownHoldsTest {
         var expected = new KnownHolds(
                 true,
                 9,
+                9,
                 Map.of(
                         CART,
                         new KnownHolds.Hold(HoldReason.UNREACHABLE, new SkipWait(Duration.ofSeconds(25), true), 7)));

@@ -163,6 +163,25 @@ class LastingSkipsTest {
     }
 
     @Test
+    void later_holds_of_a_node_with_a_new_disk_do_not_outdate_the_file_of_a_peer() {
+        skipDead();
+        fleet.cluster.members().forEach(VirtualNode::kill);
+        node("b").replaceDisk();
+        fleet.cluster.time.passUntil(node("b").start().node::mayBeRead);
+        List<String> crashed = fleet.add("b", 1);
+        fleet.kill(crashed);
+        node("b")
+                .local()
+                .node
+                .holds()
+                .found(new PortFindings(Map.of(Fleet.key(crashed.get(0)), HoldReason.CRASHED), Set.of()));
+        fleet.pass(1);
+
+        startAndAssertFirstList(
+                "c", Stream.concat(dead.stream(), crashed.stream()).toList());
+    }
+
+    @Test
     void an_outdated_node_that_has_started_alone_takes_the_skips_when_a_peer_starts() {
         node("c").stop();
         skipDead();
