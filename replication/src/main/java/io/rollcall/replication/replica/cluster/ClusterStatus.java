@@ -196,12 +196,16 @@ public final class ClusterStatus {
      * that are on their way.
      */
     public boolean seemsBehind() {
+        return lacksKnownWrites() || !identity.isSynced() || missesAPeer();
+    }
+
+    private boolean lacksKnownWrites() {
         for (Map.Entry<NodeId, Long> known : knownSeq.entrySet()) {
             if (known.getValue() > table.reached(known.getKey())) {
                 return true;
             }
         }
-        return !identity.isSynced() || missesAPeer();
+        return false;
     }
 
     /** Like {@link #mayBeSplit}, but also counts a peer that has never answered, and that no record may name. */
@@ -214,8 +218,9 @@ public final class ClusterStatus {
         silentHomes.linked(nodes);
     }
 
-    public boolean areAllAlive() {
-        return current().stream().allMatch(node -> node.equals(table.self()) || isAlive(node));
+    /** Whether all nodes are alive, and this node has their writes. After a partition, the beats arrive first. */
+    public boolean isCurrentWithAll() {
+        return !lacksKnownWrites() && current().stream().allMatch(node -> node.equals(table.self()) || isAlive(node));
     }
 
     /** Returns the latest known incarnation of a node's name, 0 if none. */

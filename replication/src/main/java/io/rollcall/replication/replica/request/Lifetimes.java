@@ -298,7 +298,7 @@ public final class Lifetimes {
     /** While a node is silent, the instance may live beyond a partition. Its next registration then decides. */
     private void expire(InstanceKey key, long goneNanos) {
         boolean endsAll = goneNanos >= state.settings().orphanTtl().toNanos();
-        if (endsAll || (goneNanos >= LINGER_NANOS && cluster.areAllAlive())) {
+        if (endsAll || (goneNanos >= LINGER_NANOS && cluster.isCurrentWithAll())) {
             if (hasOverride(key, true) && !state.persistent().isPersistent(key)) {
                 writer.withdrawOverride(key);
             }

@@ -236,4 +236,23 @@ class MissedWritesHistoriesTest {
 
         assertEverywhere(UP, "lingers", "green");
     }
+
+    @Test
+    void a_nacos_value_stays_until_the_registration_from_beyond_a_partition_has_arrived() {
+        setAllAtA();
+        story.cancel(a, "x");
+        story.pass(2);
+        story.cutOff(b);
+        register(b, 1);
+        story.passRenewing(90, b, "x");
+        HandNetwork.Hold records = story.network.hold(letter -> letter.kind() != PeerRequest.Kind.BATCH);
+        story.network.heal();
+        story.pass(8);
+        assertThat(story.shows(a, "x")).isFalse();
+
+        records.deliver();
+        story.pass(15);
+
+        assertEverywhere(UP, "lingers");
+    }
 }
