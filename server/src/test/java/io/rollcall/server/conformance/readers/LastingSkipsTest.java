@@ -182,6 +182,19 @@ class LastingSkipsTest {
     }
 
     @Test
+    void skips_survive_a_crash_of_all_nodes_that_loses_their_eviction() {
+        skipDead();
+        node("a").send("DELETE /api/v1/protection");
+        fleet.cluster.time.passUntil(() -> node("a").local().registry.registered(Fleet.key(dead.get(0))) == null);
+        // A finding updates the holds at once.
+        node("a").local().node.holds().found(PortFindings.NONE);
+        fleet.cluster.time.pass(Duration.ofMillis(50));
+        fleet.cluster.members().forEach(VirtualNode::kill);
+
+        startAndAssertFirstList("a", dead);
+    }
+
+    @Test
     void an_outdated_node_that_has_started_alone_takes_the_skips_when_a_peer_starts() {
         node("c").stop();
         skipDead();
