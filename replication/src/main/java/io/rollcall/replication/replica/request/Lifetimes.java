@@ -270,6 +270,7 @@ public final class Lifetimes {
             return;
         }
         nextSweep = now + SWEEP_INTERVAL.toNanos();
+        boolean isCurrentWithAll = cluster.isCurrentWithAll();
         Map<InstanceKey, Absence> absent = new HashMap<>();
         for (InstanceKey key : keysWithOverrideOrValues()) {
             long goneNanos = goneNanos(key);
@@ -278,7 +279,7 @@ public final class Lifetimes {
                 absent.put(key, new Absence(record == null || record.isLive() ? null : record, now - goneNanos));
                 // A held instance keeps everything, or callers would get a dead instance that was offline.
                 if (state.live().get(key) == null) {
-                    expire(key, goneNanos);
+                    expire(key, goneNanos, isCurrentWithAll);
                 }
             }
         }
@@ -296,9 +297,9 @@ public final class Lifetimes {
     }
 
     /** While a node is silent, the instance may live beyond a partition. Its next registration then decides. */
-    private void expire(InstanceKey key, long goneNanos) {
+    private void expire(InstanceKey key, long goneNanos, boolean isCurrentWithAll) {
         boolean endsAll = goneNanos >= state.settings().orphanTtl().toNanos();
-        if (endsAll || (goneNanos >= LINGER_NANOS && cluster.isCurrentWithAll())) {
+        if (endsAll || (goneNanos >= LINGER_NANOS && isCurrentWithAll)) {
             if (hasOverride(key, true) && !state.persistent().isPersistent(key)) {
                 writer.withdrawOverride(key);
             }

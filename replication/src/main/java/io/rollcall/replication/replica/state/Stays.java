@@ -268,7 +268,11 @@ public final class Stays {
     /** Whether an instance of a remembered home gets neither a stay nor a hold. */
     public boolean staysHidden(NodeId home, Lease lease) {
         Stay stay = stays.get(home);
-        return stay != null && stay.hold.isOver() && leases.lifetime(lease).toNanos() < stay.endedLeases;
+        return stay != null && stay.hold.isOver() && hadEnded(stay, lease);
+    }
+
+    private boolean hadEnded(Stay stay, Lease lease) {
+        return leases.lifetime(lease).toNanos() < stay.endedLeases;
     }
 
     boolean wasHiddenByPeer(NodeId home, Lease lease) {
@@ -306,7 +310,7 @@ public final class Stays {
         if (stay == null) {
             return vouches.aliveUntil(home, lease);
         }
-        boolean isListed = stay.beganAt != NOT_YET && leases.lifetime(lease).toNanos() >= stay.endedLeases;
+        boolean isListed = stay.beganAt != NOT_YET && !hadEnded(stay, lease);
         return Math.max(confirmedUntil(lease), isListed ? end(home, stay, stay.beganAt, lease) : 0);
     }
 
