@@ -14,7 +14,6 @@ import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.holds.PortFindings;
 import io.rollcall.server.registry.holds.Skipping;
-import io.rollcall.server.registry.restart.ListKeeper;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -40,9 +39,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterHolds {
     private static final Duration TICK = Duration.ofSeconds(1);
-
-    /** The last list must get a removal before the file does. Otherwise a crash brings the instance back without its skip. */
-    private static final Duration LIST_IS_SAVED = ListKeeper.DELAY.multipliedBy(2);
 
     private final RegistryCore core;
     private final boolean skipsHeld;
@@ -242,23 +238,10 @@ public final class ClusterHolds {
 
     private synchronized void update() {
         changed.addAll(tracker.update(findings, loop.nanos()));
-        Holds before = core.reader().holds();
         if (core.reader().updateHolds(tracker.evidence(), skipping(), tracker.takeInheritedWaits()) && saved == null) {
             changedAtMillis = wall.millis();
-            if (hasAnyLeft(before)) {
-                loop.after(LIST_IS_SAVED, this::save);
-            } else {
-                save();
-            }
+            save();
         }
-    }
-
-    private boolean hasAnyLeft(Holds before) {
-        return core.reader()
-                .holds()
-                .changedSince(before)
-                .flatMap(name -> before.of(name).all().stream().map(id -> new InstanceKey(name.text(), id)))
-                .anyMatch(key -> core.registry().registered(key) == null);
     }
 
     /** The other holds of a cut-off node are probably wrong, and would start a failover after a restart. */

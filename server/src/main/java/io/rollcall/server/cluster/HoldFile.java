@@ -21,13 +21,18 @@ public final class HoldFile {
 
     private final Path path;
     private final Loop loop;
+    private final Runnable flushList;
     private final UnsavedFiles.Saver saver;
     private final AtomicBoolean isScheduled = new AtomicBoolean();
 
-    /** @param loop waits for the disk, so that no skip does */
-    public HoldFile(Path path, Loop loop, UnsavedFiles unsaved) {
+    /**
+     * @param loop waits for the disk, so that no skip does
+     * @param flushList writes the pending changes of the last list
+     */
+    public HoldFile(Path path, Loop loop, Runnable flushList, UnsavedFiles unsaved) {
         this.path = path;
         this.loop = loop;
+        this.flushList = flushList;
         saver = unsaved.track(
                 UnsavedFiles.Severity.NOTE,
                 "write " + path,
@@ -54,7 +59,10 @@ public final class HoldFile {
         if (!isScheduled.getAndSet(true)) {
             loop.after(saver.hasFailed() ? RETRY : Duration.ZERO, () -> {
                 isScheduled.set(false);
-                saver.save(() -> DataFolder.write(path, KnownHolds.CODEC.encode(holds.get())));
+                KnownHolds now = holds.get();
+                // The last list must get a removal first. Otherwise a crash brings the instance back without its skip.
+                flushList.run();
+                saver.save(() -> DataFolder.write(path, KnownHolds.CODEC.encode(now)));
                 if (saver.hasFailed()) {
                     save(holds);
                 }

@@ -188,7 +188,7 @@ public final class Node implements NodeContext, AutoCloseable {
                 this::peers,
                 standing::isCutOff,
                 grace.keepsList()
-                        ? Optional.of(new HoldFile(config.nodeFile("holds"), listLoop, unsaved))
+                        ? Optional.of(new HoldFile(config.nodeFile("holds"), listLoop, this::flushList, unsaved))
                         : Optional.empty());
         crashes = new CrashDetector(
                 config,
@@ -219,6 +219,10 @@ public final class Node implements NodeContext, AutoCloseable {
         List<Object> endpoints = new ArrayList<>(List.of(new ProblemMapper()));
         parts.forEach(part -> endpoints.addAll(part.routes()));
         server = http.mainServer(endpoints, core.watches()::end);
+    }
+
+    private void flushList() {
+        restart.flushList();
     }
 
     /**

@@ -201,10 +201,15 @@ final class Restart {
                     "this node lists {} remembered instances, and waits for their clients to return",
                     list.rememberedCount());
         }
+        // First, because the list must be saved before the holds.
+        Optional.ofNullable(keeper).ifPresent(ListKeeper::start);
         node.holds().endStart();
         knowsAtNanos = loop.nanos() + graceTime.toNanos();
         settled = true;
-        Optional.ofNullable(keeper).ifPresent(ListKeeper::start);
+    }
+
+    void flushList() {
+        Optional.ofNullable(keeper).ifPresent(ListKeeper::flush);
     }
 
     private boolean isProvided(Namespace namespace) {

@@ -43,6 +43,9 @@ public final class ListKeeper {
     /** The end of the pause after the last write, by the loop's clock. */
     private volatile long pausedUntilNanos;
 
+    /** Whether the file lacks a change. */
+    private volatile boolean isDue;
+
     /** These three are guarded by this. */
     private boolean isStarted;
 
@@ -75,7 +78,11 @@ public final class ListKeeper {
         if (!isClosed && !isStarted) {
             isStarted = true;
             pausedUntilNanos = loop.nanos();
-            list.onChange(() -> loop.after(delay(), this::writeChanges));
+            isDue = true;
+            list.onChange(() -> {
+                isDue = true;
+                loop.after(delay(), this::flush);
+            });
             loop.execute(this::heartbeat);
             if (!grace.isOver()) {
                 loop.after(grace.remaining(), this::writeChanges);
@@ -85,6 +92,13 @@ public final class ListKeeper {
 
     private Duration delay() {
         return Duration.ofNanos(Math.max(DELAY.toNanos(), pausedUntilNanos - loop.nanos()));
+    }
+
+    /** Writes the pending changes at once, on the caller's thread. */
+    public synchronized void flush() {
+        if (isDue) {
+            writeChanges();
+        }
     }
 
     /** After a failure, only the heartbeat tries again. */
@@ -104,6 +118,7 @@ public final class ListKeeper {
         if (isClosed) {
             return;
         }
+        isDue = false;
         long begin = loop.nanos();
         saver.save(this::writeOrDiscard);
         // The first write of a process loads classes, so its duration says little about the disk.

@@ -63,10 +63,20 @@ class LastingSkipsTest {
         fleet.assertOperatorsSee(SKIPPED, dead);
     }
 
+    private void findAt(String home, Map<InstanceKey, HoldReason> held) {
+        node(home).local().node.holds().found(new PortFindings(held, Set.of()));
+    }
+
+    private void startAloneWithNewDisk(String name) {
+        fleet.cluster.members().forEach(VirtualNode::kill);
+        node(name).replaceDisk();
+        fleet.cluster.time.passUntil(node(name).start().node::mayBeRead);
+    }
+
     private InstanceKey crashOne() {
         InstanceKey crashed = Fleet.key(dead.get(0));
         fleet.kill(dead.subList(0, 1));
-        node("a").local().node.holds().found(new PortFindings(Map.of(crashed, HoldReason.CRASHED), Set.of()));
+        findAt("a", Map.of(crashed, HoldReason.CRASHED));
         fleet.pass(Truth.LAG);
         return crashed;
     }
@@ -149,9 +159,7 @@ class LastingSkipsTest {
     @Test
     void a_node_with_a_new_disk_takes_the_skips_of_a_peer_that_it_hears_before_it_has_the_instances() {
         skipDead();
-        fleet.cluster.members().forEach(VirtualNode::kill);
-        node("b").replaceDisk();
-        fleet.cluster.time.passUntil(node("b").start().node::mayBeRead);
+        startAloneWithNewDisk("b");
         fleet.cluster.blockCalls(node("b"), node("c"));
         node("c").start();
         fleet.pass(2);
@@ -165,16 +173,10 @@ class LastingSkipsTest {
     @Test
     void later_holds_of_a_node_with_a_new_disk_do_not_outdate_the_file_of_a_peer() {
         skipDead();
-        fleet.cluster.members().forEach(VirtualNode::kill);
-        node("b").replaceDisk();
-        fleet.cluster.time.passUntil(node("b").start().node::mayBeRead);
+        startAloneWithNewDisk("b");
         List<String> crashed = fleet.add("b", 1);
         fleet.kill(crashed);
-        node("b")
-                .local()
-                .node
-                .holds()
-                .found(new PortFindings(Map.of(Fleet.key(crashed.get(0)), HoldReason.CRASHED), Set.of()));
+        findAt("b", Map.of(Fleet.key(crashed.get(0)), HoldReason.CRASHED));
         fleet.pass(1);
 
         startAndAssertFirstList(
@@ -182,16 +184,23 @@ class LastingSkipsTest {
     }
 
     @Test
-    void skips_survive_a_crash_of_all_nodes_that_loses_their_eviction() {
+    void evicted_instances_get_no_calls_after_a_crash_of_all_nodes_just_after_the_eviction() {
+        String other = fleet.add("a", 1).get(0);
         skipDead();
         node("a").send("DELETE /api/v1/protection");
         fleet.cluster.time.passUntil(() -> node("a").local().registry.registered(Fleet.key(dead.get(0))) == null);
-        // A finding updates the holds at once.
-        node("a").local().node.holds().found(PortFindings.NONE);
+        // Each finding updates the holds at once, and saves them.
+        findAt("a", Map.of());
+        fleet.cluster.time.pass(Duration.ofMillis(50));
+        findAt("a", Map.of(Fleet.key(other), HoldReason.UNREACHABLE));
         fleet.cluster.time.pass(Duration.ofMillis(50));
         fleet.cluster.members().forEach(VirtualNode::kill);
 
-        startAndAssertFirstList("a", dead);
+        fleet.cluster.time.passUntil(node("a").start().node::mayBeRead);
+
+        assertThat(OperatorView.at(node("a")).states())
+                .containsKey(other)
+                .doesNotContainKeys(dead.toArray(String[]::new));
     }
 
     @Test
