@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A running node asks its gRPC clients to move. */
 class ClientMovesTest {
@@ -44,6 +46,27 @@ class ClientMovesTest {
             node.local.state.mayBeRead(true);
             node.pass(1);
             assertThat(ports(client.nextPush())).containsExactly(1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_java_client_gets_no_confirmation_in_the_second_after_a_request_to_move(boolean subscribes) {
+        try (NacosNode node = new NacosNode()) {
+            GrpcClient client = node.connect(GrpcClient.JAVA);
+            long before = System.nanoTime();
+            node.local.state.mayBeRead(false);
+            node.pass(1);
+            client.next(RESET);
+            node.local.state.mayBeRead(true);
+
+            if (subscribes) {
+                client.subscribe("orders");
+            } else {
+                client.register("orders", 1, "");
+            }
+
+            assertThat(Duration.ofNanos(System.nanoTime() - before)).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
         }
     }
 

@@ -36,10 +36,10 @@ import org.jspecify.annotations.Nullable;
 /** Answers the requests of gRPC clients. It runs on the network threads, and never blocks. */
 public final class GrpcRequests {
     private static final String BATCH = "BatchInstanceRequest";
+    private static final String SUBSCRIBE = "SubscribeServiceRequest";
 
     /** The requests whose answer is a list. */
-    private static final Set<String> READS =
-            Set.of("SubscribeServiceRequest", "ServiceQueryRequest", "ServiceListRequest");
+    private static final Set<String> READS = Set.of(SUBSCRIBE, "ServiceQueryRequest", "ServiceListRequest");
 
     private final Config config;
     private final AbandonedWrites abandoned;
@@ -61,7 +61,7 @@ public final class GrpcRequests {
             this::instance,
             BATCH,
             this::batch,
-            "SubscribeServiceRequest",
+            SUBSCRIBE,
             this::subscribe,
             "ServiceQueryRequest",
             this::query,
@@ -140,7 +140,8 @@ public final class GrpcRequests {
                     ? completedFuture(Messages.serverCheck(session.id()))
                     : sessions.beforeRefusal(session).thenCompose(passed -> CompletableFuture.failedFuture(notReady()));
         }
-        if (READS.contains(payload.type()) && !mayBeRead.getAsBoolean()) {
+        boolean isRead = READS.contains(payload.type());
+        if (isRead && !mayBeRead.getAsBoolean()) {
             throw notReady();
         }
         if (!session.isSetUp()) {
@@ -165,18 +166,24 @@ public final class GrpcRequests {
         Logins.Origin origin = session.origin();
         session.needsNewCertificate = payload.token().isEmpty() && logins.needsNewCertificate(origin);
         CompletableFuture<Logins.Admitted> login = logins.byToken(origin, payload.token());
-        boolean mayBeLate =
-                !READS.contains(payload.type()) && abandoned.pauses().isRecovering();
-        CompletableFuture<Logins.Admitted> ready =
-                mayBeLate ? session.afterWaitingInput().thenCompose(read -> login) : login;
+        boolean mayBeLate = !isRead && abandoned.pauses().isRecovering();
+        CompletableFuture<Logins.Admitted> ready = login;
+        if (mayBeLate) {
+            ready = session.afterWaitingInput().thenCompose(read -> login);
+        } else if (payload.type().equals(SUBSCRIBE)) {
+            // The request waits, because a waiting answer could replace a newer push.
+            ready = session.afterMove().thenCompose(passed -> login);
+        }
         return session.await(ready, payload).thenCompose(client -> {
             if (mayBeLate && (session.isClosed() || isCancelled.getAsBoolean())) {
                 abandoned.countDropped();
                 throw new NacosException(Code.UNAVAILABLE, AbandonedWrites.WHY);
             }
             sessions.loggedIn(session, client);
-            return handler.answer(
+            CompletableFuture<byte[]> answer = handler.answer(
                     session, Fields.parseRequest(payload.body()), new Sender(client.caller(), payload.app()));
+            // Only the answer of a write waits, so that the write cannot follow one at the client's next node.
+            return isRead ? answer : session.await(session.afterMove(), payload).thenCompose(passed -> answer);
         });
     }
 

@@ -45,6 +45,9 @@ final class GrpcSession implements PushChannel {
 
     private static final Duration INPUT_WAIT = Duration.ofMillis(5);
 
+    /** Longer than a usual move, and well below the 3 s for which a Java client waits for an answer. */
+    private static final Duration MOVE_WAIT = Duration.ofSeconds(1);
+
     /** The addresses of both ends, which identify a connection. */
     record Ends(@Nullable SocketAddress remote, @Nullable SocketAddress local) {}
 
@@ -91,6 +94,7 @@ final class GrpcSession implements PushChannel {
     volatile ClientKind kind = ClientKind.OTHER;
 
     private volatile boolean wasAskedToMove;
+    private volatile CompletableFuture<Void> moveWait = CompletableFuture.completedFuture(null);
 
     private final ChannelHandlerContext socket;
     private final InetAddress address;
@@ -185,7 +189,18 @@ final class GrpcSession implements PushChannel {
     void askToMove() {
         wasAskedToMove = true;
         movingTicks.set(MOVE_TICKS);
+        if (obeysMoves()) {
+            moveWait = after(MOVE_WAIT);
+        }
         send(Messages.RESET);
+    }
+
+    /**
+     * Completes when the node may confirm a registration or a subscription. A Java client that gets a confirmation just
+     * as it changes its connection does not repeat the request at its next node. It does repeat an unanswered request.
+     */
+    CompletableFuture<Void> afterMove() {
+        return moveWait;
     }
 
     /** Closes the connection. Its instances stay as if the client had moved by itself. */
