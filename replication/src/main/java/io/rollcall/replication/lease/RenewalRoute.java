@@ -32,15 +32,16 @@ public final class RenewalRoute {
                 return routes;
             }
         }
+        RenewalRoute added = new RenewalRoute(node, now);
+        added.standsForAllPeers = routes.stream()
+                .anyMatch(route -> route.standsForAllPeers && route.node.name().equals(node.name()));
         Stream<RenewalRoute> others = routes.stream()
                 .filter(route -> !route.node.name().equals(node.name()))
                 .sorted(Comparator.comparingLong(RenewalRoute::lastAt).reversed());
-        return List.copyOf(Stream.concat(Stream.of(new RenewalRoute(node, now)), others)
-                .limit(MOST)
-                .toList());
+        return List.copyOf(Stream.concat(Stream.of(added), others).limit(MOST).toList());
     }
 
-    /** Whether the node was the home, and so may have known routes through any other node. */
+    /** Whether any incarnation of the node was the home, and so may have known routes through any other node. */
     public boolean standsForAllPeers() {
         return standsForAllPeers;
     }

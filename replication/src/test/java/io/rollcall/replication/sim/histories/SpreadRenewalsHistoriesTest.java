@@ -74,6 +74,20 @@ class SpreadRenewalsHistoriesTest {
         renewAt("22222", 5);
     }
 
+    @Test
+    void a_new_home_keeps_the_routes_of_the_first_home_when_that_has_restarted_and_forwards_a_renewal() {
+        register(5);
+        renewAt("1020", 5);
+        story.cutOff(story.machine(2));
+        story.machine(0).crash();
+        renewAt("1", 5);
+        story.machine(0).start(story.cluster);
+        story.passRenewing(10, story.machine(1), "k");
+        renewAt("0", 5);
+
+        renewAt("22222", 5);
+    }
+
     @ParameterizedTest(name = "the client registers again: {0}")
     @ValueSource(booleans = {false, true})
     void a_home_that_restarts_during_a_split_keeps_an_instance_whose_routes_it_has_forgotten(boolean registers) {
