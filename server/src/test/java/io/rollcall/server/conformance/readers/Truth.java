@@ -65,6 +65,9 @@ final class Truth {
         /** For each node, the last renewal on its side of any split. */
         private final Map<VirtualNode, Renewal> renewals = new HashMap<>();
 
+        /** For each node, the second of the last renewal that ended a hold there. */
+        private final Map<VirtualNode, Long> holdEnds = new HashMap<>();
+
         /** The nodes that have missed the renewals in this fault, and may therefore skip the instance. */
         private final Set<VirtualNode> skippers = new HashSet<>();
 
@@ -350,6 +353,9 @@ final class Truth {
     void reached(InstanceWriter writer, VirtualNode node) {
         Facts facts = of(writer);
         Renewal last = facts.renewals.put(node, new Renewal(second.getAsLong(), node.starts()));
+        if (last != null && second.getAsLong() - last.at >= writer.leaseSeconds) {
+            facts.holdEnds.put(node, second.getAsLong());
+        }
         if (facts.drain != null
                 && last != null
                 && node.equals(writer.lastNode())
@@ -381,6 +387,13 @@ final class Truth {
             int lease = facts.writer.staysSeconds();
             if (last != null
                     && second.getAsLong() - last.at >= (last.starts == node.starts() ? lease * 3 / 2 : lease)) {
+                facts.skippers.add(node);
+            }
+            // A home that stops loses the end of a hold which its peers have not read yet.
+            if (facts.holdEnds.entrySet().stream()
+                    .anyMatch(end -> end.getKey().isDown()
+                            && facts.home.mayBe(end.getKey())
+                            && second.getAsLong() - end.getValue() <= HELD_REPORT)) {
                 facts.skippers.add(node);
             }
             // Only a running home knows that the client also renews on the other side.
