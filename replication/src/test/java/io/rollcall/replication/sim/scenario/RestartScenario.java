@@ -2,6 +2,7 @@ package io.rollcall.replication.sim.scenario;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.settings.Settings;
+import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Expiry;
 import io.rollcall.replication.sim.Bias;
 import io.rollcall.replication.sim.Chance;
@@ -49,6 +50,11 @@ final class RestartScenario {
 
     /** The machines that no client reaches. */
     private final Set<Machine> cutOff = new HashSet<>();
+
+    private final Set<NodeId> runs = new HashSet<>();
+
+    /** The runs whose records a node has lost with its list. No later run gets the same millisecond. */
+    private final Set<NodeId> forgottenRuns = new HashSet<>();
 
     /** The nodes that have all changes, and have run since. They must be right at every moment. */
     private List<NodeLife> healthy = List.of();
@@ -135,6 +141,9 @@ final class RestartScenario {
 
     private void crash(Machine machine) {
         trace.line(() -> machine + " crashes");
+        if (machine.life() != null) {
+            runs.add(machine.replica().self());
+        }
         machine.crash();
     }
 
@@ -156,6 +165,7 @@ final class RestartScenario {
         Disk.Fault fault = chance.oneOf(List.of(Disk.Fault.values()));
         if (fault != Disk.Fault.TOO_LARGE || hasAllChanges) {
             trace.line(() -> "the list of " + machine + " is " + fault);
+            runs.stream().filter(run -> run.name().equals(machine.name())).forEach(forgottenRuns::add);
             machine.disk()
                     .orElseThrow()
                     .suffer(fault, chance.oneOf(cluster.machines()).disk().orElseThrow());
@@ -185,7 +195,11 @@ final class RestartScenario {
 
     private void start(Machine machine) {
         machine.setWallAhead(Duration.ofSeconds(chance.oneOf(0, 0, 0, -60, 40)));
-        machine.start(cluster, machine.millis());
+        long incarnation = machine.millis();
+        while (forgottenRuns.contains(new NodeId(machine.name(), incarnation))) {
+            incarnation++;
+        }
+        machine.start(cluster, incarnation);
         trace.line(() -> machine.running() + " starts");
         kernel.runFor(Duration.ofMillis(1 + chance.below(300)));
         pass(chance.oneOf(0, 0, 3, 15, 110));
