@@ -221,8 +221,9 @@ public final class Referee {
             if (!client.isCancelled() || cancel == null) {
                 continue;
             }
-            boolean lost = lives().stream()
-                    .noneMatch(life -> life.replica().peering().vector().covers(cancel.dot()));
+            boolean lost = log.wasLostInCrash(cancel)
+                    || lives().stream()
+                            .noneMatch(life -> life.replica().peering().vector().covers(cancel.dot()));
             boolean beaten = lives().stream()
                     .map(life -> life.record(client.key()))
                     .anyMatch(stored -> stored != null && stored.isNewerThan(cancel) && stored.isLive());

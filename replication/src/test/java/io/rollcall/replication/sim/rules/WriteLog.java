@@ -11,8 +11,10 @@ import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.wire.RecordName;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** All writes of all nodes in a run. No node has this knowledge; the checks of vectors use it. */
@@ -21,11 +23,24 @@ public final class WriteLog {
     private final Map<RecordName, List<RegistryRecord>> byName = new HashMap<>();
     private final Map<Dot, Long> writtenAt = new HashMap<>();
     private final Map<Dot, Vector> knownToCancel = new HashMap<>();
+
+    /** The cancels that have reached no peer. */
+    private final Set<Dot> unshared = new HashSet<>();
+
+    private final Set<Dot> lost = new HashSet<>();
+
     /** Records the writes of a node since the last call. */
     void observe(Replica replica, long now) {
         NodeId self = replica.self();
         long last = replica.peering().lastSeq();
         long before = seen.getOrDefault(self, 0L);
+        unshared.removeIf(dot -> !dot.writer().name().equals(self.name())
+                && replica.peering().vector().covers(dot));
+        if (last < before) {
+            unshared.stream()
+                    .filter(dot -> dot.writer().equals(self) && dot.seq() > last)
+                    .forEach(lost::add);
+        }
         if (last > before) {
             seen.put(self, last);
             for (RegistryRecord record : replica.records()) {
@@ -35,10 +50,16 @@ public final class WriteLog {
                     writtenAt.put(record.dot(), now);
                     if (isCancel(record)) {
                         knownToCancel.put(record.dot(), replica.peering().vector());
+                        unshared.add(record.dot());
                     }
                 }
             }
         }
+    }
+
+    /** Whether a cancel reached neither a peer nor the disk, and a later run with the same incarnation may use its dot. */
+    boolean wasLostInCrash(InstanceRecord cancel) {
+        return lost.contains(cancel.dot());
     }
 
     /** Returns the newest cancel of an instance, null if there was none. */
