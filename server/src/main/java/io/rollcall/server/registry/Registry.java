@@ -317,13 +317,18 @@ public final class Registry {
         replica.expiry().releaseProtection(namespace);
     }
 
+    /** Whether this node holds an instance because another node is silent or has stopped. */
+    public boolean holdsForSilence() {
+        Protection now = protection();
+        return !now.silentHomes().isEmpty() || (!now.active() && !now.held().isEmpty());
+    }
+
     /**
      * Releases the silent nodes in all namespaces, but only if this node holds an instance because of them. A node that has
      * just fallen silent thus keeps its protection.
      */
     public void releaseHeldForSilence() {
-        Protection now = protection();
-        if (!now.silentHomes().isEmpty() || (!now.active() && !now.held().isEmpty())) {
+        if (holdsForSilence()) {
             replica.expiry().releaseSilentHomes();
         }
     }

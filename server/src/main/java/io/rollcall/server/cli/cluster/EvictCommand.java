@@ -120,8 +120,12 @@ public final class EvictCommand extends NodeCommand {
     private static List<String> lastOf(EvictionDocument preview) {
         return preview.applications().stream()
                 .filter(EvictionDocument.Application::losesLast)
-                .map(app -> Words.printable(app.name() + " in " + app.namespace()))
+                .map(EvictCommand::name)
                 .toList();
+    }
+
+    private static String name(EvictionDocument.Application app) {
+        return Words.printable(app.name() + " in " + app.namespace());
     }
 
     private void confirm(EvictionDocument preview, Console console) {
@@ -169,6 +173,11 @@ public final class EvictCommand extends NodeCommand {
                 && !preview.applications().isEmpty()) {
             console.err().println("rollcall: the instances of a silent or stopped node return if they still renew");
         }
+        preview.applications().stream()
+                .filter(app -> app.losesLast() && app.living() > 0)
+                .forEach(app -> console.err()
+                        .println("rollcall: all living instances of " + name(app)
+                                + " are at a silent or stopped node, so they go too when their leases end"));
         String advice =
                 switch (preview.silentNodes()) {
                     case NONE, INCLUDED -> "";

@@ -40,11 +40,11 @@ record EvictionReport(List<Name> removed, List<Name> renewed, List<Name> stillHe
         print("Renewed meanwhile", renewed, out);
         print("Still held", stillHeld, out);
         if (!notReached.isEmpty()) {
-            out.println(
-                    "Nodes not reached: " + Words.printable(String.join(", ", notReached)) + "."
-                            + (stillHeld.isEmpty()
-                                    ? ""
-                                    : " Name each with --at. If one runs an earlier release, send it DELETE /api/v1/protection."));
+            out.println("Nodes not reached: " + Words.printable(String.join(", ", notReached)) + "."
+                    + (stillHeld.isEmpty()
+                            ? ""
+                            : " Name each with --at. If one is down, repeat the command after one lease."
+                                    + " If one runs an earlier release, send it DELETE /api/v1/protection."));
         }
     }
 

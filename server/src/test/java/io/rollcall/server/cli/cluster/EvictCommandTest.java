@@ -2,7 +2,10 @@ package io.rollcall.server.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.client.model.Port;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.HeldFleet;
@@ -52,6 +55,12 @@ class EvictCommandTest {
                 .map(node ->
                         node.node.reader().own().instances(new StoredName(app)).size())
                 .toList();
+    }
+
+    private void registerAtCFor90Seconds(String app) {
+        cluster.node("c")
+                .register(Instance.of(app, "slow", "slow", "slow", new Port(80, true))
+                        .withLease(new LeaseTerms(30, 90)));
     }
 
     private void silenceC(int seconds) {
@@ -198,5 +207,53 @@ class EvictCommandTest {
         fleet.pass(40);
 
         assertThat(listed("CART")).containsOnly(1);
+    }
+
+    @Test
+    void an_application_whose_running_leases_are_all_at_a_silent_node_needs_a_confirmation() {
+        fleet.addDead("c", "SHOP", 1);
+        registerAtCFor90Seconds("SHOP");
+        registerAtCFor90Seconds("CART");
+        silenceC(40);
+
+        CommandRun refused = run("ops", "evict").expect(1);
+
+        assertThat(refused.out().lines())
+                .containsExactly(
+                        "NAMESPACE  APPLICATION  LIVING  HELD  INSTANCES",
+                        "public     CART         1       0",
+                        "public     SHOP         2       1     dead-c0");
+        assertThat(refused.err())
+                .contains("all living instances of CART in public are at a silent", "--take-last")
+                .doesNotContain("SHOP");
+        fleet.pass(60);
+        assertThat(listed("CART")).startsWith(1, 1);
+    }
+
+    @Test
+    void the_hold_of_a_peer_does_not_take_last_instances_that_the_table_omits() {
+        List<InstanceKey> dead = fleet.addDead("b", "SHOP", 1);
+        registerAtCFor90Seconds("CART");
+        fleet.pass(2);
+        dead.forEach(cluster.node("c")::renew);
+        silenceC(40);
+
+        assertThat(run("ops", "evict").expect(3).out()).doesNotContain("CART");
+        fleet.pass(60);
+
+        assertThat(listed("CART")).startsWith(1, 1);
+        assertThat(run("ops", "evict").expect(1).err()).contains("the last instances of CART in public");
+    }
+
+    @Test
+    void the_held_instances_of_a_node_that_has_just_crashed_go_after_one_lease() {
+        fleet.addDead("c", "SHOP", 6);
+        fleet.pass(30);
+        cluster.member("c").kill();
+        fleet.pass(2);
+
+        assertThat(run("ops", "evict").expect(3).out()).contains("If one is down, repeat the command after one lease.");
+        fleet.pass(20);
+        assertThat(run("ops", "evict").expect(0).out()).contains("Removed 6 instances.");
     }
 }

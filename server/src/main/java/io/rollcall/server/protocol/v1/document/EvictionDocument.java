@@ -19,9 +19,9 @@ public record EvictionDocument(
         boolean cutOff) {
 
     /**
-     * An application with the ids of its held instances.
+     * An application that has held instances, or loses its last ones.
      *
-     * @param losesLast whether only held instances are UP
+     * @param losesLast whether the eviction leaves no UP instance, now or when the leases at a silent or stopped node end
      */
     public record Application(String namespace, String name, List<String> held, int living, boolean losesLast) {}
 

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -71,12 +72,16 @@ public record EvictionResource(NodeContext node) {
                 .forEach(app -> Admission.audit(
                         request.getRequest(),
                         () -> app.held().size() + " held of " + app.name() + " in " + app.namespace()));
+        // A peer may hold instances for a silent node. Its release must not take last instances that the plan omits.
+        boolean isReleasePlanned = node.registry().holdsForSilence()
+                || applications(any -> true, node.reader().holds(), true).stream()
+                        .noneMatch(app -> app.losesLast() && app.living() > 0);
         Release release = new Release(
                 plan.applications().stream()
                         .map(Application::namespace)
                         .distinct()
                         .toList(),
-                plan.silentNodes() == SilentNodes.INCLUDED);
+                plan.silentNodes() == SilentNodes.INCLUDED && isReleasePlanned);
         apply(release);
         return node.peers()
                 .questions()
@@ -104,14 +109,13 @@ public record EvictionResource(NodeContext node) {
                 ? each -> sender == null || sender.has(Role.OPERATE, each)
                 : namespace::equals;
         Holds holds = node.reader().holds();
+        SilentNodes silentNodes = silentNodes(sender, isIncluded, holds);
         return new EvictionDocument(
-                holds.byApplication().keySet().stream()
-                        .filter(name -> isIncluded.test(name.namespace()))
-                        .map(name -> application(name, holds))
-                        .filter(app -> !app.held().isEmpty())
-                        .sorted(Comparator.comparing(Application::namespace).thenComparing(Application::name))
-                        .toList(),
-                silentNodes(sender, isIncluded, holds),
+                applications(
+                        isIncluded,
+                        holds,
+                        silentNodes == SilentNodes.INCLUDED && node.registry().holdsForSilence()),
+                silentNodes,
                 holds.byApplication().keySet().stream()
                         .map(StoredName::namespace)
                         .filter(each -> !isIncluded.test(each) && (sender == null || sender.mayRead(each)))
@@ -123,14 +127,34 @@ public record EvictionResource(NodeContext node) {
                 node.standing().mayBeCutOff());
     }
 
-    private Application application(StoredName name, Holds holds) {
+    /** @param releasesSilent whether the instances of silent and stopped nodes go too, when their leases end */
+    private List<Application> applications(Predicate<Namespace> isIncluded, Holds holds, boolean releasesSilent) {
+        return storedNames(isIncluded)
+                .map(name -> application(name, holds, releasesSilent))
+                .filter(app -> !app.held().isEmpty() || app.losesLast())
+                .sorted(Comparator.comparing(Application::namespace).thenComparing(Application::name))
+                .toList();
+    }
+
+    private Stream<StoredName> storedNames(Predicate<Namespace> isWanted) {
+        OwnInstances own = node.reader().own();
+        return own.namespaces().keySet().stream().filter(isWanted).flatMap(each -> own.applications(each).stream()
+                .map(app -> StoredName.of(each, app)));
+    }
+
+    private boolean hasLostHome(InstanceKey key) {
+        return node.core().replica().expiry().untilHeldForSilence(key).isPresent();
+    }
+
+    private Application application(StoredName name, Holds holds, boolean releasesSilent) {
         List<LiveInstance> instances = node.reader().own().instances(name);
         Roster roster = node.core().pods().roster(name);
-        int living = roster.readyPods()
-                + (int) roster.registered().stream()
-                        .map(holds::liveness)
-                        .filter(Liveness::isLiving)
-                        .count();
+        List<InstanceKey> living = roster.registered().stream()
+                .filter(instance -> holds.liveness(instance).isLiving())
+                .map(LiveInstance::key)
+                .toList();
+        boolean keepsOne =
+                roster.readyPods() > 0 || living.stream().anyMatch(key -> !releasesSilent || !hasLostHome(key));
         return new Application(
                 name.namespace().name(),
                 name.shown(),
@@ -140,8 +164,10 @@ public record EvictionResource(NodeContext node) {
                         .map(InstanceKey::id)
                         .sorted()
                         .toList(),
-                living,
-                living == 0 && instances.stream().map(holds::liveness).anyMatch(Liveness::isHeld));
+                roster.readyPods() + living.size(),
+                !keepsOne
+                        && (!living.isEmpty()
+                                || instances.stream().map(holds::liveness).anyMatch(Liveness::isHeld)));
     }
 
     /** A silent node can be released only as a whole, so no other namespace may depend on its silence. */
@@ -153,14 +179,10 @@ public record EvictionResource(NodeContext node) {
         if (sender != null && !sender.operatesWholeNode()) {
             return SilentNodes.FORBIDDEN;
         }
-        OwnInstances own = node.reader().own();
-        boolean concernsOthers = own.namespaces().keySet().stream()
-                .filter(isIncluded.negate())
-                .flatMap(other -> own.applications(other).stream().map(app -> StoredName.of(other, app)))
-                .flatMap(app -> own.instances(app).stream())
+        boolean concernsOthers = storedNames(isIncluded.negate())
+                .flatMap(app -> node.reader().own().instances(app).stream())
                 .map(LiveInstance::key)
-                .anyMatch(key ->
-                        holds.contains(key) || expiry.untilHeldForSilence(key).isPresent());
+                .anyMatch(key -> holds.contains(key) || hasLostHome(key));
         return concernsOthers ? SilentNodes.NEEDS_ALL_NAMESPACES : SilentNodes.INCLUDED;
     }
 }
