@@ -206,7 +206,13 @@ public final class ClusterHolds {
         reports.ask(merger);
         if (saved == null) {
             int remembered = core.replica().lastList().rememberedCount();
-            returning.tick(reports.heard(), !tracker.evidence().isEmpty(), remembered, merger, this::adoptSkips);
+            returning.tick(
+                    reports.heard(),
+                    reports.reporting(core.replica().self()),
+                    !tracker.evidence().isEmpty(),
+                    remembered,
+                    merger,
+                    this::adoptSkips);
         }
         followers.forEach(follower -> follower.accept(changed));
         changed = new HashSet<>();

@@ -3,6 +3,7 @@ package io.rollcall.server.cluster;
 import io.rollcall.replication.record.NodeId;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -19,6 +20,10 @@ final class ReturningPeers {
 
     private final Supplier<Peers> peers;
     private final Map<NodeId, Integer> attemptsLeft = new HashMap<>();
+
+    /** The peers that have reported held instances since their start or return. */
+    private final Set<NodeId> reported = new HashSet<>();
+
     private boolean isAsking;
     private int remembered;
 
@@ -30,10 +35,12 @@ final class ReturningPeers {
      * Call this once a second.
      *
      * @param heard the other nodes that are not silent
+     * @param reporting the nodes whose report names held instances
      * @param nowRemembered the number of remembered instances at this node
      */
     void tick(
             Set<NodeId> heard,
+            Set<NodeId> reporting,
             boolean isAnyHeld,
             int nowRemembered,
             Executor executor,
@@ -43,9 +50,12 @@ final class ReturningPeers {
             if (nowRemembered > remembered) {
                 attemptsLeft.clear();
             }
+            // Instances that an eviction has hidden are held here again only after the report of their home.
+            reporting.stream().filter(reported::add).forEach(attemptsLeft::remove);
             remembered = nowRemembered;
         }
         boolean mayLackSkips = isAnyHeld || nowRemembered > 0;
+        reported.retainAll(heard);
         attemptsLeft.keySet().retainAll(heard);
         heard.forEach(node -> attemptsLeft.putIfAbsent(node, mayLackSkips ? ATTEMPTS : 0));
         if (!isAsking && attemptsLeft.values().stream().anyMatch(left -> left > 0)) {

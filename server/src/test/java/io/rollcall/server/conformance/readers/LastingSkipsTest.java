@@ -108,6 +108,22 @@ class LastingSkipsTest {
     }
 
     @Test
+    void instances_that_an_eviction_has_hidden_get_their_skips_back_when_their_home_returns() {
+        skipDead();
+        fleet.cluster.isolate(node("a"));
+        fleet.pass(2 * LEASE);
+        node("b").send("POST /api/v1/eviction");
+        fleet.pass(LEASE);
+        assertThat(OperatorView.at(node("c")).states()).containsOnlyKeys(living);
+
+        fleet.cluster.heal();
+        fleet.cluster.time.passUntil(() -> OperatorView.at(node("c")).states().containsKey(dead.get(0)));
+        fleet.pass(Truth.LAG);
+
+        assertSkippedFor(3);
+    }
+
+    @Test
     void a_move_in_an_outdated_last_list_does_not_hold_an_instance_that_has_settled_elsewhere() {
         List<String> moving = dead.subList(0, 1);
         node("b").stop();
