@@ -167,13 +167,8 @@ public final class GrpcRequests {
         session.needsNewCertificate = payload.token().isEmpty() && logins.needsNewCertificate(origin);
         CompletableFuture<Logins.Admitted> login = logins.byToken(origin, payload.token());
         boolean mayBeLate = !isRead && abandoned.pauses().isRecovering();
-        CompletableFuture<Logins.Admitted> ready = login;
-        if (mayBeLate) {
-            ready = session.afterWaitingInput().thenCompose(read -> login);
-        } else if (payload.type().equals(SUBSCRIBE)) {
-            // The request waits, because a waiting answer could replace a newer push.
-            ready = session.afterMove().thenCompose(passed -> login);
-        }
+        CompletableFuture<Logins.Admitted> ready =
+                turnOf(session, payload, mayBeLate).thenCompose(passed -> login);
         return session.await(ready, payload).thenCompose(client -> {
             if (mayBeLate && (session.isClosed() || isCancelled.getAsBoolean())) {
                 abandoned.countDropped();
@@ -185,6 +180,14 @@ public final class GrpcRequests {
             // Only the answer of a write waits, so that the write cannot follow one at the client's next node.
             return isRead ? answer : session.await(session.afterMove(), payload).thenCompose(passed -> answer);
         });
+    }
+
+    /** Completes when a request may run. A subscription itself waits for a move, because a late answer could replace a newer push. */
+    private static CompletableFuture<Void> turnOf(GrpcSession session, Payload payload, boolean mayBeLate) {
+        if (mayBeLate) {
+            return session.afterWaitingInput();
+        }
+        return payload.type().equals(SUBSCRIBE) ? session.afterMove() : completedFuture(null);
     }
 
     private static NacosException notReady() {
