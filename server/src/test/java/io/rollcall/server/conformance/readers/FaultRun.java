@@ -358,10 +358,21 @@ final class FaultRun implements AutoCloseable {
                 }
             }
 
+            /** The nodes to which the client's last home could not send its takeover. Each may keep one renewal to itself. */
+            private final Set<VirtualNode> unaware = new HashSet<>();
+
             private void reachSide() {
-                cluster.members().stream()
-                        .filter(other -> passesRenewals(writer.lastNode(), other))
-                        .forEach(node -> truth.reached(writer, node));
+                VirtualNode asked = writer.lastNode();
+                boolean keepsRenewal = unaware.remove(asked)
+                        && sideOf(asked).size() < cluster.members().size();
+                for (VirtualNode other : cluster.members()) {
+                    if (keepsRenewal ? other.equals(asked) : passesRenewals(asked, other)) {
+                        truth.reached(writer, other);
+                    }
+                    if (!cluster.canCall(asked, other) && cluster.canCall(other, asked)) {
+                        unaware.add(other);
+                    }
+                }
             }
         });
         writer.register();
