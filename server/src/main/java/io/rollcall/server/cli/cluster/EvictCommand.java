@@ -74,8 +74,8 @@ public final class EvictCommand extends NodeCommand {
             confirm(preview, console);
             preview = ask(node, "GET");
         }
-        EvictionReport report =
-                EvictionReport.check(node, preview.applications().isEmpty() ? preview : evict(node, console));
+        EvictionReport report = EvictionReport.check(
+                node, preview.applications().isEmpty() ? preview : evict(node, confirmed, console));
         if (json.isWanted()) {
             console.printJson(report);
         } else {
@@ -93,25 +93,28 @@ public final class EvictCommand extends NodeCommand {
                         "send DELETE /api/v1/protection to each node"));
     }
 
-    /** Repeats the request only while no further instance is held, because the operator has not seen that one. */
-    private EvictionDocument evict(NodeClient node, Console console) {
+    /** Repeats the request only while it takes nothing that the operator has not seen or confirmed. */
+    private EvictionDocument evict(NodeClient node, Set<String> confirmed, Console console) {
         EvictionDocument first = ask(node, "POST");
         Set<InstanceKey> asked = new HashSet<>(first.keys());
         int requests = first.silentNodes() == SilentNodes.INCLUDED ? MAX_REQUESTS : 1;
-        List<InstanceKey> left = awaitRemoval(node, console);
-        for (int sent = 1; sent < requests && !left.isEmpty() && asked.containsAll(left); sent++) {
+        EvictionDocument left = awaitRemoval(node, console);
+        for (int sent = 1; sent < requests && !left.keys().isEmpty(); sent++) {
+            if (!asked.containsAll(left.keys()) || !(takesLast || confirmed.containsAll(lastOf(left)))) {
+                break;
+            }
             ask(node, "POST");
             left = awaitRemoval(node, console);
         }
         return first;
     }
 
-    /** Returns the instances that are held after the wait. */
-    private List<InstanceKey> awaitRemoval(NodeClient node, Console console) {
+    /** Returns the preview after the wait. */
+    private EvictionDocument awaitRemoval(NodeClient node, Console console) {
         for (int second = 1; ; second++) {
             console.sleep(Duration.ofSeconds(1));
-            List<InstanceKey> left = ask(node, "GET").keys();
-            if (left.isEmpty() || second == WAIT_SECONDS) {
+            EvictionDocument left = ask(node, "GET");
+            if (left.keys().isEmpty() || second == WAIT_SECONDS) {
                 return left;
             }
         }

@@ -231,6 +231,20 @@ class EvictCommandTest {
     }
 
     @Test
+    void a_repeated_request_does_not_take_last_instances_that_the_table_omits() {
+        fleet.addDead("c", "SHOP", 6);
+        registerAtCFor90Seconds("CART");
+        fleet.pass(30);
+        silenceC(18);
+
+        CommandRun first = run("ops", "evict");
+        fleet.pass(60);
+
+        assertThat(listed("CART")).startsWith(1, 1);
+        assertThat(first.expect(3).out()).doesNotContain("CART");
+    }
+
+    @Test
     void the_hold_of_a_peer_does_not_take_last_instances_that_the_table_omits() {
         List<InstanceKey> dead = fleet.addDead("b", "SHOP", 1);
         registerAtCFor90Seconds("CART");
