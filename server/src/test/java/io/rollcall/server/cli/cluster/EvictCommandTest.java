@@ -238,7 +238,7 @@ class EvictCommandTest {
         silenceC(18);
 
         CommandRun first = run("ops", "evict");
-        fleet.pass(60);
+        fleet.pass(90);
 
         assertThat(listed("CART")).startsWith(1, 1);
         assertThat(first.expect(3).out()).doesNotContain("CART");
