@@ -126,6 +126,7 @@ public final class ClusterHolds {
 
     private synchronized void inherit(Collection<KnownHolds> answers) {
         List<KnownHolds> sources = trusted(answers, Objects.requireNonNullElse(saved, KnownHolds.NONE));
+        sources.forEach(this::noteFileOf);
         changedAtMillis =
                 sources.stream().mapToLong(KnownHolds::changedAtMillis).reduce(0, Math::max);
         tracker.inherit(sources);
@@ -133,12 +134,14 @@ public final class ClusterHolds {
         loop.execute(this::tick);
     }
 
-    /** Returns the sources to inherit from, and notes the newest file among them. */
-    private List<KnownHolds> trusted(Collection<KnownHolds> answers, KnownHolds own) {
-        List<KnownHolds> sources = KnownHolds.current(
+    private static List<KnownHolds> trusted(Collection<KnownHolds> answers, KnownHolds own) {
+        return KnownHolds.current(
                 Stream.concat(answers.stream(), Stream.of(own)).toList());
-        fileMillis = sources.stream().mapToLong(KnownHolds::fileMillis).reduce(fileMillis, Math::max);
-        return sources;
+    }
+
+    /** Notes that this node has the holds of a source's file. Starting peers then ignore that file and older ones. */
+    private void noteFileOf(KnownHolds source) {
+        fileMillis = Math.max(fileMillis, source.fileMillis());
     }
 
     /** Gives the remembered instances their holds. Call it once, after they are listed and before the first read. */
@@ -206,13 +209,7 @@ public final class ClusterHolds {
         reports.ask(merger);
         if (saved == null) {
             int remembered = core.replica().lastList().rememberedCount();
-            returning.tick(
-                    reports.heard(),
-                    reports.reporting(core.replica().self()),
-                    !tracker.evidence().isEmpty(),
-                    remembered,
-                    merger,
-                    this::adoptSkips);
+            returning.tick(reports.heard(), remembered, merger, this::adoptSkips);
         }
         followers.forEach(follower -> follower.accept(changed));
         changed = new HashSet<>();
@@ -222,13 +219,20 @@ public final class ClusterHolds {
         }
     }
 
-    /** A peer's skip counts only if this node does not see the instance renew either. */
-    private void adoptSkips(Collection<KnownHolds> answers) {
-        tracker.inherit(trusted(answers, new KnownHolds(false, changedAtMillis, fileMillis, Map.of())).stream()
+    /** A peer's skip counts only if this node does not see the instance renew either. Returns whether all skips counted. */
+    private boolean adoptSkips(Collection<KnownHolds> answers) {
+        List<KnownHolds> sources = trusted(answers, new KnownHolds(false, changedAtMillis, fileMillis, Map.of()));
+        List<KnownHolds> whole = sources.stream()
+                .filter(source -> source.holds().entrySet().stream()
+                        .allMatch(each -> !each.getValue().isSkipped() || isHeldOrRemembered(each.getKey())))
+                .toList();
+        whole.forEach(this::noteFileOf);
+        tracker.inherit(sources.stream()
                 .map(source -> source.only((key, hold) -> hold.isSkipped() && isHeldOrRemembered(key)))
                 .toList());
         update();
         tracker.inherit(List.of());
+        return whole.size() == sources.size();
     }
 
     private boolean isHeldOrRemembered(InstanceKey key) {

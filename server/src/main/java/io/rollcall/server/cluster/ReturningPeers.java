@@ -3,11 +3,10 @@ package io.rollcall.server.cluster;
 import io.rollcall.replication.record.NodeId;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -20,10 +19,6 @@ final class ReturningPeers {
 
     private final Supplier<Peers> peers;
     private final Map<NodeId, Integer> attemptsLeft = new HashMap<>();
-
-    /** The peers that have reported held instances since their start or return. */
-    private final Set<NodeId> reported = new HashSet<>();
-
     private boolean isAsking;
     private int remembered;
 
@@ -35,38 +30,29 @@ final class ReturningPeers {
      * Call this once a second.
      *
      * @param heard the other nodes that are not silent
-     * @param reporting the nodes whose report names held instances
      * @param nowRemembered the number of remembered instances at this node
+     * @param merge returns whether this node could take all skips. If not, their instances or holds may still arrive
      */
-    void tick(
-            Set<NodeId> heard,
-            Set<NodeId> reporting,
-            boolean isAnyHeld,
-            int nowRemembered,
-            Executor executor,
-            Consumer<Collection<KnownHolds>> merge) {
+    void tick(Set<NodeId> heard, int nowRemembered, Executor executor, Predicate<Collection<KnownHolds>> merge) {
         if (!isAsking) {
             // A peer's instances can arrive after its first beat, and after its answer.
             if (nowRemembered > remembered) {
                 attemptsLeft.clear();
             }
-            // Instances that an eviction has hidden are held here again only after the report of their home.
-            reporting.stream().filter(reported::add).forEach(attemptsLeft::remove);
             remembered = nowRemembered;
         }
-        boolean mayLackSkips = isAnyHeld || nowRemembered > 0;
-        reported.retainAll(heard);
         attemptsLeft.keySet().retainAll(heard);
-        heard.forEach(node -> attemptsLeft.putIfAbsent(node, mayLackSkips ? ATTEMPTS : 0));
+        heard.forEach(node -> attemptsLeft.putIfAbsent(node, ATTEMPTS));
         if (!isAsking && attemptsLeft.values().stream().anyMatch(left -> left > 0)) {
             isAsking = true;
             peers.get().questions().ask(KnownHolds.QUESTION, PeerQuestion.None.NONE, executor, answers -> {
                 isAsking = false;
-                attemptsLeft.replaceAll((node, left) -> answers.byNode().containsKey(node.name())
-                                || answers.withoutAnswer().contains(node.name())
-                        ? 0
-                        : left - 1);
-                merge.accept(answers.byNode().values());
+                boolean hasAll = merge.test(answers.byNode().values());
+                attemptsLeft.replaceAll(
+                        (node, left) -> (hasAll && answers.byNode().containsKey(node.name()))
+                                        || answers.withoutAnswer().contains(node.name())
+                                ? 0
+                                : left - 1);
             });
         }
     }
