@@ -8,6 +8,7 @@ import io.rollcall.server.conformance.readers.crashes.Crash;
 import io.rollcall.server.conformance.readers.crashes.HomeModel;
 import io.rollcall.server.conformance.readers.crashes.OperatorView;
 import io.rollcall.server.node.VirtualNode;
+import io.rollcall.server.protocol.nacos.naming.ClientKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -367,14 +368,17 @@ final class Truth {
     /**
      * The known issue "A drained instance gets calls again". The side that the client had left has evicted
      * the instance, and takes its registration for that of a new process. A Nacos client has one more minute, unless the
-     * node has restarted.
+     * node has restarted. A closed gRPC connection counts as an eviction.
      */
     private boolean returnsAfterItsLease(Facts facts, Renewal last, VirtualNode node) {
         InstanceWriter.Kind kind = facts.writer.kind;
         boolean hasRestarted = last.starts != node.starts();
-        return (kind == InstanceWriter.Kind.EUREKA || (kind == InstanceWriter.Kind.NACOS_HTTP && hasRestarted))
+        boolean isGrpc = kind == InstanceWriter.Kind.NACOS_GRPC;
+        boolean isNacos = isGrpc || kind == InstanceWriter.Kind.NACOS_HTTP;
+        long staysFor = isGrpc ? ClientKind.JAVA.reconnectTime().toSeconds() : facts.writer.leaseSeconds;
+        return (kind == InstanceWriter.Kind.EUREKA || (isNacos && hasRestarted))
                 && facts.hasChangedSides
-                && second.getAsLong() - last.at >= facts.writer.leaseSeconds;
+                && second.getAsLong() - last.at >= staysFor;
     }
 
     /**
