@@ -6,7 +6,7 @@
 
   <groupId>io.rollcall</groupId>
   <artifactId>rollcall</artifactId>
-  <version>0.1.0${changelist}</version>
+  <version>${revision}${changelist}</version>
   <packaging>pom</packaging>
   <name>Rollcall</name>
   <description>A service registry for teams that run Eureka, and for teams that choose one.</description>
@@ -38,6 +38,8 @@
   </modules>
 
   <properties>
+    <!-- The minor number is the number of the release. VersionTest names the files that must agree with it. -->
+    <revision>0.9.0</revision>
     <!-- Ends the version. The profile `release` leaves it out. -->
     <changelist>-SNAPSHOT</changelist>
     <!-- The public address of the project. Only a release needs it, and sets the pattern that it has to match. -->
@@ -493,7 +495,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Writes POMs without a parent and without ${changelist}, which other projects could not resolve. -->
+      <!-- Writes POMs without a parent and without ${revision} and ${changelist}, which other projects could not resolve. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
@@ -794,7 +796,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- mvn verify -Papi: fails if a published library breaks its API. `.ci/build-releases last` builds the old jars. -->
+    <!-- mvn verify -Papi: fails if a library breaks the API that the manual shows. `.ci/build-releases last` builds the old jars. -->
     <profile>
       <id>api</id>
       <build>
@@ -811,8 +813,27 @@
                 </file>
               </oldVersion>
               <parameter>
+                <!-- Only the types that docs/java-client.md and docs/spring-boot.md show are promised. -->
+                <includes>
+                  <include>io.rollcall.client.ClientSettings#builder()</include>
+                  <include>io.rollcall.client.ClientSettings$Builder</include>
+                  <include>io.rollcall.client.RegistryClient</include>
+                  <include>io.rollcall.client.Backoff</include>
+                  <include>io.rollcall.client.Drained</include>
+                  <include>io.rollcall.client.Freshness</include>
+                  <include>io.rollcall.client.Subscription</include>
+                  <include>io.rollcall.client.RegistrationRefusedException</include>
+                  <include>io.rollcall.client.RegistryUnavailableException</include>
+                  <include>io.rollcall.client.model.Instance</include>
+                  <include>io.rollcall.client.model.InstanceStatus</include>
+                  <include>io.rollcall.client.model.Port</include>
+                  <include>io.rollcall.spring.test.TestRegistry</include>
+                  <include>io.rollcall.spring.test.WithRollcall</include>
+                </includes>
+                <!-- The manual shows neither. -->
                 <excludes>
-                  <exclude>io.rollcall.*.internal</exclude>
+                  <exclude>io.rollcall.client.RegistryClient#start(io.rollcall.client.ClientSettings,io.rollcall.client.ClientEnvironment)</exclude>
+                  <exclude>io.rollcall.client.ClientSettings$Builder#distrust(io.rollcall.client.ClientSettings$Distrust)</exclude>
                 </excludes>
                 <onlyModified>true</onlyModified>
                 <ignoreMissingOldVersion>false</ignoreMissingOldVersion>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.rollcall</groupId>
     <artifactId>rollcall</artifactId>
-    <version>0.1.0${changelist}</version>
+    <version>${revision}${changelist}</version>
   </parent>
   <artifactId>rollcall-benchmarks</artifactId>
   <name>Rollcall benchmarks</name>

@@ -18,7 +18,7 @@
   </modules>
 
   <properties>
-    <rollcall.version>0.1.0-SNAPSHOT</rollcall.version>
+    <rollcall.version>0.9.0-SNAPSHOT</rollcall.version>
     <spring.boot.version>3.5.16</spring.boot.version>
     <spring.cloud.version>2025.0.0</spring.cloud.version>
     <maven.compiler.release>17</maven.compiler.release>

@@ -4,7 +4,7 @@ namespace: registry
 images:
   - name: rollcall
     newName: registry.example.org/rollcall
-    newTag: 0.1.0
+    newTag: 0.9.0
 resources:
   - services.yaml
   - statefulset.yaml

@@ -1,5 +1,5 @@
 apiVersion: v2
 name: rollcall
 description: A service registry for Eureka, Nacos, DNS and Consul clients
-version: 0.1.0
-appVersion: 0.1.0
+version: 0.9.0
+appVersion: 0.9.0

@@ -60,7 +60,7 @@ final class InstalledSample implements AutoCloseable {
         String cloud = boot.startsWith("3.") ? "2025.0.0" : "2026.0.1";
         maven(
                 sample,
-                "package -Drollcall.version=0.1.0 -Dspring.boot.version=" + boot + " -Dspring.cloud.version=" + cloud);
+                "package -Drollcall.version=0.9.0 -Dspring.boot.version=" + boot + " -Dspring.cloud.version=" + cloud);
         return sample;
     }
 

@@ -2,7 +2,8 @@ package io.rollcall.replication.wire;
 
 /** The numbers of Rollcall's releases. {@code docs/upgrade.md} maps them to commits. */
 public final class Releases {
-    public static final int CURRENT = 8;
+    /** The minor number of the version. */
+    public static final int CURRENT = 9;
 
     /** A node refuses peers of earlier releases. */
     public static final int OLDEST_PEER = CURRENT - 1;

@@ -173,34 +173,6 @@ class ChartRolloutTest {
         assertThat(shell.run("kubectl get secrets,configmaps -o name")).isEmpty();
     }
 
-    @Test
-    void the_config_maps_of_release_7_are_deleted_when_no_pod_mounts_them() {
-        Path archive = Needs.file(
-                Path.of(System.getProperty("releases", "../target/releases"), "rollcall-99e78bdc.tar.gz"),
-                ".ci/build-releases last");
-        shell.run("tar xf " + archive.toAbsolutePath());
-        String maps = "kubectl get configmaps -o yaml";
-        shell.run(
-                "helm install rollcall rollcall-0.1.0/deploy/helm/rollcall --create-namespace --set minReadySeconds=1,image.tag=old"
-                        + password("first"));
-        awaitTags("old", "old", "old");
-        markReady(0, 1, 2);
-        awaitRollout();
-
-        shell.run("helm upgrade rollcall $DEPLOY/helm/rollcall --reuse-values --set image.tag=new");
-        helm("");
-        assertThat(shell.run(maps)).contains("a:first");
-        replacePods();
-        helm("");
-        assertThat(shell.run(maps)).doesNotContain("rollcall");
-
-        shell.run("helm rollback rollcall 1");
-        assertThat(shell.run(maps + " -l rollcall/settings-of")).contains("a:first");
-        helm("");
-        shell.run("helm uninstall rollcall");
-        assertThat(shell.run("kubectl get secrets,configmaps -o name")).isEmpty();
-    }
-
     private static String password(String password) {
         return ",settings.eureka-peers=http://a:" + password + "@b/eureka/";
     }
@@ -209,10 +181,10 @@ class ChartRolloutTest {
     void the_commands_for_production_install_three_pods_and_change_their_logins() {
         shell.run(CERT_MANAGER_KINDS);
         shell.environment.put("VALUES", Chart.GUIDE.text("production"));
-        shell.run("mkdir rollcall-0.1.0; cp -r $DEPLOY rollcall-0.1.0; printenv VALUES >values.yaml");
+        shell.run("mkdir rollcall-0.9.0; cp -r $DEPLOY rollcall-0.9.0; printenv VALUES >values.yaml");
 
         shell.run(Chart.GUIDE.text("install"));
-        awaitTags("0.1.0", "0.1.0", "0.1.0");
+        awaitTags("0.9.0", "0.9.0", "0.9.0");
 
         shell.run("rollcall access add reports read --file access");
         shell.run(Chart.GUIDE.text("change"));

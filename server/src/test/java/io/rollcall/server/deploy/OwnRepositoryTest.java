@@ -48,7 +48,7 @@ class OwnRepositoryTest {
               <groupId>shop</groupId><artifactId>shop</artifactId><version>1</version>
               <properties><maven.compiler.source>17</maven.compiler.source><maven.compiler.target>17</maven.compiler.target></properties>
               <dependencyManagement><dependencies><dependency>
-                <groupId>io.rollcall</groupId><artifactId>rollcall-bom</artifactId><version>0.1.0-company.1</version>
+                <groupId>io.rollcall</groupId><artifactId>rollcall-bom</artifactId><version>0.9.0-company.1</version>
                 <type>pom</type><scope>import</scope>
               </dependency></dependencies></dependencyManagement>
               <dependencies>
@@ -86,7 +86,7 @@ class OwnRepositoryTest {
                             "rollcall-spring-boot-starter",
                             "rollcall-spring-boot-test");
             assertThat(shell.run("cat company/io/rollcall/*/*/*.pom"))
-                    .doesNotContain("SNAPSHOT", "changelist", "<parent>");
+                    .doesNotContain("SNAPSHOT", "revision", "changelist", "<parent>");
             Files.writeString(folder.resolve("pom.xml"), APPLICATION);
             build(shell, COMPILE_APPLICATION);
         }

@@ -3,6 +3,7 @@ package io.rollcall.server.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.replication.wire.Releases;
 import io.rollcall.server.conformance.guides.Guide;
 import io.rollcall.server.conformance.guides.SecurityGuideIT;
 import io.rollcall.server.process.SecuredSetup;
@@ -113,6 +114,7 @@ class ReleaseArchiveIT {
         shell.environment.put("ROLLCALL_JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1");
         String version = release.getFileName().toString().replace("rollcall-", "");
         assertThat(shell.run("rollcall --version")).startsWith("rollcall " + version + ",");
+        assertThat(version).startsWith("0." + Releases.CURRENT + ".");
         assertThat(JsonText.read(Files.readString(release.resolve("sbom.cdx.json")))
                         .at("/metadata/component/version")
                         .asText())

@@ -26,8 +26,9 @@ public enum RollcallJar {
     FOURTH("a1d8fab2"),
     FIFTH("82508503"),
     SIXTH("9d7bd99d"),
+    SEVENTH("99e78bdc"),
     /** The last release. Only tests with {@code @LongRun} may use the jars of earlier releases. */
-    LAST("99e78bdc"),
+    LAST("29e053fa"),
     CURRENT("");
 
     private final String commit;

@@ -69,12 +69,13 @@ final class KubernetesCluster implements AutoCloseable {
 
     /** Unpacks a loaded archive where the manual expects it. */
     void unpack(String tag) {
-        run("rm -rf rollcall-0.1.0; tar xf " + tag + ".tar.gz --no-same-owner");
+        run("rm -rf rollcall-0.9.0; mkdir rollcall-0.9.0; tar xf " + tag
+                + ".tar.gz --no-same-owner -C rollcall-0.9.0 --strip-components 1");
     }
 
     /** Starts a script on the node. It ends with the cluster at the latest. */
     TestProcess start(String script) {
-        String setUp = "export JAVA_HOME='%s' PATH=$PWD/rollcall-0.1.0/bin:$PATH ROLLCALL_JAVA_OPTS=-Xshare:auto\n"
+        String setUp = "export JAVA_HOME='%s' PATH=$PWD/rollcall-0.9.0/bin:$PATH ROLLCALL_JAVA_OPTS=-Xshare:auto\n"
                 .formatted(System.getProperty("java.home"));
         return onMachine("exec " + SCRIPT + " exec bash -ec \"$1\"", setUp + script);
     }

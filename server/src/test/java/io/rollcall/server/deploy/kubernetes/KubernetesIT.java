@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 class KubernetesIT {
     private static final Guide GUIDE = new Guide("docs/kubernetes.md");
     private static final String UPGRADE =
-            "helm upgrade rollcall rollcall-0.1.0/deploy/helm/rollcall --reset-then-reuse-values ";
+            "helm upgrade rollcall rollcall-0.9.0/deploy/helm/rollcall --reset-then-reuse-values ";
 
     /** Four pods must fit on two processors. */
     private static final String TEST_VALUES =

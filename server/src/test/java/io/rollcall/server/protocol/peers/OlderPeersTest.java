@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class OlderPeersTest {
-    private static final String REMEDY = "upgrade all nodes to release 7 first, or stop all nodes";
+    private static final String REMEDY = "upgrade all nodes to release 8 first, or stop all nodes";
 
     private final SigningPeer peer = new SigningPeer(
             ClusterSecret.of(Sender.SECRET),
@@ -50,7 +50,7 @@ class OlderPeersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"6, it runs release 6", ", it runs release 5 or earlier"})
+    @CsvSource({"7, it runs release 7", ", it runs release 5 or earlier"})
     void a_node_names_the_remedy_and_is_not_ready_until_its_older_peer_stops(@Nullable Integer release, String reason) {
         try (LocalNode node = startWithPeerOf(release)) {
             node.pass(Duration.ofSeconds(25));
@@ -74,7 +74,7 @@ class OlderPeersTest {
     void the_first_request_after_an_upgrade_or_a_rollback_is_encoded_for_the_new_process() {
         server.start();
         try (Sender sender = new Sender()) {
-            for (int release : List.of(7, 8, 9, 7)) {
+            for (int release : List.of(8, 9, 10, 8)) {
                 peer.restartWith(release);
                 assertThat(Sender.await(sender.begin(
                                 Sender.at(server.port()), PeerRequest.Kind.BATCH, known -> new byte[] {(byte) known})))
@@ -83,6 +83,6 @@ class OlderPeersTest {
         }
         assertThat(peer.messages)
                 .extracting(message -> (int) message.bytes()[0])
-                .containsExactly(7, 8, 9, 7);
+                .containsExactly(8, 9, 10, 8);
     }
 }

@@ -52,7 +52,7 @@ class EphemeralUpgradeIT {
     }
 
     @Test
-    void maintenance_works_through_an_upgrade_and_a_rollback_keeps_the_rules_of_hosts() {
+    void maintenance_rules_work_through_an_upgrade_and_a_rollback() {
         try (ProcessCluster cluster =
                 new ProcessCluster(folder).of(RollcallJar.LAST).start()) {
             Stream.of("web-1", "web-2", "web-3", "web-4").forEach(host -> cluster.a
@@ -69,13 +69,9 @@ class EphemeralUpgradeIT {
                     cluster.a,
                     "Release " + RollcallJar.LAST.number() + ": b, c",
                     "Release " + RollcallJar.CURRENT.number() + ": a");
-            runOldCommand(cluster.c, "drain --host web-4 --lasting");
+            runOldCommand(cluster.c, "maintenance on shop web-4 --delay 0s");
             awaitUp(cluster, "web-2", "web-3");
-            CommandRun.of("undrain", "--host", "web-4", "--at", cluster.a.url()).expect(0);
-            assertThat(maintenance(cluster.a, "on shop web-3 --delay 0s")
-                            .expect(1)
-                            .err())
-                    .containsIgnoringCase("upgrade");
+            maintenance(cluster.a, "off shop web-4 --no-restart").expect(0);
             maintenance(cluster.a, "on --host web-2 --delay 0s").expect(0);
             awaitUp(cluster, "web-3", "web-4");
             assertThat(cluster.output()).doesNotContain("that cannot be read", "is no message");
@@ -89,22 +85,16 @@ class EphemeralUpgradeIT {
 
             // All nodes stop, so that only the files have the rules.
             replaceAtOnce(cluster, RollcallJar.LAST);
-            awaitUp(cluster, "web-1", "web-3", "web-4");
+            awaitUp(cluster, "web-1", "web-4");
             replaceAtOnce(cluster, RollcallJar.CURRENT);
             awaitUp(cluster, "web-1", "web-4");
 
             assertThat(runOldCommand(cluster.b, "ls shop")).containsPattern("web-3 +out of service");
-            runOldCommand(cluster.b, "undrain --host web-2");
-            // No instance has renewed since the restart, so none counts as living.
-            runOldCommand(cluster.b, "drain --host web-1 --lasting --take-last");
-            runOldCommand(cluster.b, "drain shop web-4");
-            awaitUp(cluster, "web-2");
+            runOldCommand(cluster.b, "maintenance off --host web-2 --force");
+            awaitUp(cluster, "web-1", "web-2", "web-4");
 
-            // The manual's rollback: a drain replaces the rule that the last release does not know.
-            runOldCommand(cluster.b, "drain shop web-3");
-            maintenance(cluster.b, "off shop web-3 --force").expect(0);
             cluster.of(RollcallJar.LAST).roll();
-            awaitUp(cluster, "web-2");
+            awaitUp(cluster, "web-1", "web-2", "web-4");
             assertThat(cluster.output()).doesNotContain("that cannot be read", "is no message");
         }
     }

@@ -24,11 +24,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OlderReleasesIT {
     private static void awaitWarning(RollcallProcess node, String subject) {
         Eventually.asserted(() -> assertThat(node.output())
-                .containsPattern("WARN .*" + subject + ".* to release 7 first, or stop all nodes"));
+                .containsPattern("WARN .*" + subject + ".* to release 8 first, or stop all nodes"));
     }
 
     @ParameterizedTest(name = "{0}, with TLS: {1}")
-    @CsvSource({"FIRST,false", "FIRST,true", "SECOND,true", "THIRD,false", "FIFTH,false", "SIXTH,true"})
+    @CsvSource({"FIRST,false", "FIRST,true", "SECOND,true", "THIRD,false", "FIFTH,false", "SIXTH,true", "SEVENTH,true"})
     void a_node_names_the_remedy_and_a_stop_of_all_nodes_keeps_the_entries(
             RollcallJar old, boolean tls, @TempDir Path folder) {
         TestIdentity identity = TestIdentity.create(folder, "member");
