@@ -12,7 +12,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -64,7 +63,7 @@ final class Catalog {
     Catalog(RegistryReader reader) {
         this.reader = reader;
         this.services = new Services(reader);
-        this.json = new CatalogJson(services);
+        this.json = new CatalogJson(services, reader.newCache((namespace, tags) -> tags.bytes()));
         this.documents = reader.newCache(
                 (query, document) -> query.bytes() + (document.bytes == null ? 0L : document.bytes.length));
         this.compressed = reader.newCache((query, bytes) -> (long) query.bytes() + bytes.length);
@@ -244,8 +243,7 @@ final class Catalog {
             }
         }
 
-        void addToHash(long value) {
-            byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(value).array();
+        void addToHash(byte[] bytes) {
             low.update(bytes);
             high.update(bytes);
         }

@@ -2,29 +2,34 @@ package io.rollcall.server.protocol.consul;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.feature.http.JsonResponse;
 import io.rollcall.server.platform.memory.Grant;
+import io.rollcall.server.registry.read.BlockValues;
 import io.rollcall.server.registry.read.CallerList;
+import io.rollcall.server.registry.read.DerivedCache;
 import io.rollcall.server.registry.routing.Services;
 import io.rollcall.server.registry.routing.Target;
 import io.rollcall.server.registry.view.Endpoint;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
  * Writes the documents of the catalog. They contain no time and no name of a node, so all nodes with the same instances
  * write the same bytes. Each instance appears as a Consul node with one service and one check.
  */
-record CatalogJson(Services services) {
+record CatalogJson(Services services, DerivedCache<Namespace, BlockValues<BlockTags>> knownTags) {
 
     static final String DATACENTER = "dc1";
 
@@ -47,23 +52,40 @@ record CatalogJson(Services services) {
         json.close();
     }
 
+    /** What the names need of a block: its distinct tags, and the fingerprint of each instance. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared or changed
+    record BlockTags(List<String> tags, byte[] fingerprints, long bytes) implements BlockValues.Value {
+        static BlockTags of(List<Endpoint> endpoints) {
+            Set<String> tags = new HashSet<>();
+            ByteBuffer fingerprints = ByteBuffer.allocate(Long.BYTES * endpoints.size());
+            for (Endpoint endpoint : endpoints) {
+                CatalogEntry entry = new CatalogEntry(endpoint, CatalogWeights.NONE);
+                fingerprints.putLong(entry.fingerprint(endpoint.routingMetadata()));
+                tags.addAll(entry.tags());
+            }
+            long bytes = tags.stream().mapToLong(CatalogJson::bytes).sum() + fingerprints.capacity();
+            return new BlockTags(List.copyOf(tags), fingerprints.array(), bytes);
+        }
+    }
+
     /**
      * Writes the names into memory: sorting the tags of an application needs a grant, which must not wait for a client.
      *
-     * @param fingerprints gets that of each instance. Spring Cloud Consul watches only the names, and reads instances
+     * @param fingerprints gets those of all instances. Spring Cloud Consul watches only the names, and reads instances
      *     again when their index changes.
      */
-    void writeNames(CallerList list, OutputStream out, Grant grant, LongConsumer fingerprints) throws IOException {
+    void writeNames(CallerList list, OutputStream out, Grant grant, Consumer<byte[]> fingerprints) throws IOException {
+        List<String> applications = list.applications();
+        Iterator<BlockTags> blocks = blockTags(list, applications).values().iterator();
         JsonGenerator json = JSON.createGenerator(out);
         json.writeStartObject();
-        for (String application : list.applications()) {
+        for (String application : applications) {
             SortedSet<String> tags = new TreeSet<>();
             long taken = 0;
-            CatalogWeights weights = weights(list, application);
-            for (Endpoint endpoint : list.endpoints(application)) {
-                CatalogEntry entry = new CatalogEntry(endpoint, weights);
-                fingerprints.accept(entry.fingerprint(endpoint.routingMetadata()));
-                for (String tag : entry.tags()) {
+            for (int left = list.blocksOf(application).size(); left > 0; left--) {
+                BlockTags block = blocks.next();
+                fingerprints.accept(block.fingerprints);
+                for (String tag : block.tags) {
                     if (tags.add(tag)) {
                         taken += take(grant, tag);
                     }
@@ -74,6 +96,19 @@ record CatalogJson(Services services) {
         }
         json.writeEndObject();
         json.close();
+    }
+
+    private BlockValues<BlockTags> blockTags(CallerList list, List<String> applications) {
+        return knownTags.get(
+                list.namespace(),
+                list.version(),
+                grant -> new BlockValues<>(
+                        applications.stream()
+                                .flatMap(each -> list.blocksOf(each).stream())
+                                .toList(),
+                        knownTags.last(list.namespace()),
+                        grant,
+                        block -> BlockTags.of(list.endpoints(block))));
     }
 
     /** Writes each host once, with the address of its first instance. Like the names, they go into memory. */
@@ -100,9 +135,12 @@ record CatalogJson(Services services) {
     }
 
     private static long take(Grant grant, String element) {
-        long bytes = ELEMENT_BYTES + 2L * element.length();
-        grant.take(bytes);
-        return bytes;
+        grant.take(bytes(element));
+        return bytes(element);
+    }
+
+    private static long bytes(String element) {
+        return ELEMENT_BYTES + 2L * element.length();
     }
 
     private void writeChecks(JsonGenerator json, Supplier<CallerList> lists, CatalogQuery.Checks query)

@@ -10,6 +10,9 @@ import io.rollcall.server.registry.view.Endpoint;
  * @param hasWeight whether an instance that is up has a weight above 0
  */
 record CatalogWeights(double factor, boolean hasWeight) {
+    /** For a reader that needs no weight and no state. */
+    static final CatalogWeights NONE = new CatalogWeights(1, false);
+
     private static final int GREATEST = 65_535;
 
     static CatalogWeights of(Iterable<Endpoint> endpoints) {

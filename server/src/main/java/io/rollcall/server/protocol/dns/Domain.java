@@ -140,8 +140,9 @@ final class Domain {
         return encode(new CNAMERecord(Name.root, DClass.IN, ttl.toSeconds(), host));
     }
 
-    byte[] service(int weight, int port, Name target) {
-        return encode(new SRVRecord(Name.root, DClass.IN, ttl.toSeconds(), 1, weight, port, target));
+    /** An SRV record whose weight is still to be filled in. */
+    byte[] service(int port, Name target) {
+        return encode(new SRVRecord(Name.root, DClass.IN, ttl.toSeconds(), 1, 0, port, target));
     }
 
     /** The root, which stands in for the owner, is the first byte. */

@@ -122,7 +122,7 @@ final class HostAddresses {
      *
      * @param awaited gets each look-up that the query should wait for
      */
-    synchronized List<AddressRecords> of(List<ServiceRecords.NamedHost> hosts, Consumer<CompletableFuture<?>> awaited) {
+    synchronized List<AddressRecords> of(List<Offers.NamedHost> hosts, Consumer<CompletableFuture<?>> awaited) {
         List<AddressRecords> found = new ArrayList<>();
         for (Known known : list(hosts)) {
             found.add(read(known, awaited));
@@ -131,7 +131,7 @@ final class HostAddresses {
     }
 
     /** Notes the targets of an SRV answer. A proxy may ask for one after its instance has left. */
-    synchronized void noteTargets(List<ServiceRecords.NamedHost> hosts) {
+    synchronized void noteTargets(List<Offers.NamedHost> hosts) {
         list(hosts);
     }
 
@@ -157,11 +157,10 @@ final class HostAddresses {
         return known == null ? AddressRecords.NONE : read(known, awaited);
     }
 
-    private List<Known> list(List<ServiceRecords.NamedHost> hosts) {
+    private List<Known> list(List<Offers.NamedHost> hosts) {
         List<Known> listed = new ArrayList<>();
         long now = loop.nanos();
-        for (ServiceRecords.NamedHost host :
-                hosts.subList(0, (int) Math.min(hosts.size(), Math.min(MAX_NAMES, capacity)))) {
+        for (Offers.NamedHost host : hosts.subList(0, (int) Math.min(hosts.size(), Math.min(MAX_NAMES, capacity)))) {
             Known known = note(host.name(), host.text(), now);
             if (known != null) {
                 listed.add(known);

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.dns;
 
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,8 @@ final class ResponseWriter {
 
     /** Bytes of an SRV record between its owner and its target. */
     private static final int BEFORE_TARGET = 16;
+
+    private static final int BEFORE_WEIGHT = 12;
 
     /** Bytes of an NS record between its owner and its name server. */
     private static final int BEFORE_SERVER = 10;
@@ -150,11 +153,13 @@ final class ResponseWriter {
      * Adds as many SRV records as fit, each with the address of its target. Several ports of one host repeat the address:
      * HAProxy pairs each address with one SRV record, and uses only one of a host's other ports.
      */
-    void answerServices(List<ServiceRecords.Srv> ring, int first) {
+    void answerServices(ServiceRecords.Ring ring, InetAddress client) {
+        List<Offers.Srv> records = ring.records();
+        int first = ring.firstFor(client);
         // Where the common end of the targets is written; 0 until a pointer can reach it.
         int suffix = 0;
-        for (int i = 0; i < ring.size(); i++) {
-            ServiceRecords.Srv srv = ring.get((first + i) % ring.size());
+        for (int i = 0; i < records.size(); i++) {
+            Offers.Srv srv = records.get((first + i) % records.size());
             byte[] record = srv.record();
             byte[] address = srv.address();
             int target = out.position() + 2 + BEFORE_TARGET;
@@ -164,7 +169,7 @@ final class ResponseWriter {
             if (!fits(2 + record.length + (address == null ? 0 : copied + 2 + address.length))) {
                 return;
             }
-            answer(record);
+            answerService(ring, srv);
             if (address != null) {
                 additional.put(record, BEFORE_TARGET, copied);
                 if (copied == 0 || suffix > 0) {
@@ -176,6 +181,14 @@ final class ResponseWriter {
                     suffix = target + label;
                 }
             }
+        }
+    }
+
+    /** Adds one SRV record, and fills in its weight, which depends on the other records of the ring. */
+    void answerService(ServiceRecords.Ring ring, Offers.Srv srv) {
+        int weight = out.position() + 2 + BEFORE_WEIGHT;
+        if (answer(srv.record())) {
+            out.putShort(weight, (short) ring.weights().scale(srv.weight()));
         }
     }
 

@@ -1,9 +1,10 @@
 package io.rollcall.server.protocol.dns;
 
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.protocol.dns.Offers.NamedHost;
 import io.rollcall.server.protocol.dns.QueryName.Form;
 import io.rollcall.server.protocol.dns.QueryName.Reading;
-import io.rollcall.server.protocol.dns.ServiceRecords.NamedHost;
+import io.rollcall.server.registry.read.BlockValues;
 import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.read.DerivedCache;
 import io.rollcall.server.registry.read.RegistryReader;
@@ -152,11 +153,20 @@ final class ServiceZone {
         String key = namespace.isPublic() && reading.tags().isEmpty() && scope.isEmpty()
                 ? reading.application()
                 : namespace + "/" + reading.application() + reading.tags() + scope;
-        return services.get(
-                key,
-                version,
-                grant -> new ServiceRecords(
-                        byName.endpoints(list, reading.application()), reading.tags(), scope, domain, grant));
+        return services.get(key, version, grant -> {
+            ServiceRecords last = services.last(key);
+            return new ServiceRecords(
+                    new BlockValues<>(
+                            byName.blocks(list, reading.application()),
+                            last == null ? null : last.blocks,
+                            grant,
+                            block -> Offers.of(
+                                    Services.endpoints(list, reading.application(), block),
+                                    reading.tags(),
+                                    scope,
+                                    domain)),
+                    grant);
+        });
     }
 
     /** Returns false if the name has no records of any type. */
@@ -182,11 +192,12 @@ final class ServiceZone {
             if (!records.namedHosts.isEmpty()) {
                 hosts.noteTargets(records.namedHosts);
             }
-            out.answerServices(records.services, records.firstFor(client));
+            out.answerServices(records.ring(), client);
         } else if (form == Form.ALL) {
             writeAddresses(records.addresses, records.namedHosts, type, out);
-        } else if (type == Type.ANY && !records.services.isEmpty()) {
-            out.answer(records.services.get(records.firstFor(client)).record());
+        } else if (type == Type.ANY && !records.ring().records().isEmpty()) {
+            out.answerService(
+                    records.ring(), records.ring().records().get(records.ring().firstFor(client)));
         }
         return true;
     }

@@ -95,6 +95,16 @@ public final class CallerList {
         return found == null ? List.of() : found.endpoints(blockForms);
     }
 
+    /** The {@link #instances} in their {@link Block}s, for {@link BlockValues}. */
+    public List<Block> blocksOf(String application) {
+        ApplicationView found = application(application);
+        return found == null ? List.of() : found.blocks();
+    }
+
+    public List<Endpoint> endpoints(Block block) {
+        return block.endpoints(blockForms);
+    }
+
     /** The {@link #instances} for a read that may wait for its client. */
     public PinnedList<LiveInstance> pinnedInstances(String application) {
         return pins.of(instances(application), shown -> shown);
@@ -102,8 +112,7 @@ public final class CallerList {
 
     /** The {@link #endpoints} for a read that may wait for its client. */
     public PinnedEndpoints pinnedEndpoints(String application) {
-        ApplicationView found = application(application);
-        return new PinnedEndpoints(pins.ofBlocks(found == null ? List.of() : found.blocks()), blockForms);
+        return new PinnedEndpoints(pins.ofBlocks(blocksOf(application)), blockForms);
     }
 
     /** The instance under a stored key of this namespace. Null also for an own instance that a fallback hides. */

@@ -8,15 +8,13 @@ import io.rollcall.server.registry.read.DerivedCache;
 import io.rollcall.server.registry.read.NameIndex;
 import io.rollcall.server.registry.read.PinnedEndpoints;
 import io.rollcall.server.registry.read.RegistryReader;
+import io.rollcall.server.registry.view.Block;
 import io.rollcall.server.registry.view.Endpoint;
 import io.rollcall.server.registry.view.ListVersion;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
-import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -72,36 +70,30 @@ public final class Services {
 
     /** Like {@link CallerList#endpoints}. */
     public Iterable<Endpoint> endpoints(CallerList list, String name) {
-        if (list.has(name)) {
-            return list.endpoints(name);
-        }
+        return () -> blocks(list, name).stream()
+                .flatMap(block -> endpoints(list, name, block).stream())
+                .iterator();
+    }
+
+    /** The blocks that have the {@link #endpoints} of a name. Those of an alias can have other instances too. */
+    public List<Block> blocks(CallerList list, String name) {
+        return list.has(name)
+                ? list.blocksOf(name)
+                : applications(index(list), upper(name))
+                        .sorted()
+                        .flatMap(application -> list.blocksOf(application).stream())
+                        .toList();
+    }
+
+    /** The endpoints of a name in one of its {@link #blocks}. They depend only on the block and the name. */
+    public static List<Endpoint> endpoints(CallerList list, String name, Block block) {
+        List<Endpoint> all = list.endpoints(block);
+        return list.has(name) ? all : all.stream().filter(withAlias(name)).toList();
+    }
+
+    private static Predicate<Endpoint> withAlias(String name) {
         String alias = upper(name);
-        NameIndex<Aliases> index = index(list);
-        // The iterator of a flattened stream would buffer all endpoints of an application.
-        return () -> new Iterator<>() {
-            private final Iterator<String> rest =
-                    applications(index, alias).sorted().iterator();
-            private Iterator<Endpoint> part = Collections.emptyIterator();
-
-            @Override
-            public boolean hasNext() {
-                while (!part.hasNext() && rest.hasNext()) {
-                    String next = rest.next();
-                    part = list.endpoints(next).stream()
-                            .filter(of(index, next).selector(alias))
-                            .iterator();
-                }
-                return part.hasNext();
-            }
-
-            @Override
-            public Endpoint next() {
-                if (!hasNext()) {
-                    throw new NoSuchElementException();
-                }
-                return part.next();
-            }
-        };
+        return endpoint -> aliasesOf(endpoint.application(), endpoint.vips()).contains(alias);
     }
 
     /**
@@ -115,24 +107,15 @@ public final class Services {
             lists.get().pinnedEndpoints(name).writeTo(writer);
             return;
         }
-        String alias = upper(name);
+        Predicate<Endpoint> hasAlias = withAlias(name);
         for (String application :
-                applications(index(lists.get()), alias).sorted().toList()) {
-            Selection part = select(lists.get(), application, alias);
-            part.endpoints.writeTo(endpoint -> {
-                if (part.selector.test(endpoint)) {
+                applications(index(lists.get()), upper(name)).sorted().toList()) {
+            lists.get().pinnedEndpoints(application).writeTo(endpoint -> {
+                if (hasAlias.test(endpoint)) {
                     writer.write(endpoint);
                 }
             });
         }
-    }
-
-    /** The endpoints of an application and the filter to apply to them. Both come from the same version of the list. */
-    private record Selection(PinnedEndpoints endpoints, Predicate<Endpoint> selector) {}
-
-    private Selection select(CallerList list, String application, String alias) {
-        return new Selection(
-                list.pinnedEndpoints(application), of(index(list), application).selector(alias));
     }
 
     private static Stream<String> applications(NameIndex<Aliases> index, String alias) {

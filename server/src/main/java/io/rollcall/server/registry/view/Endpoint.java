@@ -40,6 +40,7 @@ public final class Endpoint {
     private final boolean isDrained;
     private final Map<String, String> kept;
     private final boolean ephemeral;
+    private final @Nullable String vips;
     /** Where the whole metadata is; null if {@link #kept} has all of it. */
     private final @Nullable EncodedInstance statement;
 
@@ -48,6 +49,7 @@ public final class Endpoint {
             InstanceStatus status,
             boolean isDrained,
             boolean ephemeral,
+            @Nullable String vips,
             @Nullable EncodedInstance statement) {
         this.key = from.key();
         this.destination = Destination.of(from);
@@ -55,6 +57,7 @@ public final class Endpoint {
         this.isDrained = isDrained;
         this.kept = statement == null ? from.metadata() : routing(from.metadata());
         this.ephemeral = ephemeral;
+        this.vips = vips;
         this.statement = statement;
     }
 
@@ -66,12 +69,13 @@ public final class Endpoint {
                 shown.status(),
                 shown.isDrained(),
                 !shown.kind().isPersistent(),
+                shown.encoded().vips(),
                 isLarge ? shown.encoded() : null);
     }
 
     /** An instance that is not in the registry. */
     public static Endpoint of(Instance instance, InstanceStatus status, boolean ephemeral) {
-        return new Endpoint(instance, status, false, ephemeral, null);
+        return new Endpoint(instance, status, false, ephemeral, instance.vips().plain(), null);
     }
 
     private static Map<String, String> routing(Map<String, String> metadata) {
@@ -96,6 +100,11 @@ public final class Endpoint {
 
     public String id() {
         return key.id();
+    }
+
+    /** Comma-separated virtual addresses; null if there are none. */
+    public @Nullable String vips() {
+        return vips;
     }
 
     public Destination destination() {

@@ -4,13 +4,18 @@ import static io.rollcall.server.registry.routing.Backends.at;
 import static io.rollcall.server.registry.routing.Backends.in;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.model.Vips;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.memory.Allocations;
 import io.rollcall.server.registry.routing.Backends;
+import io.rollcall.server.registry.view.ViewFixtures;
+import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.JsonText;
 import java.net.URI;
@@ -113,6 +118,38 @@ class CatalogTest {
                 .extracting(check -> check.path("ServiceName").asText() + " "
                         + check.path("Status").asText())
                 .containsExactly("my app passing", "shop passing", "shop passing", "shop critical");
+    }
+
+    @Test
+    void the_names_after_a_change_read_only_the_changed_block() {
+        assertThat(allocatedForNames(5_000)).isLessThan(2 * allocatedForNames(500));
+    }
+
+    private static long allocatedForNames(int instances) {
+        ViewPublisher publisher = ViewFixtures.publisher();
+        ViewFixtures.fill(publisher, 1, instances);
+        Catalog catalog = new Catalog(ViewFixtures.reader(publisher));
+        return Allocations.ofReadAfter(
+                round -> publisher.changed(
+                        ViewFixtures.shown("APP0", "00000", InstanceStatus.UP, ActionType.MODIFIED, round)),
+                () -> catalog.document(new CatalogQuery.Names(Namespace.PUBLIC)));
+    }
+
+    @Test
+    void the_tags_of_a_large_application_follow_a_change_in_one_block() {
+        try (LocalNode large = start("cache-mib=16")) {
+            IntStream.range(0, 200).forEach(i -> large.register(at("MANY", "n" + i, "10.0.0.1", 80, "zone=b")));
+            InstanceKey first = large.register(at("MANY", "a", "10.0.0.1", 80, "zone=c"));
+            large.register(at("OTHER", "a", "10.0.0.1", 80));
+            assertThat(large.get("/v1/catalog/services").text())
+                    .isEqualTo("{\"many\":[\"zone-b\",\"zone-c\"],\"other\":[]}");
+
+            large.cancel(first);
+            large.register(at("MANY", "z", "10.0.0.1", 80, "zone=a"));
+
+            assertThat(large.get("/v1/catalog/services").text())
+                    .isEqualTo("{\"many\":[\"zone-a\",\"zone-b\"],\"other\":[]}");
+        }
     }
 
     @Test

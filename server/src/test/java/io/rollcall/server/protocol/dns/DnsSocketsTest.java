@@ -113,7 +113,7 @@ class DnsSocketsTest {
     @Test
     void a_large_application_gets_servfail_while_the_budget_has_no_room_for_its_records() {
         try (DnsNode full = new DnsNode()) {
-            IntStream.range(0, 1_000).forEach(i -> full.node.register(numbered("MANY", i)));
+            IntStream.range(0, 3_000).forEach(i -> full.node.register(numbered("MANY", i)));
             full.node.register(numbered("FEW", 1));
             long others = full.node.budget.room(Share.READS);
             full.node.budget.take(Share.READS, others);
