@@ -5,6 +5,8 @@ import io.rollcall.benchmarks.compare.CompareCommand;
 import io.rollcall.benchmarks.consensus.ConsensusCommand;
 import io.rollcall.benchmarks.crashes.CrashesCommand;
 import io.rollcall.benchmarks.day.DayCommand;
+import io.rollcall.benchmarks.day.ReadsCommand;
+import io.rollcall.benchmarks.day.RolloutCommand;
 import io.rollcall.benchmarks.dns.DnsCommand;
 import io.rollcall.benchmarks.footprint.FootprintCommand;
 import io.rollcall.benchmarks.kubernetes.KubernetesCommand;
@@ -28,6 +30,8 @@ public final class Benchmarks {
               footprint                          commands, starts and idle nodes, beside Consul
               kubernetes                         one reading of a Kubernetes remote
               nacos --address A --pid P          Nacos clients, beside a running Nacos server
+              reads                              each kind of read among changes, beside Eureka
+              rollout                            a rollout of the whole fleet, beside Eureka
               scale                              cost by the number and the state of instances
               tls connections|arrival|move       new TLS connections, beside Consul and Eureka
               load builds|credentials|maintenance
@@ -62,6 +66,8 @@ public final class Benchmarks {
             case "kubernetes" -> KubernetesCommand.run(rest);
             case "load" -> LoadCommand.run(rest);
             case "nacos" -> NacosCommand.run(rest);
+            case "reads" -> ReadsCommand.run(rest);
+            case "rollout" -> RolloutCommand.run(rest);
             case "scale" -> ScaleCommand.run(rest);
             case "tls" -> TlsCommand.run(rest);
             default -> {

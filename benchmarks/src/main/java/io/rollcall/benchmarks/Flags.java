@@ -91,6 +91,8 @@ public final class Flags {
             return Path.of(text);
         } else if (type == String.class) {
             return text;
+        } else if (type.isEnum()) {
+            return constant(flag(component), type.getEnumConstants(), text);
         }
         String separator = component.getAnnotation(Default.class).separator();
         List<String> elements = Stream.of(text.split(separator, -1))
@@ -100,5 +102,19 @@ public final class Flags {
         return component.getGenericType().getTypeName().contains("Integer")
                 ? elements.stream().map(Integer::valueOf).toList()
                 : elements;
+    }
+
+    /** Returns the constant that a flag's value names, such as {@code JSON_LIST} for {@code json-list}. */
+    public static <T> T constant(String flag, T[] constants, String text) {
+        List<String> words = Stream.of(constants).map(Flags::word).toList();
+        if (!words.contains(text)) {
+            throw new UsageException(flag + " " + text + ": use one of " + String.join(", ", words));
+        }
+        return constants[words.indexOf(text)];
+    }
+
+    /** Returns a constant's name as the value of a flag. */
+    public static String word(Object constant) {
+        return constant.toString().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

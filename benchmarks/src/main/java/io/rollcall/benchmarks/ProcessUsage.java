@@ -9,12 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The resources that a process uses, as Linux and {@code jcmd} report them. */
 public record ProcessUsage(long pid) {
-    private static final Pattern USED = Pattern.compile("used (\\d+)K");
+    /** Matches once for G1, and for each generation of another collector. */
+    private static final Pattern USED = Pattern.compile("K, used (\\d+)K");
     /** Unit of processor time in {@code /proc}. */
     private static final int TICKS_A_SECOND = 100;
 
@@ -61,11 +61,11 @@ public record ProcessUsage(long pid) {
     public long settledHeap() {
         jcmd("GC.run");
         jcmd("GC.run");
-        Matcher used = USED.matcher(jcmd("GC.heap_info"));
-        if (!used.find()) {
-            throw new IllegalStateException("the output of jcmd has no heap size");
-        }
-        return Long.parseLong(used.group(1)) * 1_024;
+        return USED.matcher(jcmd("GC.heap_info"))
+                .results()
+                .map(used -> Long.parseLong(used.group(1)) * 1_024)
+                .reduce(Long::sum)
+                .orElseThrow(() -> new IllegalStateException("the output of jcmd has no heap size"));
     }
 
     /** Runs a {@code jcmd} command in the JVM and returns its output. */

@@ -39,7 +39,25 @@ public record Server(String name, int port, TestProcess process) implements Auto
         }
         List<String> arguments = new ArrayList<>(List.of("-jar", jar.toString(), "serve", "--port", "" + port));
         arguments.addAll(settings);
-        return start(name, port, Jvm.command(flags, arguments).redirectError(log));
+        return startNode(name, port, Jvm.command(flags, arguments).redirectError(log));
+    }
+
+    /**
+     * Starts a Rollcall node. Unless its arguments name a data directory, it gets a new one that is removed at its end.
+     * In the default directory, it would find the last list of another node or run.
+     */
+    public static Server startNode(String name, int port, ProcessBuilder program) throws IOException {
+        Path data = Files.createTempDirectory("rollcall-benchmark-");
+        program.environment().put("ROLLCALL_DATA_DIR", data.toString());
+        Server node = start(name, port, program);
+        var unused = node.process.ended().thenRun(() -> {
+            try {
+                Disk.remove(data);
+            } catch (IOException failed) {
+                System.err.println("could not remove " + data + ": " + failed);
+            }
+        });
+        return node;
     }
 
     public static Server start(String name, int port, ProcessBuilder program) {

@@ -14,6 +14,7 @@ class FlagsTest {
     public record Given(
             @Default("1,16") List<Integer> writers,
             @Default("/tmp") Path dataDir,
+            @Default("usual") Fleet.Shape shape,
             @Default(value = "-Xmx1g -ea", separator = " ") List<String> jvm) {}
 
     private static Given read(String... arguments) {
@@ -44,7 +45,8 @@ class FlagsTest {
     void an_unknown_flag_or_a_missing_value_is_reported_with_all_flags() {
         for (String[] wrong : new String[][] {{"--writer", "1"}, {"--data-dir"}}) {
             assertThatThrownBy(() -> read(wrong))
-                    .hasMessageContainingAll(wrong[0], "--data-dir /tmp\n  --jvm -Xmx1g -ea\n  --writers 1,16");
+                    .hasMessageContainingAll(
+                            wrong[0], "--data-dir /tmp\n  --jvm -Xmx1g -ea\n  --shape usual\n  --writers 1,16");
         }
     }
 
@@ -55,6 +57,13 @@ class FlagsTest {
                     .isInstanceOf(Flags.UsageException.class)
                     .hasMessageEndingWith(": renew, full");
         }
+    }
+
+    @Test
+    void a_choice_is_read_by_its_name_and_an_unknown_one_is_reported_with_all() {
+        assertThat(read("--shape", "tiny").shape()).isEqualTo(Fleet.Shape.TINY);
+        assertThatThrownBy(() -> read("--shape", "small"))
+                .hasMessage("--shape small: use one of usual, tiny, huge, dubbo");
     }
 
     @Test

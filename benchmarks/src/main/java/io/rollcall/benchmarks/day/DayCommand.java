@@ -1,21 +1,12 @@
 package io.rollcall.benchmarks.day;
 
-import io.rollcall.benchmarks.Disk;
 import io.rollcall.benchmarks.Figures;
 import io.rollcall.benchmarks.Flags;
 import io.rollcall.benchmarks.Fleet;
-import io.rollcall.benchmarks.Hardware;
 import io.rollcall.benchmarks.Pace;
 import io.rollcall.benchmarks.Server;
-import io.rollcall.benchmarks.Spread;
-import io.rollcall.benchmarks.StartScript;
 import io.rollcall.benchmarks.Table;
-import io.rollcall.benchmarks.TableReport;
-import io.rollcall.benchmarks.compare.Reference;
 import java.io.IOException;
-import java.net.ServerSocket;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,13 +18,13 @@ import java.util.function.ToDoubleFunction;
 public final class DayCommand implements AutoCloseable {
     /** The counters of a side at one moment. CPU times are those of all its nodes. */
     private record Reading(long nanos, long cpuMillis, long compilerMillis, long carried) {
-        static Reading of(SecuredCluster cluster) throws IOException {
+        static Reading of(Cluster cluster) throws IOException {
             long compilerMillis = 0;
-            for (Server node : cluster.nodes()) {
+            for (Server node : cluster.nodes) {
                 cluster.checkRunning(node);
                 compilerMillis += node.usage().compilerMillis();
             }
-            return new Reading(System.nanoTime(), Server.cpuMillis(cluster.nodes()), compilerMillis, cluster.carried());
+            return new Reading(System.nanoTime(), Server.cpuMillis(cluster.nodes), compilerMillis, cluster.carried());
         }
     }
 
@@ -54,72 +45,37 @@ public final class DayCommand implements AutoCloseable {
         }
     }
 
-    private record Side(String name, SecuredCluster cluster, Traffic traffic, List<Round> rounds) {}
+    private record Side(String name, Cluster cluster, Traffic traffic, List<Round> rounds) {}
 
     private final DaySettings settings;
-    private final TableReport report;
-    private final List<SecuredCluster> clusters = new ArrayList<>();
+    private final Run run;
     private final List<Side> sides = new ArrayList<>();
 
-    /** The port of all instances. Each has its own loopback address, so it listens on all addresses. */
-    private final ServerSocket instances = new ServerSocket(0, 1_000);
-
-    private DayCommand(DaySettings settings, TableReport report) throws IOException {
+    private DayCommand(DaySettings settings, Run run) {
         this.settings = settings;
-        this.report = report;
+        this.run = run;
     }
 
     public static void run(String[] arguments) throws IOException {
         DaySettings settings = Flags.read(DaySettings.class, List.of(arguments), Map.of());
-        String machine = Hardware.describe();
-        System.out.println(machine);
-        TableReport report = new TableReport("day " + String.join(" ", arguments), machine);
-        Path folder = Files.createTempDirectory("rollcall-benchmark-");
-        System.err.println("the logs are in " + folder + ", which stays after a failure");
-        try (DayCommand day = new DayCommand(settings, report)) {
-            day.start(folder);
-            day.measure();
-            day.print();
-            day.checkServed();
+        try (Run run = new Run("day", arguments, settings)) {
+            try (DayCommand day = new DayCommand(settings, run)) {
+                day.start();
+                day.measure();
+                day.print();
+                day.checkServed();
+            }
+            run.write("day-" + settings.clients());
+            run.cleanUp();
         }
-        Disk.remove(folder);
-        report.write(Files.createDirectories(settings.out()).resolve("day-" + settings.clients() + ".json"));
     }
 
-    private void start(Path folder) throws IOException {
-        Thread listener = new Thread(this::acceptCrashChecks, "instances");
-        listener.setDaemon(true);
-        listener.start();
+    private void start() throws IOException {
         for (String name : settings.sides()) {
-            SecuredCluster cluster = new SecuredCluster(settings.server(), folder.resolve(name));
-            clusters.add(cluster);
-            switch (name) {
-                case "rollcall" -> startRollcall(cluster, settings.server());
-                case "before" -> startRollcall(cluster, settings.before());
-                case "eureka" -> {
-                    Reference reference = Reference.find(settings.reference(), folder.resolve(name));
-                    report.fact("compared with", reference.version());
-                    cluster.startEureka(reference, settings.eurekaJvm());
-                }
-                default -> throw new IllegalArgumentException("--sides " + name + ": use rollcall, eureka or before");
-            }
+            Cluster cluster = run.start(name, 3, Run.DEFAULT_RETENTION);
             cluster.awaitListed(0);
-            Traffic traffic = new Traffic(cluster, Fleet.of(settings.clients()), instances.getLocalPort());
+            Traffic traffic = new Traffic(cluster, Fleet.of(settings.clients(), settings.shape()), Traffic.INTERVAL);
             sides.add(new Side(name, cluster, traffic, new ArrayList<>()));
-        }
-    }
-
-    private void startRollcall(SecuredCluster cluster, Path jar) throws IOException {
-        cluster.startRollcall(jar, StartScript.flags(jar, settings.jvm()));
-    }
-
-    private void acceptCrashChecks() {
-        while (!instances.isClosed()) {
-            try {
-                instances.accept().close();
-            } catch (IOException closed) {
-                // The run has ended.
-            }
         }
     }
 
@@ -127,7 +83,8 @@ public final class DayCommand implements AutoCloseable {
         System.err.println("the clients arrive for " + settings.arrival() + " s");
         sides.forEach(side -> side.traffic.start(Duration.ofSeconds(settings.arrival())));
         Pace.pause(Duration.ofSeconds(settings.arrival()));
-        Duration warmUp = Traffic.RETENTION.plusSeconds(settings.warmUp());
+        sides.forEach(side -> side.traffic.startDay());
+        Duration warmUp = Run.longestInDelta(Run.DEFAULT_RETENTION).plusSeconds(settings.warmUp());
         System.err.println("the servers warm up for " + warmUp.toSeconds() + " s");
         Pace.pause(warmUp);
         List<Reading> readings = new ArrayList<>();
@@ -141,7 +98,7 @@ public final class DayCommand implements AutoCloseable {
             for (int i = 0; i < sides.size(); i++) {
                 Side side = sides.get(i);
                 Reading now = Reading.of(side.cluster);
-                Round round = Round.between(readings.set(i, now), now, side.cluster.nodes(), side.traffic.nextRound());
+                Round round = Round.between(readings.set(i, now), now, side.cluster.nodes, side.traffic.nextRound());
                 side.rounds.add(round);
                 System.err.printf(
                         Locale.ROOT,
@@ -157,31 +114,23 @@ public final class DayCommand implements AutoCloseable {
     }
 
     private void print() {
-        List<String> columns = new ArrayList<>(List.of("less is better"));
-        columns.addAll(settings.sides());
-        sides.stream().skip(1).forEach(other -> columns.add(sides.get(0).name + " / " + other.name));
-        Table table = report.table(settings.clients() + " clients", columns.toArray(String[]::new));
+        Table table = run.table(settings.clients() + " clients");
         row(table, "CPU ms a second of a node", Round::cpu);
         row(table, "the same without the JIT compilers", Round::cpuWithoutJit);
         row(table, "resident MiB of a node", Round::residentMib);
         row(table, "KB a second between the nodes", Round::kilobytesASecond);
-        row(table, "ms of a renewal, median", round -> Figures.millis(round.tally.renewalNanos, 50));
-        row(table, "ms of a renewal, 99th percentile", round -> Figures.millis(round.tally.renewalNanos, 99));
+        row(table, "ms of a renewal, median", round -> Figures.millis(round.tally.nanos("renew"), 50));
+        row(table, "ms of a renewal, 99th percentile", round -> Figures.millis(round.tally.nanos("renew"), 99));
         table.print();
         for (Side side : sides) {
-            String live = (side.cluster.nodes().get(0).usage().settledHeap() >> 20) + " MiB";
-            report.fact("live heap of " + side.name, live);
+            String live = (side.cluster.nodes.get(0).usage().settledHeap() >> 20) + " MiB";
+            run.report.fact("live heap of " + side.name, live);
             Figures.say("live heap of the first node of %s: %s", side.name, live);
         }
     }
 
     private void row(Table table, String name, ToDoubleFunction<Round> figure) {
-        List<String> cells = new ArrayList<>(List.of(name));
-        sides.forEach(side -> cells.add(Spread.of(side.rounds, figure).text()));
-        for (Side other : sides.subList(1, sides.size())) {
-            cells.add(Spread.ofRatios(sides.get(0).rounds, other.rounds, figure).text());
-        }
-        table.row(cells.toArray());
+        Run.row(table, name, sides.stream().map(Side::rounds).toList(), figure);
     }
 
     /** A side has served the day if no round has a fault, and if each node lists the whole fleet in the end. */
@@ -200,8 +149,8 @@ public final class DayCommand implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        sides.forEach(side -> side.traffic.close());
-        clusters.forEach(SecuredCluster::close);
-        instances.close();
+        for (Side side : sides) {
+            side.traffic.close();
+        }
     }
 }

@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +36,7 @@ import javax.net.ssl.SSLSocketFactory;
  * Three servers of one product, with the certificates that {@code rollcall init} writes. They reach each other through
  * proxies that count the encrypted bytes.
  */
-final class SecuredCluster implements AutoCloseable {
+final class SecuredCluster extends Cluster {
     private static final Duration SCRAPE_INTERVAL = Duration.ofSeconds(15);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final Duration SLOW_POLL_INTERVAL = Duration.ofSeconds(10);
@@ -45,14 +46,8 @@ final class SecuredCluster implements AutoCloseable {
     /** A member listens on the port at which the others call it. So it needs another address than its proxy. */
     private static final String RAFT_ADDRESS = "127.0.0.2";
 
-    /** A request that Prometheus or the page repeats. A watch is repeated only if its stream ends. */
-    record Poll(Server node, LoadRequest request, Duration pause) {}
-
-    private final Path folder;
     private final List<Integer> ports = Ports.free(NodeGroup.NAMES.size());
     private final List<TcpProxy> wires = new ArrayList<>();
-    private final List<Server> nodes = new ArrayList<>();
-    private final List<Poll> polls = new ArrayList<>();
 
     /** What {@code init} has printed, with the passwords. */
     private final String printed;
@@ -61,7 +56,7 @@ final class SecuredCluster implements AutoCloseable {
 
     /** Writes the nodes' files into a new folder, which also gets their logs. */
     SecuredCluster(Path jar, Path folder) {
-        this.folder = folder;
+        super(folder);
         List<String> init = new ArrayList<>(
                 List.of(TestProcess.javaHome("java"), "-jar", jar.toString(), "init", "--folder", folder.toString()));
         for (int i = 0; i < ports.size(); i++) {
@@ -72,7 +67,8 @@ final class SecuredCluster implements AutoCloseable {
     }
 
     /** Starts Rollcall with logins, and waits until its Raft group has a leader. */
-    void startRollcall(Path jar, List<String> flags) throws IOException {
+    @Override
+    void startRollcall(Path jar, List<String> flags, String setting) throws IOException {
         List<String> members = new ArrayList<>();
         for (int port : Ports.free(ports.size())) {
             members.add(NodeGroup.NAMES.get(members.size()) + "@127.0.0.1:" + port);
@@ -85,6 +81,7 @@ final class SecuredCluster implements AutoCloseable {
                     "-jar",
                     jar.toAbsolutePath().toString(),
                     "--config=rollcall.yaml",
+                    setting,
                     "--peers=" + peersOf(i, ""),
                     "--raft.bind=" + RAFT_ADDRESS,
                     "--raft.members=" + String.join(",", members));
@@ -118,28 +115,27 @@ final class SecuredCluster implements AutoCloseable {
     }
 
     /** Starts Eureka without logins, and does not wait for it. Its page makes no requests while it is open. */
-    void startEureka(Reference reference, List<String> flags) {
+    @Override
+    void startEureka(Reference reference, List<String> flags, Map<String, String> properties) {
         List<String> trusting = new ArrayList<>(flags);
         trusting.addAll(List.of(
-                "-XX:+ExitOnOutOfMemoryError",
                 "-Dcom.netflix.eureka.shouldSSLConnectionsUseSystemSocketFactory=true",
                 "-Djavax.net.ssl.trustStore=" + folder.resolve("clients/trusted.p12"),
                 "-Djavax.net.ssl.trustStorePassword=rollcall"));
         for (int i = 0; i < ports.size(); i++) {
             Path own = folder.resolve(NodeGroup.NAMES.get(i));
-            Server node = reference.start(
-                    trusting,
-                    ports.get(i),
-                    Map.of(
-                            "server.ssl.certificate", "file:" + own.resolve("certificate.pem"),
-                            "server.ssl.certificate-private-key", "file:" + own.resolve("key.pem"),
-                            "eureka.client.service-url.defaultZone", peersOf(i, "/eureka/"),
-                            "eureka.server.my-url", "http://localhost:1/eureka/",
-                            // With the default of 200 ms, the servers repeat their handshakes without end on a busy
-                            // machine.
-                            "eureka.server.peer-node-connect-timeout-ms", "10000",
-                            "eureka.server.peer-node-read-timeout-ms", "10000",
-                            "management.endpoints.web.exposure.include", "prometheus"));
+            Map<String, String> all = new HashMap<>(properties);
+            all.putAll(Map.of(
+                    "server.ssl.certificate", "file:" + own.resolve("certificate.pem"),
+                    "server.ssl.certificate-private-key", "file:" + own.resolve("key.pem"),
+                    "eureka.client.service-url.defaultZone", peersOf(i, "/eureka/"),
+                    "eureka.server.my-url", "http://localhost:1/eureka/",
+                    // With the default of 200 ms, the servers repeat their handshakes without end on a busy
+                    // machine.
+                    "eureka.server.peer-node-connect-timeout-ms", "10000",
+                    "eureka.server.peer-node-read-timeout-ms", "10000",
+                    "management.endpoints.web.exposure.include", "prometheus"));
+            Server node = reference.start(trusting, ports.get(i), all);
             nodes.add(node);
             polls.add(new Poll(node, LoadRequest.read("/actuator/prometheus", "text/plain"), SCRAPE_INTERVAL));
         }
@@ -152,7 +148,7 @@ final class SecuredCluster implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
-    /** Waits until each node lists this number of instances, all of them UP. */
+    @Override
     void awaitListed(int instances) throws IOException {
         String hash = "\"apps__hashcode\":\"" + (instances == 0 ? "" : "UP_" + instances + "_") + "\"";
         awaitText("/eureka/apps/", hash);
@@ -169,12 +165,6 @@ final class SecuredCluster implements AutoCloseable {
                 checkRunning(node);
                 return read(node, path, tls).contains(text);
             });
-        }
-    }
-
-    void checkRunning(Server node) throws IOException {
-        if (!node.process().isAlive()) {
-            throw new IOException(node.name() + " has ended, perhaps for lack of heap. The logs are in " + folder);
         }
     }
 
@@ -197,27 +187,24 @@ final class SecuredCluster implements AutoCloseable {
         }
     }
 
-    /** Adds the login of the fleet's clients to a request. */
+    @Override
     LoadRequest asClient(LoadRequest request) {
         return clientLogin.map(request::withHeader).orElse(request);
     }
 
-    List<Server> nodes() {
-        return nodes;
+    @Override
+    boolean hasTls() {
+        return true;
     }
 
-    List<Poll> polls() {
-        return polls;
-    }
-
-    /** Bytes between the nodes so far. */
+    @Override
     long carried() {
         return wires.stream().mapToLong(TcpProxy::bytes).sum();
     }
 
     @Override
     public void close() {
-        nodes.forEach(node -> node.process().kill());
+        super.close();
         wires.forEach(TcpProxy::close);
     }
 }

@@ -13,6 +13,7 @@ import io.rollcall.benchmarks.tls.ClientContexts;
 import io.rollcall.benchmarks.tls.HttpsConnection;
 import io.rollcall.client.model.Instance;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,18 +21,22 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * All requests of the day at one cluster: the fleet, its rollout, Prometheus and the page. The clients share one
+ * All requests at one cluster: the fleet, its rollout, Prometheus and the page. The clients share one
  * thread, which confines all state. Each cluster has its own, so that its answers do not delay those of another.
  */
 final class Traffic implements AutoCloseable {
-    private static final Duration INTERVAL = Duration.ofSeconds(30);
+    static final Duration INTERVAL = Duration.ofSeconds(30);
     private static final Duration ROLLOUT_STEP = Duration.ofSeconds(1);
 
-    /** How long a change can stay in the deltas of Eureka, which removes it every 30 s after three minutes. */
-    static final Duration RETENTION = Duration.ofSeconds(210);
+    /** Longer than a run, because the page's watch is an answer without end. */
+    private static final Duration NO_TIMEOUT = Duration.ofDays(1);
+
+    private static final LoadRequest EMPTY_LIST = LoadRequest.read("/eureka/vips/none", "application/json");
 
     /** Renewals and reads for each node, at full speed. A node of 5,000 clients gets as many in about half an hour. */
     private static final int WARM_UP_REQUESTS = 120_000;
@@ -41,16 +46,20 @@ final class Traffic implements AutoCloseable {
 
     private final EventLoopGroup threads = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final EventLoop loop = threads.next();
-    private final SslContext tls = ClientContexts.build(SslContextBuilder.forClient());
-    private final SecuredCluster cluster;
+    private final @Nullable SslContext tls;
+    private final Cluster cluster;
     private final Fleet fleet;
-    private final int instancePort;
+    private final Duration timeout;
+
+    /** The port of all instances. Each has its own loopback address, so it listens on all addresses. */
+    private final ServerSocket instances = new ServerSocket(0, 1_000);
+
     private final LoadRequest full;
     private final List<Client> clients = new ArrayList<>();
 
     /**
-     * What a client reads after each renewal. While the delta contains the whole fleet, one application takes its place.
-     * Otherwise these large answers would decide which heap a server needs.
+     * What a client reads after each renewal. Before the measurement, a small answer takes the place of the delta, which
+     * contains the whole fleet. Otherwise these large answers would decide which heap a server needs.
      */
     private LoadRequest poll;
 
@@ -58,44 +67,91 @@ final class Traffic implements AutoCloseable {
     private int replaced;
     private boolean isRollingOut = true;
 
-    /** @param instancePort where all instances accept connections */
-    Traffic(SecuredCluster cluster, Fleet fleet, int instancePort) throws IOException {
+    /** @param timeout how long a client waits for a whole answer */
+    Traffic(Cluster cluster, Fleet fleet, Duration timeout) throws IOException {
         this.cluster = cluster;
         this.fleet = fleet;
-        this.instancePort = instancePort;
+        this.timeout = timeout;
+        tls = cluster.hasTls() ? ClientContexts.build(SslContextBuilder.forClient()) : null;
         full = cluster.asClient(LoadRequest.full());
-        poll = cluster.asClient(LoadRequest.application(fleet.instance(0).app()));
+        poll = cluster.asClient(EMPTY_LIST);
     }
 
-    /** Starts the clients evenly within this time. The rollout, Prometheus and the page start after them. */
+    /** Starts the clients evenly within this time. Prometheus and the page start after them. */
     void start(Duration arrival) {
-        // Neighbors start far apart, so that the instances of an application do not renew at the same moment.
+        Thread listener = new Thread(this::acceptCrashChecks, "instances");
+        listener.setDaemon(true);
+        listener.start();
+        loop.execute(() -> {
+            IntStream.range(0, fleet.size()).forEach(number -> clients.add(new Client(number, 0)));
+            forEachWithin(arrival, new Random(1), number -> {
+                clients.get(number).start();
+                after(INTERVAL, () -> tick(number));
+            });
+            for (Cluster.Poll each : cluster.polls) {
+                after(arrival, () -> repeat(each, caller("127.0.0.1", each.node(), NO_TIMEOUT)));
+            }
+        });
+    }
+
+    private void acceptCrashChecks() {
+        while (!instances.isClosed()) {
+            try {
+                instances.accept().close();
+            } catch (IOException closed) {
+                // The run has ended.
+            }
+        }
+    }
+
+    /** The order is random, so that the instances of an application do not act at the same moment. */
+    private void forEachWithin(Duration time, Random random, IntConsumer action) {
         List<Integer> order =
                 new ArrayList<>(IntStream.range(0, fleet.size()).boxed().toList());
-        Collections.shuffle(order, new Random(1));
+        Collections.shuffle(order, random);
+        for (int i = 0; i < fleet.size(); i++) {
+            int number = i;
+            after(time.multipliedBy(order.get(i)).dividedBy(fleet.size()), () -> action.accept(number));
+        }
+    }
+
+    /** A successor keeps the times of its predecessor, so that a rollout does not lower the rate of requests. */
+    private void tick(int number) {
+        after(INTERVAL, () -> tick(number));
+        clients.get(number).renewAndPoll();
+    }
+
+    /** Starts the warm-up and the slow rollout of a day. The clients read the delta once the fleet has left it. */
+    void startDay() {
         loop.execute(() -> {
-            for (int i = 0; i < fleet.size(); i++) {
-                Client client = new Client(i, 0);
-                clients.add(client);
-                after(arrival.multipliedBy(order.get(i)).dividedBy(fleet.size()), client::start);
+            if (fleet.shape() != Fleet.Shape.HUGE) {
+                poll = cluster.asClient(
+                        LoadRequest.application(fleet.instance(0).app()));
             }
-            after(arrival, this::replaceOne);
-            after(arrival, this::warmUp);
-            after(arrival.plus(RETENTION), () -> poll = cluster.asClient(LoadRequest.delta()));
-            after(arrival, () -> cluster.polls().forEach(each -> repeat(each, caller("127.0.0.1", each.node()))));
+            replaceOne();
+            warmUp();
+            after(Run.longestInDelta(Run.DEFAULT_RETENTION), () -> poll = cluster.asClient(LoadRequest.delta()));
+        });
+    }
+
+    /** Replaces all instances evenly within this time. The clients read the delta from now on. */
+    void replaceAll(Duration time) {
+        loop.execute(() -> {
+            poll = cluster.asClient(LoadRequest.delta());
+            forEachWithin(time, new Random(2), number -> replace(number, 1));
         });
     }
 
     /** Lets the JVMs compile what they would compile in the first hour of the day. */
     private void warmUp() {
         long endNanos = System.nanoTime() + LONGEST_WARM_UP.toNanos();
-        for (Server node : cluster.nodes()) {
+        for (Server node : cluster.nodes) {
             // The rollout reaches these clients last.
             Client client = clients.stream()
                     .filter(each -> each.node.equals(node))
                     .reduce((earlier, later) -> later)
                     .orElseThrow();
-            warmUp(caller("127.0.0.1", node), client.renewal, WARM_UP_REQUESTS, endNanos);
+            warmUp(caller("127.0.0.1", node, timeout), client.renewal, WARM_UP_REQUESTS, endNanos);
         }
     }
 
@@ -109,7 +165,7 @@ final class Traffic implements AutoCloseable {
         }
     }
 
-    private void repeat(SecuredCluster.Poll read, Caller caller) {
+    private void repeat(Cluster.Poll read, Caller caller) {
         var unused = caller.send(read.request()).thenRun(() -> after(read.pause(), () -> repeat(read, caller)));
     }
 
@@ -117,11 +173,19 @@ final class Traffic implements AutoCloseable {
     private void replaceOne() {
         if (isRollingOut) {
             after(ROLLOUT_STEP, this::replaceOne);
-            int number = replaced % fleet.size();
-            Client successor = new Client(number, 1 + replaced++ / fleet.size());
-            Client old = clients.set(number, successor);
-            var unused = successor.caller.send(full).thenRun(successor::start).thenRun(old::stop);
+            replace(replaced % fleet.size(), 1 + replaced / fleet.size());
+            replaced++;
         }
+    }
+
+    /** The successor reads the full list and registers. Then the old instance cancels. */
+    private void replace(int number, int rollouts) {
+        Client successor = new Client(number, rollouts);
+        var unused = successor
+                .caller
+                .send(full)
+                .thenCompose(isRead -> successor.register())
+                .thenRun(() -> clients.set(number, successor).stop());
     }
 
     void endRollout() {
@@ -139,8 +203,8 @@ final class Traffic implements AutoCloseable {
                 .getNow();
     }
 
-    private Caller caller(String from, Server node) {
-        return new Caller(() -> new HttpsConnection(loop, tls, from, node.port()), () -> tally);
+    private Caller caller(String from, Server node, Duration limit) {
+        return new Caller(loop, limit, () -> new HttpsConnection(loop, tls, from, node.port()), () -> tally);
     }
 
     private void after(Duration time, Runnable task) {
@@ -156,50 +220,40 @@ final class Traffic implements AutoCloseable {
         private final Server node;
         private final Caller caller;
         private CompletableFuture<?> running = CompletableFuture.completedFuture(null);
-        private boolean isStopped;
 
         Client(int number, int rollouts) {
-            instance =
-                    fleet.onLoopback(number, rollouts, instancePort).withLastDirtyTimestamp(System.currentTimeMillis());
+            instance = fleet.onLoopback(number, rollouts, instances.getLocalPort())
+                    .withLastDirtyTimestamp(System.currentTimeMillis());
             renewal = cluster.asClient(LoadRequest.renew(instance));
-            node = cluster.nodes().get((number + rollouts) % cluster.nodes().size());
-            caller = caller(instance.ipAddr(), node);
+            node = cluster.nodes.get((number + rollouts) % cluster.nodes.size());
+            caller = caller(instance.ipAddr(), node, timeout);
         }
 
         void start() {
             running = register();
-            after(INTERVAL, this::tick);
         }
 
         private CompletableFuture<Boolean> register() {
             return caller.send(cluster.asClient(LoadRequest.register(instance)));
         }
 
-        private void tick() {
-            if (isStopped) {
-                return;
-            }
-            after(INTERVAL, this::tick);
+        void renewAndPoll() {
             if (!running.isDone()) {
                 tally.fault("no answer within " + INTERVAL.toSeconds() + " s");
                 return;
             }
-            long begin = System.nanoTime();
-            running = caller.send(renewal).thenCompose(isRenewed -> {
-                tally.renewalNanos.recordValue(System.nanoTime() - begin);
-                return isRenewed ? caller.send(poll) : register();
-            });
+            running = caller.send(renewal).thenCompose(isRenewed -> isRenewed ? caller.send(poll) : register());
         }
 
         void stop() {
-            isStopped = true;
             running = running.thenCompose(done -> caller.send(cluster.asClient(LoadRequest.cancel(instance))))
                     .thenRun(caller::hangUp);
         }
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
+        instances.close();
         var unused = threads.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
     }
 }

@@ -1,4 +1,4 @@
-/** The ordinary day of a fleet: a slow mix of requests over thousands of TLS connections. */
+/** What a fleet of Eureka clients costs at its own pace: an ordinary day, a rollout, and each kind of read. */
 @NullMarked
 package io.rollcall.benchmarks.day;
 

@@ -5,7 +5,6 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.wire.EurekaJson;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -171,15 +170,10 @@ public record LoadRequest(String name, byte[] bytes, int expected, boolean count
         return changes;
     }
 
-    /** An endless supply of changes to all instances in turn. Each differs from the last one of the same instance. */
+    /** Registers the {@link Fleet#endlessChanges}. */
     public static Supplier<LoadRequest> endlessChanges(Fleet fleet) {
-        AtomicInteger next = new AtomicInteger();
-        return () -> {
-            int change = next.getAndIncrement();
-            int turn = change / fleet.size();
-            // A fleet may have as many instances as there are changes, or a multiple: the turn makes each one new.
-            return register(fleet.changed((int) (change * 7_919L % fleet.size()), change + turn));
-        };
+        Supplier<Instance> changes = fleet.endlessChanges();
+        return () -> register(changes.get());
     }
 
     /** Reads with a change as every tenth request; the latency of changes does not count. */

@@ -54,7 +54,7 @@ final class SecuredSetup implements AutoCloseable {
         program.command().addAll(0, launcher);
         program.command().addAll(List.of(security));
         program.command().addAll(List.of(more));
-        return Server.start(name, port, program);
+        return Server.startNode(name, port, program);
     }
 
     @Override

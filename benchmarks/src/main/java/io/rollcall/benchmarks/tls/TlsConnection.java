@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** A new TLS connection that waits for one answer at a time. Only its loop may call it. */
 abstract class TlsConnection<M> extends SimpleChannelInboundHandler<M> {
@@ -28,8 +29,11 @@ abstract class TlsConnection<M> extends SimpleChannelInboundHandler<M> {
         return "127.1." + client / 250 % 250 + "." + (1 + client % 250);
     }
 
-    /** @param from the client's own address */
-    TlsConnection(EventLoop loop, SslContext tls, String from, int port, ChannelHandler... decoders) {
+    /**
+     * @param tls null leaves out TLS
+     * @param from the client's own address
+     */
+    TlsConnection(EventLoop loop, @Nullable SslContext tls, String from, int port, ChannelHandler... decoders) {
         connected = new Bootstrap()
                 .group(loop)
                 .channel(NioSocketChannel.class)
@@ -37,9 +41,12 @@ abstract class TlsConnection<M> extends SimpleChannelInboundHandler<M> {
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        SslHandler handshake = tls.newHandler(channel.alloc());
-                        handshake.setHandshakeTimeoutMillis(RenewingFleet.CONNECT_MILLIS);
-                        channel.pipeline().addLast(handshake).addLast(decoders).addLast(TlsConnection.this);
+                        if (tls != null) {
+                            SslHandler handshake = tls.newHandler(channel.alloc());
+                            handshake.setHandshakeTimeoutMillis(RenewingFleet.CONNECT_MILLIS);
+                            channel.pipeline().addLast(handshake);
+                        }
+                        channel.pipeline().addLast(decoders).addLast(TlsConnection.this);
                     }
                 })
                 .connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), new InetSocketAddress(from, 0));
