@@ -59,13 +59,6 @@ type Maintenance = {
   lastOf: string[]; matches: number; instances: { instance: Located; problem: string | null }[]; warnings: string[];
 };
 
-type HostChange = {
-  lasting?: { namespaces: string[] };
-  host: string; plan: string; lastOf: string[]; steps: Record<string, number>; remaining: number;
-  seesAllNamespaces: boolean; deliveries: Record<string, DrainReport>;
-  instances: { instance: Located; step: string; remains: boolean; problem: string | null }[];
-};
-
 type Hold = { held: InstanceName[] };
 type NodeSummary = { node: string; links: Record<string, string>; holds: Hold[]; outage: string | null };
 type Summaries = { nodes: NodeSummary[]; holds: Finding[] };

@@ -40,7 +40,7 @@ class DocumentedStartsTest {
             node.post("/eureka/apps/SHOP", InstanceBody.up("SHOP", "shop-1").json())
                     .expect(204);
             node.get("/eureka/apps/SHOP/shop-1").expect(200);
-            node.delete("/api/v1/protection").expect(204);
+            node.post("/api/v1/eviction", "").expect(200);
         }
     }
 }

@@ -25,7 +25,6 @@ final class CommandUsage {
             rollcall doctor --config rollcall.yaml
             rollcall doctor --at http://10.0.0.5:8761,http://10.0.0.6:8761
             rollcall cluster --at http://10.0.0.5:8761
-            rollcall status orders
             rollcall ls orders
             rollcall ls --host web-3
             rollcall namespaces
@@ -47,7 +46,6 @@ final class CommandUsage {
             rollcall set orders orders-1 --weight 0.1
             rollcall set orders --where host=web-1 --weight none
             rollcall drain orders orders-1
-            rollcall drain --host web-3 --dry-run
             rollcall undrain orders orders-1
             rollcall cancel orders orders-1
             rollcall evict --dry-run

@@ -21,7 +21,6 @@ import io.rollcall.server.cli.instances.ListCommand;
 import io.rollcall.server.cli.instances.NamespacesCommand;
 import io.rollcall.server.cli.instances.OverrideCommand;
 import io.rollcall.server.cli.instances.SetCommand;
-import io.rollcall.server.cli.instances.StatusCommand;
 import io.rollcall.server.cli.instances.UndrainCommand;
 import io.rollcall.server.cli.instances.WatchCommand;
 import io.rollcall.server.cli.login.LoginCommand;
@@ -101,7 +100,6 @@ public final class Commands {
                 ConfigCommand.class,
                 DoctorCommand.class,
                 ClusterCommand.class,
-                StatusCommand.class,
                 ListCommand.class,
                 NamespacesCommand.class,
                 GetCommand.class,

@@ -13,7 +13,6 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.Overlay;
 import io.rollcall.replication.replica.values.ValueEdit;
-import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.crashes.ClientRequests;
 import io.rollcall.server.registry.drains.LastingDrain;
@@ -298,18 +297,6 @@ public final class Registry {
 
     public Protection protection(Namespace namespace) {
         return replica.expiry().protection(namespace);
-    }
-
-    /**
-     * Evicts the held instances of a namespace at the next tick. It also hides the instances of silent nodes, in all
-     * namespaces, unless the caller is limited to some.
-     */
-    public void releaseProtection(Namespace namespace, Caller caller) {
-        Identity identity = caller.identity();
-        if (identity == null || identity.operatesWholeNode()) {
-            replica.expiry().releaseSilentHomes();
-        }
-        releaseHeld(namespace);
     }
 
     /** Evicts at the next tick the instances of a namespace that this node's self-preservation holds. */

@@ -43,7 +43,7 @@ class HeldInstancesTest {
                     .contains("SHOP 12 6 up, 6 held without calls; borrowed from public");
             assertThat(out(node, "ls shop")).contains("dead-a0 held, gets no calls dead:80");
             assertThat(out(node, "ls --host dead")).contains("dead:80 held, gets no calls");
-            assertThat(out(node, "drain --host dead --dry-run")).contains("dead-a0 held, gets no calls");
+            assertThat(out(node, "maintenance on --host dead --dry-run")).contains("dead-a0 held, gets no calls");
             assertThat(out(node, "get shop dead-a0")).contains("status held, gets no calls");
             assertThat(out(node, "why shop")).contains("Instances: 12 listed (6 up, 6 held without calls).");
             assertThat(out(node, "why shop dead-a0"))

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -231,24 +230,6 @@ class IneffectiveSettingsTest {
 
             node.pass(Duration.ofHours(1));
             assertThat(raisedGauges(node)).isEmpty();
-        }
-    }
-
-    @Test
-    void doctor_tells_an_operator_of_some_namespaces_what_a_drain_of_a_host_misses() {
-        try (LocalNode node = new AccessList(folder)
-                .add("team", "operate@public,dev")
-                .add("ops", "operate")
-                .node()) {
-            Function<String, String> doctor = name -> CommandRun.of(
-                            "doctor",
-                            "--at",
-                            node.url().replace("//", "//" + name + ":" + AccessList.secret(name) + "@"))
-                    .expect(0)
-                    .out();
-
-            assertThat(doctor.apply("team")).contains("note    This login reads only some namespaces");
-            assertThat(doctor.apply("ops")).doesNotContain("note");
         }
     }
 }

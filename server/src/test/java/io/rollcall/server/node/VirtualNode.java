@@ -1,5 +1,6 @@
 package io.rollcall.server.node;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.PeerRequest;
@@ -302,6 +303,13 @@ public final class VirtualNode {
     /** Sends a request without a body, such as {@code GET /health/ready}, to the main port. */
     public HttpAnswer send(String line) {
         return send(port, request(line, ""));
+    }
+
+    /** Does this node's part of an eviction in the namespace public. Its peers are not asked. */
+    public void evictHeld() {
+        local().replica.expiry().releaseSilentHomes();
+        local().registry.releaseHeld(Namespace.PUBLIC);
+        cluster.settle();
     }
 
     /** Returns an HTTP request with a line such as {@code GET /path}. The body is JSON, or empty. */

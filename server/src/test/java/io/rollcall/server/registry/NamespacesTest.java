@@ -168,11 +168,11 @@ class NamespacesTest {
                 .hasSize(10)
                 .containsOnly("TEST");
 
-        node.delete("/api/v1/protection").expect(204);
+        node.post("/api/v1/eviction", "").expect(200);
         node.pass(Duration.ofSeconds(1));
         assertThat(node.registry.size()).isEqualTo(10);
 
-        node.delete("/ns/dev/api/v1/protection").expect(204);
+        node.post("/ns/dev/api/v1/eviction", "").expect(200);
         node.pass(Duration.ofSeconds(1));
         assertThat(node.registry.size()).isZero();
     }

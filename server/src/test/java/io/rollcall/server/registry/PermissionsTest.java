@@ -110,8 +110,8 @@ class PermissionsTest {
                 send(node, "team", method, path).expectProblem(403, "no rights in the namespace public", "dev,team-*");
                 send(node, "old", method, "/ns/team-a" + path).expectProblem(403, "only in public");
             }
-            send(node, "lead", "DELETE", "/api/v1/protection").expect(403);
-            send(node, "lead", "DELETE", "/ns/dev/api/v1/protection").expect(204);
+            send(node, "lead", "POST", "/api/v1/eviction").expect(403);
+            send(node, "lead", "POST", "/ns/dev/api/v1/eviction").expect(200);
             send(node, "team", "GET", "/ns/dev/metrics").expect(403);
             assertThat(send(node, "team", "GET", "/api/v1/namespaces").json().findValuesAsText("name"))
                     .containsExactly("team-a");

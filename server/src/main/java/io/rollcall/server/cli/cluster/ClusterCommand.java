@@ -1,7 +1,6 @@
 package io.rollcall.server.cli.cluster;
 
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.TextTable;
 import io.rollcall.server.cli.doctor.RunningNode;
 import io.rollcall.server.cli.remote.NodeClient;
@@ -26,16 +25,14 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "cluster",
+        aliases = "status",
         description =
                 "Shows the cluster as one node sees it, and what is wrong. Each node has a view of its own: ask others"
                         + " with --at.")
 public final class ClusterCommand extends NodeCommand {
     @Override
     public int run(Console console) {
-        return show(at.connect(console), json, console);
-    }
-
-    public static int show(NodeClient node, JsonOption json, Console console) {
+        NodeClient node = at.connect(console);
         if (json.isWanted()) {
             console.printJson(node.ask("GET", "cluster"));
             return 0;

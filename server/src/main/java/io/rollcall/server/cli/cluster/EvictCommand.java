@@ -85,12 +85,7 @@ public final class EvictCommand extends NodeCommand {
     }
 
     private EvictionDocument ask(NodeClient node, String method) {
-        return node.as(
-                EvictionDocument.class,
-                node.askOrAdvise(
-                        method,
-                        "eviction?all-namespaces=" + allNamespaces,
-                        "send DELETE /api/v1/protection to each node"));
+        return node.as(EvictionDocument.class, node.ask(method, "eviction?all-namespaces=" + allNamespaces));
     }
 
     /** Repeats the request only while it takes nothing that the operator has not seen or confirmed. */

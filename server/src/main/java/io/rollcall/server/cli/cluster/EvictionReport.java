@@ -43,8 +43,7 @@ record EvictionReport(List<Name> removed, List<Name> renewed, List<Name> stillHe
             out.println("Nodes not reached: " + Words.printable(String.join(", ", notReached)) + "."
                     + (stillHeld.isEmpty()
                             ? ""
-                            : " Name each with --at. If one is down, repeat the command after one lease."
-                                    + " If one runs an earlier release, send it DELETE /api/v1/protection."));
+                            : " Name each with --at. If one is down, repeat the command after one lease."));
         }
     }
 

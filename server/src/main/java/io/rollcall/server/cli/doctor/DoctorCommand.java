@@ -13,14 +13,12 @@ import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.serve.NodeProcess;
 import io.rollcall.server.cli.serve.SettingsCommand;
 import io.rollcall.server.feature.Finding;
-import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.config.CommandVariable;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.AddressesDocument;
 import io.rollcall.server.protocol.v1.document.Documents;
-import io.rollcall.server.protocol.v1.document.IdentityDocument;
 import io.rollcall.server.protocol.v1.document.VerdictDocument;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -116,9 +114,6 @@ public final class DoctorCommand extends SettingsCommand {
                         .ifPresentOrElse(addresses::add, () -> earlier.add(running.name()));
                 node.findIfServed("verdicts/trouble", VerdictDocument.Listing.class)
                         .ifPresent(listing -> inTrouble.addAll(listing.applications()));
-                node.findIfServed("identity", IdentityDocument.class)
-                        .flatMap(DoctorCommand::limitedLogin)
-                        .ifPresent(found::add);
                 MaintenanceNotes rules = MaintenanceNotes.ofAllNamespaces(node);
                 rules.problems().forEach(problem -> maintenance.add(Finding.problem(problem)));
                 maintenance.addAll(rules.describe(Finding::note));
@@ -138,17 +133,6 @@ public final class DoctorCommand extends SettingsCommand {
         found.addAll(new ApplicationCheck(inTrouble).run());
         found.addAll(maintenance);
         return found;
-    }
-
-    private static Optional<Finding> limitedLogin(IdentityDocument login) {
-        boolean isLimited = login.role().equalsIgnoreCase(Role.OPERATE.name())
-                && !login.namespaces().isEmpty()
-                && !login.namespaces().contains("*");
-        return isLimited
-                ? Optional.of(Finding.note(
-                        "This login reads only some namespaces, so its drain --host exits with 0 although the host may have instances in others.",
-                        "Drain hosts with --all-namespaces, and with a login whose role has no @."))
-                : Optional.empty();
     }
 
     private void print(List<Finding> found, Console console) {

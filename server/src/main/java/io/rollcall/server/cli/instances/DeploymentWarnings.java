@@ -4,7 +4,6 @@ import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.VerdictDocument;
-import java.util.List;
 
 /** The warnings of the commands that stop calls without the checks of {@code maintenance}. None changes an exit code. */
 record DeploymentWarnings(Console console) {
@@ -12,16 +11,10 @@ record DeploymentWarnings(Console console) {
     void ifNoneLives(NodeClient node, String app) {
         node.findDetail(NodeClient.path("applications", app, "verdict"), VerdictDocument.class)
                 .filter(verdict -> verdict.up() == 0)
-                .ifPresent(verdict -> noneLives(List.of(app)));
-    }
-
-    void noneLives(List<String> applications) {
-        warn("no living instance of " + String.join(", ", applications)
-                + " is left; for deployments, use rollcall maintenance on, which refuses to take the last one");
-    }
-
-    void emptyHost() {
-        warn("for a reboot, use rollcall maintenance on, which refuses a host without instances");
+                .ifPresent(
+                        verdict -> warn(
+                                "no living instance of " + app
+                                        + " is left; for deployments, use rollcall maintenance on, which refuses to take the last one"));
     }
 
     void notInService(String what) {

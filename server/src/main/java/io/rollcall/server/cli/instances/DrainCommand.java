@@ -8,46 +8,18 @@ import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.protocol.v1.document.drains.DrainDocument;
 import java.time.Duration;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(
         name = "drain",
         description =
-                "Takes an instance or a host out of service, and ends when all watching clients know it. For deployments, use maintenance on.")
-public final class DrainCommand extends InstanceOrHostCommand {
+                "Takes an instance out of service, and ends when all watching clients know it. For deployments, use maintenance on.")
+public final class DrainCommand extends InstanceCommand {
     /** Longest wait of one request at the node. It leaves room below the time-out of the request. */
     private static final long MAX_REQUEST_SECONDS = 16;
 
     private Duration wait = Duration.ofSeconds(30);
-
-    @Option(
-            names = "--take-last",
-            description = "With --host: takes the last living instance of an application without asking.")
-    private boolean takesLast;
-
-    @Option(
-            names = "--lasting",
-            description = "With --host: lasts until the undrain, also through a reboot, and covers new instances.")
-    private boolean isLasting;
-
-    @Option(
-            names = "--reason",
-            paramLabel = "TEXT",
-            description = "With --lasting: tells others why the host is drained.")
-    private @Nullable String reason;
-
-    private @Nullable Duration length;
-
-    @Option(
-            names = "--for",
-            paramLabel = "DURATION",
-            description = "With --lasting: ends the drain after this time, such as 2h.")
-    void setLength(String typed) {
-        length = OptionValue.duration("for", typed, "1s", "365d");
-    }
 
     @Option(
             names = "--wait",
@@ -58,23 +30,8 @@ public final class DrainCommand extends InstanceOrHostCommand {
     }
 
     @Override
-    int run(HostChange change) {
-        requireLastingForTerms();
-        return (isLasting ? change.with(change.client().lasting(reason, length)) : change).drain(takesLast, wait);
-    }
-
-    private void requireLastingForTerms() {
-        if (!isLasting && (reason != null || length != null)) {
-            throw new CommandFailedException((reason != null ? "--reason" : "--for") + " needs --lasting");
-        }
-    }
-
-    @Override
-    int run(InstanceClient instance, Console console) {
-        requireLastingForTerms();
-        if (isLasting) {
-            throw new CommandFailedException("--lasting needs --host");
-        }
+    public int run(Console console) {
+        InstanceClient instance = connect(console);
         long start = console.nanos().getAsLong();
         long seconds = 1;
         JsonNode answer = instance.ask("POST", "/drain?wait=" + seconds + "s");
@@ -114,6 +71,6 @@ public final class DrainCommand extends InstanceOrHostCommand {
     }
 
     private static DrainReport report(InstanceClient instance, JsonNode answer) {
-        return new DrainReport(List.of(instance.node().as(DrainDocument.class, answer)));
+        return new DrainReport(instance.node().as(DrainDocument.class, answer));
     }
 }

@@ -2,7 +2,6 @@ package io.rollcall.server.cli.instances;
 
 import io.rollcall.client.model.Destination;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.MaintenanceNotes;
@@ -18,10 +17,7 @@ import picocli.CommandLine.Command;
 public final class GetCommand extends InstanceCommand {
     @Override
     public int run(Console console) {
-        return show(connect(console), json, console);
-    }
-
-    static int show(InstanceClient instance, JsonOption json, Console console) {
+        InstanceClient instance = connect(console);
         if (json.isWanted()) {
             console.printJson(instance.ask("GET", ""));
             return 0;
@@ -35,8 +31,8 @@ public final class GetCommand extends InstanceCommand {
         line(out, "status", PrintedText.status(status) + whose(facts));
         MaintenanceNotes.of(instance.node())
                 .filter(MaintenanceNotes.covering(List.of(facts.listed())))
-                .notes()
-                .forEach(note -> line(out, "rule", note.rule().describe()));
+                .rules()
+                .forEach(rule -> line(out, "rule", rule.describe()));
         line(out, "address", address(facts.listed()));
         line(out, "registered", facts.registeredWhen(console.wall().instant()));
         line(out, "lease", lease(facts));

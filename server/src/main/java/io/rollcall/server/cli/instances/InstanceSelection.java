@@ -5,7 +5,6 @@ import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.console.TextTable;
-import io.rollcall.server.cli.remote.HostClient;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.MaintenanceNotes;
 import io.rollcall.server.cli.remote.NodeClient;
@@ -20,13 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The selectors of {@code ls}, and the list of the instances that match. */
 final class InstanceSelection {
-    private static final String HOST = "host=";
 
     @Option(
             names = "--where",
@@ -46,18 +43,12 @@ final class InstanceSelection {
     private List<String> conditions() {
         List<String> all = new ArrayList<>(where);
         if (host != null) {
-            all.add(HOST + host);
+            all.add("host=" + host);
         }
         if (zone != null) {
             all.add("zone=" + zone);
         }
         return all;
-    }
-
-    private Stream<String> hosts() {
-        return conditions().stream()
-                .filter(condition -> condition.startsWith(HOST))
-                .map(condition -> condition.substring(HOST.length()));
     }
 
     boolean isGiven() {
@@ -66,11 +57,10 @@ final class InstanceSelection {
 
     int show(NodeClient node, @Nullable String app, JsonOption json, Console console) {
         MetadataOption.warnOfLists("--where", where, console);
-        List<Located> found = find(node, app);
+        SelectionDocument all = find(node, app);
+        List<Located> found = all.instances();
         MaintenanceNotes.of(node).filter(rule -> concerns(rule, found)).warn(console);
-        List<String> notes = hosts().map(named -> new HostClient(node, named, false).preview("drain"))
-                .flatMap(preview -> new HostReport("drain", preview).otherPlaces(node.namespace()).stream())
-                .toList();
+        List<String> notes = all.notes();
         if (found.isEmpty()) {
             String problem = "no instance of the namespace " + node.namespace() + " matches "
                     + String.join(" and ", conditions())
@@ -79,7 +69,7 @@ final class InstanceSelection {
                     Words.printable(notes.stream().reduce(problem, (text, note) -> text + "; " + note)));
         }
         if (json.isWanted()) {
-            console.printJson(new SelectionDocument(found, null));
+            console.printJson(all);
         } else {
             print(found, console.out());
         }
@@ -91,7 +81,9 @@ final class InstanceSelection {
     private boolean concerns(MaintenanceRuleDocument rule, List<Located> found) {
         String ruleHost = rule.host();
         if (ruleHost != null) {
-            return hosts().map(Placement::normalize).anyMatch(ruleHost::equals)
+            return InstanceSelector.hosts(conditions())
+                            .map(Placement::normalize)
+                            .anyMatch(ruleHost::equals)
                     || found.stream().anyMatch(each -> each.host().equals(ruleHost) && names(rule, each));
         }
         return found.stream().anyMatch(each -> each.inMaintenance() && names(rule, each));
@@ -103,22 +95,23 @@ final class InstanceSelection {
                 && (rule.zone() == null || rule.zone().equalsIgnoreCase(instance.zone()));
     }
 
-    private List<Located> find(NodeClient node, @Nullable String app) {
+    private SelectionDocument find(NodeClient node, @Nullable String app) {
         StringJoiner path = new StringJoiner("&", "instances?", "");
         conditions().forEach(condition -> path.add("where=" + NodeClient.path(condition)));
         if (app != null) {
             path.add("app=" + NodeClient.path(InstanceClient.app(app)));
         }
         List<Located> found = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
         String next = null;
         do {
             String after = next == null ? "" : "&after=" + NodeClient.path(next);
-            SelectionDocument page =
-                    node.as(SelectionDocument.class, node.askOrAdvise("GET", path + after, "use rollcall ls APP"));
+            SelectionDocument page = node.get(path + after, SelectionDocument.class);
+            notes.addAll(page.notes());
             found.addAll(page.instances());
             next = page.next();
         } while (next != null);
-        return found;
+        return new SelectionDocument(found, null, notes);
     }
 
     private static void print(List<Located> instances, PrintWriter out) {

@@ -6,7 +6,6 @@ import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.HostAndPort;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.console.TextTable;
 import io.rollcall.server.cli.remote.InstanceClient;
@@ -65,7 +64,7 @@ public final class ListCommand extends NodeCommand {
             return selection.show(node, app, json, console);
         }
         boolean showsVerdicts = wantsVerdicts || console.terminal().get().isPresent();
-        return app == null ? showAll(node, showsVerdicts, console) : show(node, app, showsVerdicts, json, console);
+        return app == null ? showAll(node, showsVerdicts, console) : show(node, app, showsVerdicts, console);
     }
 
     /**
@@ -92,7 +91,7 @@ public final class ListCommand extends NodeCommand {
         return 0;
     }
 
-    static int show(NodeClient node, String app, boolean showsVerdict, JsonOption json, Console console) {
+    private int show(NodeClient node, String app, boolean showsVerdict, Console console) {
         String name = InstanceClient.app(app);
         String path = "applications/" + NodeClient.path(name);
         Optional<JsonNode> listed = node.find("GET", path);

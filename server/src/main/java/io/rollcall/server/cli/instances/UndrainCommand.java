@@ -12,15 +12,11 @@ import picocli.CommandLine.Command;
 @Command(
         name = "undrain",
         description =
-                "Ends the drain of an instance or a host. Each instance gets the status that it reports itself, and a standby gets its override up again.")
-public final class UndrainCommand extends InstanceOrHostCommand {
+                "Ends the drain of an instance. It gets the status that it reports itself, and a standby gets its override up again.")
+public final class UndrainCommand extends InstanceCommand {
     @Override
-    int run(HostChange change) {
-        return change.undrain();
-    }
-
-    @Override
-    int run(InstanceClient instance, Console console) {
+    public int run(Console console) {
+        InstanceClient instance = connect(console);
         InstanceDocument before = instance.document();
         String override = before.overriddenStatus();
         MaintenanceNotes rules = instance.maintenance();
@@ -30,7 +26,7 @@ public final class UndrainCommand extends InstanceOrHostCommand {
             instance.ask("PUT", "/override?status=UP");
             return change.report(instance, now -> ", with the override up that it had before.", console);
         }
-        if (override == null && rules.notes().isEmpty()) {
+        if (override == null && rules.rules().isEmpty()) {
             console.err().println("rollcall: " + instance.name() + " is not drained at this node");
         } else if (override != null && !override.equals(InstanceStatus.OUT_OF_SERVICE.name())) {
             throw CommandFailedException.refused(instance.name() + " is not drained, but has the override "

@@ -19,7 +19,8 @@ final class MaintenanceOn extends MaintenanceChange {
     @Option(
             names = "--expect",
             paramLabel = "N",
-            description = "Announces N instances of APP, for which maintenance off waits. They need not run yet.")
+            description =
+                    "Announces N instances of APP, for which maintenance off waits. They need not run yet. 0 permits any rule without instances.")
     private @Nullable Integer expected;
 
     @Option(names = "--take-last", description = "Confirms that an application may lose its last living instance.")

@@ -108,7 +108,7 @@ public record InstanceClient(NodeClient node, InstanceKey key) {
     /** Returns the maintenance rules that cover the instance. */
     public MaintenanceNotes maintenance() {
         MaintenanceNotes all = MaintenanceNotes.of(node);
-        if (all.notes().isEmpty()) {
+        if (all.rules().isEmpty()) {
             return all;
         }
         return all.filter(

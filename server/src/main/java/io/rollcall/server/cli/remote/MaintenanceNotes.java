@@ -2,7 +2,6 @@ package io.rollcall.server.cli.remote;
 
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.protocol.v1.document.LastingDrainDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
 import java.util.ArrayList;
@@ -10,51 +9,24 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * The maintenance rules of a node, for the commands that mention them. A node of release 7 has only lasting drains.
+ * The maintenance rules of a node, for the commands that mention them.
  *
  * @param problems why the rules may not hold
  */
-public record MaintenanceNotes(List<Note> notes, List<String> problems) {
+public record MaintenanceNotes(List<MaintenanceRuleDocument> rules, List<String> problems) {
     private static final int MOST_NAMED = 10;
-
-    /** A rule, and the command that ends it at this node's release. */
-    public record Note(MaintenanceRuleDocument rule, String endCommand) {}
 
     /** Returns the rules of all readable namespaces; none if the node does not answer. */
     public static MaintenanceNotes ofAllNamespaces(NodeClient node) {
         return node.findDetail("maintenance", MaintenanceRuleDocument.Listing.class)
                 .map(listing -> new MaintenanceNotes(
                         listing.rules().stream()
-                                .map(entry ->
-                                        new Note(entry.rule(), entry.rule().offCommand()))
+                                .map(MaintenanceRuleDocument.Entry::rule)
                                 .toList(),
                         listing.problems()))
-                .or(() -> node.findDetail("host-drains", LastingDrainDocument.Listing.class)
-                        .map(listing -> new MaintenanceNotes(
-                                listing.drains().stream()
-                                        .map(MaintenanceNotes::note)
-                                        .toList(),
-                                listing.problems())))
                 .orElse(new MaintenanceNotes(List.of(), List.of()));
-    }
-
-    private static Note note(LastingDrainDocument drain) {
-        return new Note(
-                new MaintenanceRuleDocument(
-                        drain.namespace(),
-                        null,
-                        null,
-                        drain.host(),
-                        null,
-                        List.of(),
-                        drain.reason(),
-                        drain.by(),
-                        drain.since(),
-                        drain.until()),
-                drain.undrainCommand());
     }
 
     /** Returns the rules that apply in the client's namespace. */
@@ -68,17 +40,11 @@ public record MaintenanceNotes(List<Note> notes, List<String> problems) {
 
     /** Accepts the rules that cover one of the instances. */
     public static Predicate<MaintenanceRuleDocument> covering(List<ListedInstance> instances) {
-        return instances.stream()
-                .flatMap(each -> each.maintenance().isEmpty()
-                        ? Stream.ofNullable(each.hostDrain())
-                                .map(drain -> note(drain).rule())
-                        : each.maintenance().stream())
-                .collect(Collectors.toSet())::contains;
+        return instances.stream().flatMap(each -> each.maintenance().stream()).collect(Collectors.toSet())::contains;
     }
 
     public MaintenanceNotes filter(Predicate<MaintenanceRuleDocument> wanted) {
-        return new MaintenanceNotes(
-                notes.stream().filter(note -> wanted.test(note.rule)).toList(), problems);
+        return new MaintenanceNotes(rules.stream().filter(wanted).toList(), problems);
     }
 
     /** Returns a line for each of the first rules, and one for all others. */
@@ -89,13 +55,13 @@ public record MaintenanceNotes(List<Note> notes, List<String> problems) {
     /** Same as {@link #lines}, but {@code line} gets the sentence and the advice apart. */
     public <T> List<T> describe(BiFunction<String, String, T> line) {
         List<T> lines = new ArrayList<>();
-        notes.stream()
+        rules.stream()
                 .limit(MOST_NAMED)
-                .forEach(note -> lines.add(
-                        line.apply("There is " + note.rule.describe() + ".", "To end it: " + note.endCommand)));
-        if (notes.size() > MOST_NAMED) {
+                .forEach(rule ->
+                        lines.add(line.apply("There is " + rule.describe() + ".", "To end it: " + rule.offCommand())));
+        if (rules.size() > MOST_NAMED) {
             lines.add(line.apply(
-                    "More maintenance rules: " + (notes.size() - MOST_NAMED) + ".",
+                    "More maintenance rules: " + (rules.size() - MOST_NAMED) + ".",
                     "To list them: rollcall maintenance ls"));
         }
         return lines;

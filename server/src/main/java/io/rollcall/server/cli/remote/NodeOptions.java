@@ -63,15 +63,6 @@ public final class NodeOptions {
         return suggest(words, instance.node());
     }
 
-    /** Returns the command line to suggest for a host. */
-    public String suggest(String command, HostClient host) {
-        List<String> words = new ArrayList<>(List.of("rollcall", command, "--host", host.host()));
-        if (host.allNamespaces()) {
-            words.add("--all-namespaces");
-        }
-        return suggest(words, host.node());
-    }
-
     /** Whether the option or its variable names a namespace. */
     public boolean hasNamespace(Console console) {
         return access.namespace(console).isPresent();

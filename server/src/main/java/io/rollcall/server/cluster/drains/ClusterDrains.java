@@ -12,7 +12,6 @@ import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.drains.DrainTable;
 import io.rollcall.server.registry.drains.LastingDrain;
 import io.rollcall.server.registry.drains.LastingDrains;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +26,6 @@ import java.util.function.Supplier;
  */
 public final class ClusterDrains {
     private static final int CHECKS_PER_COMPARISON = 5;
-    private static final Duration RETRY = Duration.ofMillis(500);
 
     private final Registry registry;
     private final LastingDrains rules;
@@ -49,9 +47,8 @@ public final class ClusterDrains {
      * How far a change has come.
      *
      * @param unconfirmed the peers that may run without the change
-     * @param timeLeft the unused part of the wait
      */
-    public record Spread(boolean isUnsaved, List<String> unconfirmed, Duration timeLeft) {}
+    public record Spread(boolean isUnsaved, List<String> unconfirmed) {}
 
     public ClusterDrains(
             Registry registry, Config config, Environment environment, Supplier<Peers> peers, UnsavedFiles unsaved) {
@@ -123,24 +120,13 @@ public final class ClusterDrains {
         });
     }
 
-    /** Saves the tables, and sends their changed rows until each peer has them or is dead, or the wait is over. */
-    public CompletableFuture<Spread> spread(List<LastingDrain> changed, Duration wait) {
-        long deadline = loop.nanos() + wait.toNanos();
-        return send(changed, deadline)
+    /** Saves the tables, and sends their changed rows once. */
+    public CompletableFuture<Spread> spread(List<LastingDrain> changed) {
+        return exchange(changed)
                 .thenCombine(
                         CompletableFuture.runAsync(hosts::save, disk::execute)
                                 .thenRunAsync(others::save, disk::execute),
-                        (unconfirmed, saved) -> new Spread(
-                                isUnsaved(), unconfirmed, Duration.ofNanos(Math.max(0, deadline - loop.nanos()))));
-    }
-
-    private CompletableFuture<List<String>> send(List<LastingDrain> changed, long deadline) {
-        return exchange(changed)
-                .thenApply(this::withoutDead)
-                .thenCompose(unconfirmed -> unconfirmed.isEmpty() || loop.nanos() - deadline >= 0
-                        ? CompletableFuture.completedFuture(unconfirmed)
-                        : CompletableFuture.runAsync(() -> {}, task -> loop.after(RETRY, task))
-                                .thenCompose(later -> send(changed, deadline)));
+                        (missing, saved) -> new Spread(isUnsaved(), withoutDead(missing)));
     }
 
     /** A dead node needs no confirmation, because it asks for the rules before its next read. */

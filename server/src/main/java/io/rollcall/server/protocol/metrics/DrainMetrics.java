@@ -21,7 +21,8 @@ record DrainMetrics(LastingDrains drains) implements MetricGroup {
                 target -> target.isEverywhere() || page.shows(new Namespace(target.namespace()));
         Metric drained = page.gauge(
                 "registry_host_drained",
-                "1 for each lasting drain of a host, up to " + MOST_DRAINS + "; the namespace * stands for all",
+                "1 for each maintenance rule for a whole host, up to " + MOST_DRAINS
+                        + "; the namespace * stands for all",
                 "registry_namespace",
                 "host");
         drains.active().ofWholeHosts().stream()

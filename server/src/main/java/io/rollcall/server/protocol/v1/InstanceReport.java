@@ -7,7 +7,6 @@ import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.MappedList;
-import io.rollcall.server.protocol.v1.document.LastingDrainDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
 import io.rollcall.server.registry.Registry;
@@ -86,11 +85,6 @@ public final class InstanceReport {
                                 showsAuthors ? value.author() : "",
                                 Instant.ofEpochMilli(value.setAtMillis()).toString()))
                         .toList(),
-                rules.stream()
-                        .filter(rule -> rule.target().isWholeHost())
-                        .findFirst()
-                        .map(rule -> LastingDrainDocument.of(rule, showsAuthors))
-                        .orElse(null),
                 rules.stream()
                         .limit(MOST_RULES)
                         .map(rule -> MaintenanceRuleDocument.of(rule, showsAuthors))

@@ -8,7 +8,6 @@ import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.v1.callers.CallersResource;
 import io.rollcall.server.protocol.v1.eviction.EvictionResource;
 import io.rollcall.server.protocol.v1.hosts.HostsResource;
-import io.rollcall.server.protocol.v1.hosts.LastingDrainsResource;
 import io.rollcall.server.protocol.v1.hosts.SelectionResource;
 import io.rollcall.server.protocol.v1.maintenance.MaintenanceResource;
 import io.rollcall.server.protocol.v1.signin.SignInResource;
@@ -57,7 +56,6 @@ public final class NativeApiFeature implements Feature {
                 retirement,
                 new SelectionResource(node),
                 new HostsResource(node),
-                new LastingDrainsResource(node),
                 maintenance,
                 new VerdictsResource(node.verdicts(), reader),
                 new VerdictsResource.OfApplication(node.verdicts()),

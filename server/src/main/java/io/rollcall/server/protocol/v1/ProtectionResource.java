@@ -3,7 +3,6 @@ package io.rollcall.server.protocol.v1;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Protection;
-import io.rollcall.server.feature.http.HttpCallers;
 import io.rollcall.server.feature.http.JsonResponse;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
@@ -12,7 +11,6 @@ import io.rollcall.server.platform.memory.MappedList;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;
 import io.rollcall.server.registry.Registry;
-import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
@@ -20,9 +18,8 @@ import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import org.glassfish.grizzly.http.server.Request;
 
-/** The instances that self-preservation holds, and why. An operator can release them if they are really gone. */
+/** The instances that self-preservation holds, and why. */
 @Path(NativeApiFeature.BASE + "/protection")
 public record ProtectionResource(Registry registry) {
     @GET
@@ -53,13 +50,5 @@ public record ProtectionResource(Registry registry) {
     private static List<ProtectionDocument.Held> held(Collection<InstanceKey> keys) {
         return new MappedList<>(
                 List.copyOf(keys), key -> new ProtectionDocument.Held(Namespace.shown(key.app()), key.id()));
-    }
-
-    /** Evicts the held instances at the next tick, and hides those of silent nodes. */
-    @DELETE
-    @RoutePolicy(role = Role.OPERATE, pool = WorkerPool.CHANGES, immediate = true)
-    public Response release(@Context Namespace namespace, @Context Request request) {
-        registry.releaseProtection(namespace, HttpCallers.client(request.getRequest()));
-        return Response.noContent().build();
     }
 }

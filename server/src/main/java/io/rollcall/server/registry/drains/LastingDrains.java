@@ -85,7 +85,7 @@ public final class LastingDrains {
                 .toList();
     }
 
-    /** Returns what was recorded with a rule or an end. A host rule from a lasting drain has no baseline. */
+    /** Returns what was recorded with a rule or an end. A rule that began without instances, or by release 8's {@code drain --lasting}, has none. */
     public synchronized Optional<Baseline> baseline(LastingDrain rule) {
         return Optional.ofNullable(rule.notes() == null ? others.get(rule.target()) : rule)
                 .filter(row -> row.stamp() == rule.stamp())
@@ -94,23 +94,15 @@ public final class LastingDrains {
                 .filter(baseline -> !baseline.equals(Baseline.EMPTY));
     }
 
-    /**
-     * Begins or replaces rules, and returns their rows.
-     *
-     * @param baseline null keeps that of a present rule
-     */
+    /** Begins or replaces rules, and returns their rows. */
     public synchronized List<LastingDrain> begin(
-            List<RuleTarget> targets, Terms terms, String author, @Nullable Baseline baseline, long now)
+            List<RuleTarget> targets, Terms terms, String author, Baseline baseline, long now)
             throws TableFullException {
         List<LastingDrain> written = new ArrayList<>();
         for (RuleTarget target : targets) {
             long stamp = nextStamp(target, now);
             long until = terms.length == null ? LastingDrain.FOREVER : stamp + terms.length.toMillis();
-            written.addAll(rowsOf(
-                    new LastingDrain(target, stamp, until, author, terms.reason),
-                    baseline == null
-                            ? active.find(target).flatMap(this::baseline).orElse(Baseline.EMPTY)
-                            : baseline));
+            written.addAll(rowsOf(new LastingDrain(target, stamp, until, author, terms.reason), baseline));
         }
         boolean isKnown =
                 targets.stream().allMatch(target -> rows(DrainTable.of(target)).get(target) != null);

@@ -82,13 +82,6 @@ public final class DeliveryTracker {
         public List<String> unfinished(Predicate<Watching> isFinished) {
             return failing(isFinished, nodes, dead);
         }
-
-        /** Returns the report as if these nodes had not answered. */
-        public Report without(List<String> names) {
-            SortedMap<String, Optional<Watching>> rest = new TreeMap<>(nodes);
-            names.forEach(name -> rest.put(name, Optional.empty()));
-            return new Report(complete && names.isEmpty(), rest, confirmed, dead, assumedPoll);
-        }
     }
 
     /** The delivery of one change to all audiences of this node. */

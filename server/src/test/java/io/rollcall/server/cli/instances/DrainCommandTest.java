@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DrainCommandTest {
     private static final String BEHIND =
@@ -179,21 +179,20 @@ class DrainCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"shop s, false", "shop s, true", "--host 10.0.0.1, false", "--host 10.0.0.1, true"})
-    void an_undrain_puts_a_standby_into_service_only_if_it_was_promoted(String target, boolean isPersistent) {
+    @ValueSource(booleans = {false, true})
+    void an_undrain_puts_a_standby_into_service_only_if_it_was_promoted(boolean isPersistent) {
         try (LocalNode node = new LocalNode()) {
             Instance standby = Instances.up("SHOP", "s").withStatus(InstanceStatus.OUT_OF_SERVICE);
             InstanceKey key = isPersistent ? node.persist(standby) : node.register(standby);
             run(node, "override shop s up");
-            for (String command : List.of("drain --take-last ", "drain ", "undrain ", "undrain ")) {
-                run(node, command + target);
+            for (String command : List.of("drain", "drain", "undrain", "undrain")) {
+                run(node, command + " shop s");
             }
             assertThat(node.stored(key).status()).isEqualTo(InstanceStatus.UP);
 
             run(node, "override shop s none");
-            run(node, "drain " + target);
-            assertThat(run(node, "undrain " + target).err())
-                    .contains("SHOP s is not in service", "rollcall maintenance");
+            run(node, "drain shop s");
+            assertThat(run(node, "undrain shop s").err()).contains("SHOP s is not in service", "rollcall maintenance");
             assertThat(node.stored(key).status()).isNotEqualTo(InstanceStatus.UP);
         }
     }

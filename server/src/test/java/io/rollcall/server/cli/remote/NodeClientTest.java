@@ -256,8 +256,6 @@ class NodeClientTest {
 
             assertThat(CommandRun.at(node, "list")).isEqualTo(CommandRun.at(node, "ls"));
             assertThat(CommandRun.at(node, "status").out()).contains("No problem is known.");
-            assertThat(CommandRun.at(node, "status", "shop").out()).startsWith("INSTANCE  STATUS");
-            assertThat(CommandRun.at(node, "status", "shop", "s-1").out()).startsWith("SHOP s-1");
             assertThat(CommandRun.at(node, "deregister", "shop", "s-1").out()).startsWith("SHOP s-1 is removed.");
         }
         assertThat(CommandRun.of("version")).isEqualTo(CommandRun.of("--version"));

@@ -3,7 +3,6 @@ package io.rollcall.server.cluster.drains;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
@@ -17,13 +16,12 @@ import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.registry.drains.Baseline;
 import io.rollcall.server.registry.drains.LastingDrains;
 import io.rollcall.server.registry.drains.RuleTarget;
-import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.random.Repetitions;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +29,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -40,10 +37,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests lasting drains at three nodes. {@code -Dseeds=N} runs more random histories. */
+/** Tests rules for hosts at three nodes. {@code -Dseeds=N} runs more random histories. */
 class ClusterDrainsTest {
     private static final List<String> HOSTS = List.of("10.0.0.1", "10.0.0.2", "10.0.0.3");
-    private static final String FIRST = "/api/v1/hosts/10.0.0.1/";
 
     private final List<String> events = new ArrayList<>();
 
@@ -64,19 +60,13 @@ class ClusterDrainsTest {
         IntStream.range(0, seconds).forEach(second -> cluster.passSecond());
     }
 
-    private JsonNode post(String node, String path) {
-        CompletableFuture<HttpAnswer> answer = cluster.node(node).sendInBackground("POST", path, "");
-        cluster.time.passUntil(answer::isDone);
-        return answer.join().expect(200).json();
-    }
-
     private static List<String> drained(LocalNode node) {
         return node.registry.lastingDrains().active().all().stream()
                 .map(drain -> drain.target().host())
                 .toList();
     }
 
-    private void write(LocalNode at, String host, boolean drains) {
+    private ClusterDrains.Spread write(LocalNode at, String host, boolean drains) {
         cluster.note((drains ? "drain " : "undrain ") + host + " at "
                 + at.replica.self().name());
         LastingDrains table = at.registry.lastingDrains();
@@ -86,12 +76,12 @@ class ClusterDrainsTest {
                 .drains()
                 .spread(
                         drains
-                                ? assertDoesNotThrow(
-                                        () -> table.begin(target, new LastingDrains.Terms("", null), "", null, now))
-                                : table.end(target, now),
-                        Duration.ZERO);
+                                ? assertDoesNotThrow(() ->
+                                        table.begin(target, new LastingDrains.Terms("", null), "", Baseline.EMPTY, now))
+                                : table.end(target, now));
         pass(3);
         assertThat(spread).isCompleted();
+        return spread.join();
     }
 
     static long[] seeds() {
@@ -202,9 +192,7 @@ class ClusterDrainsTest {
     @Test
     void one_disk_brings_a_drain_through_a_crash_of_all_nodes_before_any_read() {
         cluster.start();
-        assertThat(post("a", FIRST + "drain?lasting=true").at("/deliveries/public/complete"))
-                .hasToString("true");
-        pass(1);
+        write(cluster.node("a"), "10.0.0.1", true);
         cluster.members().forEach(VirtualNode::kill);
         cluster.member("a").replaceDisk();
         cluster.member("b").replaceDisk();
@@ -221,11 +209,8 @@ class ClusterDrainsTest {
         cluster.start().node("c").persist(on("10.0.0.1", "ORDERS"));
         pass(1);
         cluster.isolate(cluster.member("c"));
-        JsonNode result = post("a", FIRST + "drain?lasting=true&take-last=true&wait=1s");
-        assertThat(result.at("/deliveries/public/complete")).hasToString("false");
-        assertThat(result.at("/lasting/warnings").toString()).contains("node c has not confirmed");
-        assertThat(result.at("/lasting/unconfirmed")).hasToString("[\"c\"]");
-        post("c", FIRST + "undrain");
+        assertThat(write(cluster.node("a"), "10.0.0.1", true).unconfirmed()).containsExactly("c");
+        write(cluster.node("c"), "10.0.0.1", false);
         cluster.heal();
         pass(20);
         cluster.nodes().forEach(node -> assertThat(drained(node)).isEmpty());

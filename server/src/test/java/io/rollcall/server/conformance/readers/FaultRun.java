@@ -287,7 +287,7 @@ final class FaultRun implements AutoCloseable {
         passQuietly(lease / 2 + Truth.LAG);
         checkOperators();
         note("the operator evicts what is held");
-        runningNodes().forEach(node -> node.send("DELETE /api/v1/protection"));
+        runningNodes().forEach(VirtualNode::evictHeld);
         truth.heldAreEvicted();
     }
 

@@ -98,7 +98,7 @@ class LastingSkipsTest {
         skipDead();
         Stream.of("a", "b").forEach(name -> fleet.cluster.blockCalls(node(name), node("c")));
 
-        node("a").send("DELETE /api/v1/protection");
+        node("a").evictHeld();
 
         for (int tenth = 0; tenth < 30; tenth++) {
             fleet.cluster.time.pass(Duration.ofMillis(100));
@@ -203,7 +203,7 @@ class LastingSkipsTest {
     void evicted_instances_get_no_calls_after_a_crash_of_all_nodes_just_after_the_eviction() {
         String other = fleet.add("a", 1).get(0);
         skipDead();
-        node("a").send("DELETE /api/v1/protection");
+        node("a").evictHeld();
         fleet.cluster.time.passUntil(() -> node("a").local().registry.registered(Fleet.key(dead.get(0))) == null);
         // Each finding updates the holds at once, and saves them.
         findAt("a", Map.of());

@@ -95,18 +95,12 @@ class RouteAccessTest {
             register POST /api/v1/instances/{app}/{id}/drain ?wait=1s
             read     GET /api/v1/instances
             read     GET /api/v1/hosts
-            read     GET /api/v1/hosts/{host}/drain
-            register POST /api/v1/hosts/{host}/drain
-            read     GET /api/v1/hosts/{host}/undrain
-            register POST /api/v1/hosts/{host}/undrain
             register POST /api/v1/instances/{app}/{id}/mode ?ephemeral=true
             register DELETE /api/v1/instances/{app}/{id}
             register PUT /api/v1/instances/{app}/{id}
             renewals POST /api/v1/renewals
             operate  GET /api/v1/applications/{app}/callers
-            operate  DELETE /api/v1/protection
             operate POST /api/v1/applications/{app}/retire
-            read     GET /api/v1/host-drains
             read     GET /api/v1/maintenance
             read     GET /api/v1/maintenance/on
             register POST /api/v1/maintenance/on ?app=orders

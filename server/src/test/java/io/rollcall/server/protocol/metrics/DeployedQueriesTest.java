@@ -140,7 +140,6 @@ class DeployedQueriesTest {
                         "GET /v1/health/state/any",
                         "GET /v1/kv/{key}",
                         "POST /api/v1/instances/{app}/{id}/drain",
-                        "POST /api/v1/hosts/{host}/drain",
                         "POST /api/v1/maintenance/on",
                         "POST /api/v1/maintenance/off",
                         "POST /nacos/v1/cs/configs/listener"))

@@ -10,7 +10,6 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.Pauses;
 import io.rollcall.server.platform.memory.Share;
-import io.rollcall.server.registry.Caller;
 import io.rollcall.testkit.Eventually;
 import java.io.IOException;
 import java.time.Duration;
@@ -205,7 +204,7 @@ class ConnectionLeaseTest {
 
         assertThat(node.ids("FLEET")).hasSameSizeAs(many);
         assertThat(node.local.get("/metrics").text()).contains("registry_nacos_fault_disconnects_total " + many.size());
-        node.local.registry.releaseProtection(Namespace.PUBLIC, Caller.NODE);
+        node.local.registry.releaseHeld(Namespace.PUBLIC);
         node.pass(5);
         assertThat(node.ids("FLEET")).isEmpty();
     }

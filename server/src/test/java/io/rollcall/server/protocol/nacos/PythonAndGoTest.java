@@ -472,15 +472,14 @@ class PythonAndGoTest {
             assertThat(isDelivered("ORDERS")).isTrue();
         }
 
-        @ParameterizedTest
-        @ValueSource(strings = {"instances/PAY/one/drain", "hosts/10.0.0.2/drain?take-last=true"})
-        void a_drain_ignores_a_subscription_of_another_service_that_is_behind(String route) {
+        @Test
+        void a_drain_ignores_a_subscription_of_another_service_that_is_behind() {
             subscribe(a, caller, "stock");
             drainOrders();
             assertThat(isDelivered("ORDERS")).isFalse();
             assertThat(isDelivered("STOCK")).isTrue();
 
-            JsonNode drain = post(route, "pay");
+            JsonNode drain = post("instances/PAY/one/drain", "pay");
             assertThat(drain.findPath("complete")).hasToString("true");
             assertThat(drain.findPath("watchers")).hasToString("0");
         }

@@ -81,7 +81,7 @@ class HistoryTest {
             List<String> alone = events(node);
             node.register("SHOP", "s-1");
             node.holdTen();
-            node.delete("/api/v1/protection").expect(204);
+            node.post("/api/v1/eviction", "").expect(200);
             node.pass(Duration.ofSeconds(1));
 
             assertThat(alone)

@@ -63,9 +63,6 @@ class OpenApiTest {
     private static final String ONE = "/api/v1/instances/{app}/{id}";
 
     private static final String RULES = "/api/v1/maintenance";
-    private static final String HOST = "/api/v1/hosts/{host}";
-    private static final String HELD_HOST =
-            "/api/v1/hosts/" + LocalNode.instance("HELD", "held-1").hostName();
     private static final String PAPER = InstanceBody.up("PAPER", "p-1").json();
     private static final String LEASED = InstanceBody.up("LEASED", "p-1").json();
 
@@ -91,7 +88,6 @@ class OpenApiTest {
             new Call("GET", "/api/v1/eviction", "/api/v1/eviction", "", 200),
             new Call("GET", "/api/v1/eviction", "/api/v1/eviction?all-namespaces=x", "", 400),
             new Call("POST", "/api/v1/eviction", "/api/v1/eviction", "", 200),
-            new Call("DELETE", "/api/v1/protection", "/api/v1/protection", "", 204),
             new Call("GET", "/api/v1/addresses", "/api/v1/addresses", "", 200),
             new Call(
                     "GET",
@@ -154,21 +150,14 @@ class OpenApiTest {
             new Call("GET", "/api/v1/instances", "/api/v1/instances", "", 200),
             new Call("GET", "/api/v1/instances", "/api/v1/instances?after=x", "", 400),
             new Call("GET", "/api/v1/hosts", "/api/v1/hosts", "", 200),
-            new Call("POST", HOST + "/drain", "/api/v1/hosts/off/drain?lasting=true&reason=disk&for=1h", "", 200),
+            new Call("GET", "/api/v1/instances", "/api/v1/instances?where=host=none", "", 200),
             new Call("GET", RULES + "/on", RULES + "/on?app=held", "", 412),
             new Call("POST", RULES + "/on", RULES + "/on?app=held&take-last=true&wait=0s", "", 429),
             new Call("GET", RULES, RULES, "", 200),
             new Call("GET", "/api/v1/applications/{app}", "/api/v1/applications/HELD", "", 200),
             new Call("POST", RULES + "/off", RULES + "/off?app=held&force=true", "", 200),
-            new Call("GET", "/api/v1/host-drains", "/api/v1/host-drains", "", 200),
             new Call("POST", "/api/v1/applications/{app}/retire", "/api/v1/applications/LEASED/retire", "", 200),
             new Call("POST", "/api/v1/applications/{app}/retire", "/api/v1/applications/NONE/retire", "", 404),
-            new Call("GET", HOST + "/drain", HELD_HOST + "/drain", "", 200),
-            new Call("GET", HOST + "/drain", "/api/v1/hosts/none/drain", "", 404),
-            new Call("POST", HOST + "/drain", HELD_HOST + "/drain?plan=old", "", 412),
-            new Call("POST", HOST + "/drain", HELD_HOST + "/drain?take-last=true", "", 200),
-            new Call("GET", HOST + "/undrain", HELD_HOST + "/undrain", "", 200),
-            new Call("POST", HOST + "/undrain", HELD_HOST + "/undrain", "", 200),
             new Call("GET", "/api/v1/raft", "/api/v1/raft", "", 200),
             new Call("POST", "/api/v1/raft/members", "/api/v1/raft/members?member=b@127.0.0.1:1", "", 409),
             new Call("POST", "/api/v1/raft/members", "/api/v1/raft/members?member=b", "", 400),

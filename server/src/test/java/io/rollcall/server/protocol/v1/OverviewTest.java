@@ -120,10 +120,10 @@ class OverviewTest {
         node.holdTen();
         node.registry.renew(LocalNode.instance("HELD", "held-3").key(), OptionalLong.empty(), null, Caller.NODE);
 
-        HttpAnswer answer = node.delete("/api/v1/protection");
+        HttpAnswer answer = node.post("/api/v1/eviction", "");
         node.pass(Duration.ofSeconds(1));
 
-        assertThat(answer.status()).isEqualTo(204);
+        assertThat(answer.status()).isEqualTo(200);
         assertThat(read("/api/v1/applications/HELD").path("instances")).hasSize(1);
         assertThat(read("/api/v1/protection"))
                 .isEqualTo(JsonText.read("""
@@ -170,7 +170,7 @@ class OverviewTest {
             "POST,/api/v1/applications,GET",
             "PUT,/api/v1/version,GET",
             "GET,/api/v1/renewals,POST",
-            "POST,/api/v1/protection,DELETE",
+            "DELETE,/api/v1/protection,GET",
             "DELETE,/health/live,GET",
             "POST,/,GET",
             "PUT,/openapi.json,GET"

@@ -46,10 +46,10 @@ class SilentNodesTest {
     }
 
     @Test
-    void a_delete_hides_the_instances_at_once_and_for_good() {
+    void an_eviction_hides_the_instances_at_once_and_for_good() {
         SilentPeer.fallSilent(node, Duration.ofSeconds(100), "a-1", "a-2");
 
-        node.delete("/api/v1/protection").expect(204);
+        node.post("/api/v1/eviction", "").expect(200);
         node.pass(Duration.ofSeconds(1));
 
         assertThat(listed()).isZero();

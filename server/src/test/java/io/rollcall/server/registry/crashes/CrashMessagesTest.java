@@ -10,8 +10,6 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the commands say of a crashed instance. */
 class CrashMessagesTest {
@@ -32,14 +30,13 @@ class CrashMessagesTest {
         return CommandRun.at(cluster.node(node), line.split(" ", -1)).out();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"shop 10.0.0.9", "--host 10.0.0.9"})
-    void a_drain_keeps_its_time_and_says_that_a_dead_instance_needs_no_wait(String target) {
+    @Test
+    void a_drain_keeps_its_time_and_says_that_a_dead_instance_needs_no_wait() {
         shop.kill();
         fleet.pass(5);
         cluster.node("a").get("/eureka/apps");
 
-        assertThat(out("a", "drain " + target)).containsSubsequence("Wait another", "wait only if it still runs");
+        assertThat(out("a", "drain shop 10.0.0.9")).containsSubsequence("Wait another", "wait only if it still runs");
     }
 
     @Test

@@ -28,7 +28,7 @@ class LastingDrainsTest {
     }
 
     private List<LastingDrain> drain(int number, long now) {
-        return assertDoesNotThrow(() -> table.begin(host(number), TERMS, "", null, now));
+        return assertDoesNotThrow(() -> table.begin(host(number), TERMS, "", Baseline.EMPTY, now));
     }
 
     @Test
@@ -54,7 +54,8 @@ class LastingDrainsTest {
         IntStream.range(10, 99).forEach(number -> table.end(host(number), 1));
         assertThat(drain(1, 1)).hasSize(1);
         assertThat(drain(2, 1)).hasSize(1);
-        assertThatThrownBy(() -> table.begin(host(3), TERMS, "", null, 1)).hasMessageEndingWith("namespace public");
+        assertThatThrownBy(() -> table.begin(host(3), TERMS, "", Baseline.EMPTY, 1))
+                .hasMessageEndingWith("namespace public");
         table.end(host(2), 2);
         table.end(host(1), 2);
         assertThat(table.active().all()).isEmpty();

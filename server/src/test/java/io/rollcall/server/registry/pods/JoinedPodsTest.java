@@ -202,12 +202,10 @@ class JoinedPodsTest {
     }
 
     private static void assertLast(LocalNode node, String host, boolean isLast) {
-        for (String command : List.of("drain", "maintenance on")) {
-            CommandRun run = CommandRun.at(node, (command + " --dry-run --host " + host).split(" ", -1));
-            assertThat((run.out() + run.err()).contains("last living instance"))
-                    .as("%s", run)
-                    .isEqualTo(isLast);
-        }
+        CommandRun run = CommandRun.at(node, "maintenance", "on", "--dry-run", "--host", host);
+        assertThat((run.out() + run.err()).contains("last living instance"))
+                .as("%s", run)
+                .isEqualTo(isLast);
     }
 
     @Test

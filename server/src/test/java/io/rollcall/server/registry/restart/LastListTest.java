@@ -257,7 +257,7 @@ class LastListTest {
                 .doesNotContain("silent");
         assertThat(CommandRun.at(node, "doctor").out()).contains("have not returned since a restart");
 
-        node.delete("/api/v1/protection").expect(204);
+        node.post("/api/v1/eviction", "").expect(200);
         time.pass(ofSeconds(2));
 
         assertThat(listed(node)).isEmpty();

@@ -66,7 +66,7 @@ abstract class ClusterContract {
                                 .contains("node a stopped")
                                 .contains(stranded.ids())));
                 assertThat(Duration.ofNanos(System.nanoTime() - killed)).isGreaterThan(LEASE.dividedBy(2));
-                cluster.b.delete("/api/v1/protection").expect(204);
+                cluster.b.post("/api/v1/eviction", "").expect(200);
                 others.forEach(
                         node -> Eventually.until(() -> stranded.ids().stream().noneMatch(node::shows)));
                 clients.renewFor(LEASE);

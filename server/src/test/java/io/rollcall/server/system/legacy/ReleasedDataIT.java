@@ -146,7 +146,13 @@ class ReleasedDataIT {
         JsonNode drains =
                 new ObjectMapper().readTree(folder.resolve("drains.json").toFile());
         assertThat(drains.findValuesAsText("host")).containsExactly("rebooting.example");
-        assertThat(node.json("/api/v1/host-drains")).isEqualTo(drains);
+        JsonNode recorded = drains.at("/drains/0");
+        assertThat(node.json("/api/v1/maintenance").findValues("rule"))
+                .filteredOn(rule -> rule.path("host").isTextual())
+                .singleElement()
+                .satisfies(rule -> recorded.fieldNames()
+                        .forEachRemaining(
+                                name -> assertThat(rule.get(name)).as(name).isEqualTo(recorded.get(name))));
         Eventually.asserted(() -> assertThat(node.output())
                 .contains(
                         "has loaded its last list",

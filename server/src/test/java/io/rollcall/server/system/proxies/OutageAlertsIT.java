@@ -96,7 +96,8 @@ class OutageAlertsIT {
         at(80, sick::stop);
         expect(prefix + "DRAINED", afterCleanStop);
         String host = "10.0.0." + hosts;
-        at(0, () -> command("drain", "--host", host, "--lasting", "--take-last").expect(0));
+        at(0, () -> command("maintenance", "on", "--host", host, "--delay", "0s", "--take-last")
+                .expect(0));
         at(0, expect(prefix + "NEVER-REGISTERS", afterCleanStop)::stop);
         at(0, expect(prefix + "STAYS-STARTING", CRITICAL)::stop);
         at(5, () -> workload.starting("public", prefix + "STAYS-STARTING", "10.0.1.1"));

@@ -71,7 +71,7 @@ record AccessJournal(AccessControl access, boolean speaksTls) {
                             Objects.requireNonNullElse(request.getHeader(Header.UserAgent), ""),
                             isPlain));
         }
-        // An operator of any namespace is audited, because a host drain can change namespaces outside its path.
+        // An operator of any namespace is audited, because a maintenance rule can change namespaces outside its path.
         boolean isOperator = sender == null
                 ? route.role() == Role.OPERATE || route.role() == Role.ADMIN
                 : sender.identity().hasSomewhere(Role.OPERATE);

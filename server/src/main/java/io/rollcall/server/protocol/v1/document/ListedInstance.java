@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param skipped whether it is held, and gets no calls
  * @param remembered whether the instance comes from a last list, and its client has not returned since the restart.
  *     {@code renewedSecondsAgo} then counts from the restart, and the instance goes after {@code leaseSecondsLeft}
- * @param maintenance up to ten rules that cover the instance, including that of {@code hostDrain}
+ * @param maintenance up to ten rules that cover the instance
  */
 public record ListedInstance(
         String id,
@@ -43,7 +43,6 @@ public record ListedInstance(
         boolean onlyThroughEureka,
         Map<String, String> metadata,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SetValue> values,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LastingDrainDocument hostDrain,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MaintenanceRuleDocument> maintenance) {
 
     /** The text that replaces the status of a skipped instance. */

@@ -4,6 +4,8 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.registry.drains.LastingDrain;
 import io.rollcall.server.registry.drains.RuleTarget;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,9 +48,8 @@ public record MaintenanceRuleDocument(
 
     public static MaintenanceRuleDocument of(LastingDrain rule, boolean showsAuthor) {
         Map<String, String> conditions = rule.target().conditions();
-        LastingDrainDocument terms = LastingDrainDocument.of(rule, showsAuthor);
         return new MaintenanceRuleDocument(
-                terms.namespace(),
+                rule.target().namespace(),
                 conditions.get(RuleTarget.APP),
                 conditions.get(RuleTarget.ID),
                 conditions.get(RuleTarget.HOST),
@@ -58,10 +59,14 @@ public record MaintenanceRuleDocument(
                         .sorted()
                         .map(name -> name.substring(RuleTarget.METADATA.length()) + "=" + conditions.get(name))
                         .toList(),
-                terms.reason(),
-                terms.by(),
-                terms.since(),
-                terms.until());
+                rule.reason(),
+                showsAuthor ? rule.author() : "",
+                time(rule.stamp()),
+                rule.until() == LastingDrain.FOREVER ? null : time(rule.until()));
+    }
+
+    private static String time(long millis) {
+        return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
     /** The arguments that select this rule in a command. */

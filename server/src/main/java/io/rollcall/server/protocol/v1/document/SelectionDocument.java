@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1.document;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -7,8 +8,12 @@ import org.jspecify.annotations.Nullable;
  * One page of the instances that match a selector, sorted by application and id.
  *
  * @param next the parameter {@code after} for the next page; null on the last page
+ * @param notes where else a selected host has instances, or that it has none; only on the first page
  */
-public record SelectionDocument(List<Located> instances, @Nullable String next) {
+public record SelectionDocument(
+        List<Located> instances,
+        @Nullable String next,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notes) {
 
     /**
      * An instance and where it runs.

@@ -3,10 +3,13 @@ package io.rollcall.server.protocol.v1.hosts;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.config.NearNames;
 import io.rollcall.server.platform.network.Placement;
 import io.rollcall.server.registry.drains.StatementFields;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -23,14 +26,40 @@ import org.jspecify.annotations.Nullable;
  */
 public record HostSearch(List<LiveInstance> onHost, List<LiveInstance> neighbours, @Nullable String absence) {
 
-    static HostSearch of(Inventory inventory, HostRequest request) {
+    /**
+     * Says what a list of the host's instances in one namespace omits.
+     *
+     * @param reader null without access control
+     */
+    static List<String> notes(Inventory inventory, String host, Namespace listed, @Nullable Identity reader) {
+        boolean readsAll = reader == null || reader.mayReadAll();
         List<Namespace> namespaces = inventory.reader().own().namespaces().keySet().stream()
-                .filter(request::mayRead)
+                .filter(each -> reader == null || reader.mayRead(each))
                 .toList();
-        return of(
+        HostSearch found = of(
                 () -> namespaces.stream().flatMap(inventory::instances),
-                request.host(),
-                request.mayReadAll() ? "" : " that this login may read");
+                Placement.normalize(host),
+                readsAll ? "" : " that this login may read");
+        if (found.absence != null) {
+            return List.of(found.absence);
+        }
+        List<String> notes = new ArrayList<>();
+        joined(found.onHost.stream()
+                        .map(each -> Namespace.of(each.key()))
+                        .filter(each -> !each.equals(listed))
+                        .map(Namespace::name))
+                .ifPresent(names -> notes.add("the host has instances in other namespaces: " + names));
+        joined(found.neighbours.stream().map(each -> Inventory.placement(each).host()))
+                .ifPresent(names -> notes.add("the host may have more instances under other names: " + names));
+        if (!readsAll) {
+            notes.add("this login may not read all namespaces, so the host may have more instances");
+        }
+        return notes;
+    }
+
+    private static Optional<String> joined(Stream<String> names) {
+        return Optional.of(Excerpt.of(names.distinct().collect(Collectors.joining(", ")), Inventory.MAX_TEXT))
+                .filter(text -> !text.isEmpty());
     }
 
     /** Searches some instances. {@code which} describes them after the words "no instance". */

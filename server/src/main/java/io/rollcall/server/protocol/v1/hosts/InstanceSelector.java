@@ -9,6 +9,7 @@ import io.rollcall.server.platform.network.Placement;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Parses the parameter {@code where}. */
 public final class InstanceSelector {
@@ -33,6 +34,14 @@ public final class InstanceSelector {
         }
         return Map.entry(
                 text.substring(0, equals).strip(), text.substring(equals + 1).strip());
+    }
+
+    /** Returns the hosts that the conditions name. */
+    public static Stream<String> hosts(List<String> where) {
+        return where.stream()
+                .map(InstanceSelector::split)
+                .filter(condition -> condition.getKey().equals("host"))
+                .map(Map.Entry::getValue);
     }
 
     /** Returns the names of the conditions that concern the metadata. */

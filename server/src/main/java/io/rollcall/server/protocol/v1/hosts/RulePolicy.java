@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.jspecify.annotations.Nullable;
 
-/** Decides who may write which maintenance rule, and what speaks against one. Lasting drains follow the same policy. */
+/** Decides who may write which maintenance rule, and what speaks against one. */
 public record RulePolicy(NodeContext node) {
     private static final Duration LONGEST = Duration.ofDays(365);
 
@@ -83,7 +83,7 @@ public record RulePolicy(NodeContext node) {
         }
         if (meetsEurekaPeers(targets)) {
             return Optional.of(
-                    "the servers of eureka-peers know no maintenance rules, and share the namespace public; use a plain drain");
+                    "the servers of eureka-peers know no maintenance rules, and share the namespace public; use rollcall drain APP ID");
         }
         return olderPeers(targets)
                 .findFirst()
@@ -154,7 +154,7 @@ public record RulePolicy(NodeContext node) {
                                         + " runs a release that applies only rules for a whole host; upgrade it, or drain the instances of the other rules"));
         if (meetsEurekaPeers(targets)) {
             problems.add(
-                    "The servers of eureka-peers know no maintenance rules; drain the instances without --lasting, and then end the rules");
+                    "The servers of eureka-peers know no maintenance rules; drain the instances, and then end the rules");
         }
         return problems;
     }

@@ -4,7 +4,9 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
@@ -19,11 +21,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.Predicate;
+import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the instances that match a selector, across applications and in pages. */
 @Path("api/v1/instances")
 public final class SelectionResource {
+    /** An instance has one name and one address, and each host costs a search of all namespaces. */
+    private static final int MOST_HOSTS = 2;
+
     private final Inventory inventory;
 
     public SelectionResource(NodeContext node) {
@@ -34,6 +40,7 @@ public final class SelectionResource {
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
     public Response instances(
             @Context Namespace namespace,
+            @Context Request request,
             @QueryParam("where") List<String> where,
             @QueryParam("app") @Nullable String app,
             @QueryParam("after") @Nullable String after) {
@@ -47,12 +54,19 @@ public final class SelectionResource {
                 .limit(Inventory.MAX_LISTED + 1)
                 .map(inventory::describe)
                 .toList();
+        Identity sender = Admission.identity(request.getRequest());
+        List<String> notes = InstanceSelector.hosts(where)
+                .filter(any -> after == null)
+                .limit(MOST_HOSTS)
+                .flatMap(host -> HostSearch.notes(inventory, host, namespace, sender).stream())
+                .distinct()
+                .toList();
         if (found.size() <= Inventory.MAX_LISTED) {
-            return Documents.response(new SelectionDocument(found, null));
+            return Documents.response(new SelectionDocument(found, null, notes));
         }
         SelectionDocument.Located last = found.get(Inventory.MAX_LISTED - 1);
         return Documents.response(new SelectionDocument(
-                found.subList(0, Inventory.MAX_LISTED), encode(last.app()) + "." + encode(last.id())));
+                found.subList(0, Inventory.MAX_LISTED), encode(last.app()) + "." + encode(last.id()), notes));
     }
 
     /**

@@ -114,7 +114,7 @@ final class Coordinator implements Executor {
 
     /** Saves the rows of some targets, and sends them once. Completes with the peers that may run without them. */
     CompletionStage<List<String>> spread(List<RuleTarget> targets) {
-        return node.drains().spread(rules.rowsFor(targets), Duration.ZERO).thenApply(spread -> {
+        return node.drains().spread(rules.rowsFor(targets)).thenApply(spread -> {
             RulePolicy.requireSaved(spread);
             return spread.unconfirmed();
         });

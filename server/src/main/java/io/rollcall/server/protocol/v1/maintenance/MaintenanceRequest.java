@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeout how long this request may wait
  * @param delay null for the node's setting
  * @param stable how long the instances must stay ready before the rule ends
- * @param expect 0 if no instances are announced
+ * @param expect the number of announced instances; null if a new rule must match an instance
  */
 record MaintenanceRequest(
         RuleTarget selector,
@@ -49,7 +49,7 @@ record MaintenanceRequest(
         LastingDrains.Terms terms,
         @Nullable Duration delay,
         Duration stable,
-        int expect,
+        @Nullable Integer expect,
         @Nullable ValueEdit weight) {
 
     /** Shorter than the usual time-outs of proxies. */
@@ -96,12 +96,14 @@ record MaintenanceRequest(
                 .collect(Collectors.toSet());
         boolean hasApp = query.containsKey(RuleTarget.APP);
         require(hasApp || !query.containsKey(RuleTarget.ID), "an id needs an application");
-        require(hasApp || !query.containsKey("expect"), "--expect needs an application");
         require(
                 !hasApp || !flags.contains(Flag.ALL_NAMESPACES),
                 "an application belongs to one namespace; remove --all-namespaces");
         String expect = query.getFirst("expect");
-        require(expect == null || expect.matches("0*[1-9][0-9]{0,5}"), "expect is a number from 1 to 999999");
+        require(expect == null || expect.matches("[0-9]{1,6}"), "expect is a number from 0 to 999999");
+        require(
+                hasApp || expect == null || Integer.parseInt(expect) == 0,
+                "--expect needs an application, unless it is 0");
         Duration stable = time("stable", query.getFirst("stable"), LONGEST_DELAY);
         require(stable == null || !flags.contains(Flag.FORCE), "--force checks no instance; remove --stable");
         boolean awaitsRestart = !flags.contains(Flag.FORCE) && !flags.contains(Flag.NO_RESTART);
@@ -114,7 +116,7 @@ record MaintenanceRequest(
                 RulePolicy.terms(query.getFirst("reason"), query.getFirst("for")),
                 time("delay", query.getFirst("delay"), LONGEST_DELAY),
                 Objects.requireNonNullElse(stable, awaitsRestart ? DEFAULT_STABLE : Duration.ZERO),
-                expect == null ? 0 : Integer.parseInt(expect),
+                expect == null ? null : Integer.valueOf(expect),
                 weight(query.getFirst("weight")));
     }
 

@@ -192,7 +192,7 @@ final class OffOperation implements Coordinator.Operation {
                 : Optional.of(Progress.waitingForStability(request.stable(), left));
     }
 
-    /** A lasting drain has recorded nothing, so its time tells the old processes from the new ones. */
+    /** If a rule has no baseline, its time tells the old processes from the new ones. */
     private ReturnCheck check(Selection selection, List<LastingDrain> rules, Set<InstanceKey> passed) {
         Baseline baseline = coordinator.baseline(rules).orElse(Baseline.EMPTY);
         long unrecorded = rules.stream()

@@ -8,6 +8,7 @@ import io.rollcall.server.cluster.drains.ClusterDrains;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.platform.network.IpLiteral;
 import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
 import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument;
 import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument.State;
@@ -90,11 +91,8 @@ final class OnOperation implements Coordinator.Operation {
         }
         if (!isReadOnly) {
             Selection selection = select();
-            if (coordinator.active(targets).isEmpty() && selection.matches().isEmpty() && request.expect() == 0) {
-                throw selection.nothingMatches(
-                        request.selector().application().isPresent()
-                                ? "announce later instances with --expect"
-                                : "see rollcall ls");
+            if (coordinator.active(targets).isEmpty() && selection.matches().isEmpty()) {
+                requireAnnounced(selection);
             }
             if (request.has(Flag.DRY_RUN)) {
                 return CompletableFuture.completedFuture(Progress.of(
@@ -107,6 +105,20 @@ final class OnOperation implements Coordinator.Operation {
         }
         isFirstRound = false;
         return confirm();
+    }
+
+    /** A rule without a match needs --expect, and a host that some instance could have. */
+    private void requireAnnounced(Selection selection) {
+        if (request.expect() == null) {
+            throw selection.nothingMatches(
+                    request.selector().application().isPresent()
+                            ? "announce later instances with --expect"
+                            : "see rollcall ls, or add --expect 0");
+        }
+        String host = request.selector().host();
+        MaintenanceRequest.require(
+                !host.matches(".*[*:/,\\s].*") || IpLiteral.ofHost(host).isPresent(),
+                "name one host or IP address, without a port or a star");
     }
 
     private void requireRule() {
@@ -126,8 +138,9 @@ final class OnOperation implements Coordinator.Operation {
                 .filter(match -> !recorded.byApplication().containsKey(match.application()));
         Baseline baseline = recorded.updatedBy(Match.count(Match.withoutReplaced(unrecorded)))
                 .updatedBy(Match.count(selection.matches().stream()));
-        if (request.expect() > 0) {
-            baseline = baseline.expecting(request.selector().application().orElseThrow(), request.expect());
+        int expected = Objects.requireNonNullElse(request.expect(), 0);
+        if (expected > 0) {
+            baseline = baseline.expecting(request.selector().application().orElseThrow(), expected);
         }
         // A new command always writes, so that its stamp beats an earlier end that only a stopped node has.
         boolean renews =
@@ -173,7 +186,7 @@ final class OnOperation implements Coordinator.Operation {
             throw new ProblemException(
                     ProblemCode.NO_MAINTENANCE,
                     full.getMessage()
-                            + "; use a selector that had a rule in that time, a plain drain, or a larger heap");
+                            + "; use a selector that had a rule in that time, rollcall drain APP ID, or a larger heap");
         }
     }
 
@@ -350,6 +363,7 @@ final class OnOperation implements Coordinator.Operation {
             request.limitOfLogin().ifPresent(warnings::add);
         }
         selection.unknownKeys().forEach(warnings::add);
+        selection.unknownHost().ifPresent(warnings::add);
         return last.document(selection, delay, selection.lastOf(recorded()), warnings);
     }
 }

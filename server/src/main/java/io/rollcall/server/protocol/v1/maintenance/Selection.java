@@ -189,14 +189,19 @@ record Selection(NodeContext node, MaintenanceRequest request, List<RuleTarget> 
                 .filter(each -> sources.contains(Namespace.of(each.key())));
     }
 
-    /** Warns of metadata keys that the application does not use, because --expect accepts a rule without a match. */
+    /** Warns of metadata keys that no instance uses, because --expect accepts a rule without a match. */
     Stream<String> unknownKeys() {
         return metadataKeys().stream()
-                .filter(key -> request.expect() > 0)
+                .filter(key -> request.expect() != null)
                 .filter(key -> ownInstances(node, request, covered(targets))
                         .noneMatch(each -> each.encoded().instance().metadata().containsKey(key)))
-                .map(key -> "no instance of the application has the metadata key '" + Excerpt.of(key)
+                .map(key -> "no instance has the metadata key '" + Excerpt.of(key)
                         + "'; if it is misspelled, new instances get calls at once");
+    }
+
+    /** Warns of a host without instances, because its name may be misspelled. */
+    Optional<String> unknownHost() {
+        return request.selector().isWholeHost() && matches.isEmpty() ? Optional.of(absence()) : Optional.empty();
     }
 
     /** Names the part of the selector that fails. {@code advice} follows unless there is a better one. */

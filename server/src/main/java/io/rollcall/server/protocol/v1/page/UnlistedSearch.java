@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the instances that belong to a host, but are missing in the page's watch. Without them, the page would not show
- * a host that has lost all its instances, and could not undrain a host whose drain has caused a failover.
+ * a host that has lost all its instances, or whose drained instances have caused a failover.
  *
  * @param host empty for all hosts
  */

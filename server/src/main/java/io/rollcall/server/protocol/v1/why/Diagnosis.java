@@ -5,7 +5,6 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.LastingDrainDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
 import io.rollcall.server.registry.compose.Origin;
@@ -110,22 +109,16 @@ public record Diagnosis(String cause, String next) {
         }
         String remembered = facts.listed().remembered() ? ". It is only " + facts.whyRemembered() : "";
         List<MaintenanceRuleDocument> rules = facts.listed().maintenance();
-        // A node of release 7 reports only this rule.
-        LastingDrainDocument drain = rules.isEmpty() ? facts.listed().hostDrain() : null;
-        if (drain != null || !rules.isEmpty()) {
-            String cause = drain != null
-                    ? "its host " + drain.describe()
-                    : rules.stream()
-                            .map(MaintenanceRuleDocument::describe)
-                            .collect(Collectors.joining(" and the ", "it is in the ", ""));
+        if (!rules.isEmpty()) {
+            String cause = rules.stream()
+                    .map(MaintenanceRuleDocument::describe)
+                    .collect(Collectors.joining(" and the ", "it is in the ", ""));
             return new Diagnosis(
                     seen + ": " + cause
                             + facts.override()
                                     .map(set -> ", it has the override " + Words.words(set))
                                     .orElse("") + ", and the instance says " + own + remembered,
-                    drain != null
-                            ? "End the drain: " + drain.undrainCommand()
-                            : "End the maintenance: " + rules.get(0).offCommand());
+                    "End the maintenance: " + rules.get(0).offCommand());
         }
         if (facts.override().isPresent()) {
             Optional<PastEvent> set = last(past, Set.of("STATUS_SET"));

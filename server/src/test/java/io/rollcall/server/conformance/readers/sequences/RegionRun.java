@@ -167,8 +167,7 @@ final class RegionRun implements Run {
                         .expect(200);
             case MANY_DIE -> region.killMany();
             default -> {
-                region.cluster.members().forEach(each -> each.send("DELETE /api/v1/protection")
-                        .expect(204));
+                region.cluster.members().forEach(VirtualNode::evictHeld);
                 region.holding.clear();
                 own.keySet().removeAll(region.model.with(State.HELD, State.DEAD));
             }

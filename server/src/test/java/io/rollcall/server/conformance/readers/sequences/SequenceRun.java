@@ -208,7 +208,7 @@ final class SequenceRun implements Run {
     }
 
     private void evictHeld() {
-        cluster.members().forEach(node -> node.send("DELETE /api/v1/protection").expect(204));
+        cluster.members().forEach(VirtualNode::evictHeld);
         isHolding = false;
         models().forEach(InstanceModel::protectionEnds);
     }

@@ -174,7 +174,7 @@ class AccessFilterTest {
             node.get("/eureka/apps", "User-Agent", "curl").expect(200);
             node.get("/health/ready", "User-Agent", "probe").expect(200);
             node.pass(Duration.ofSeconds(1));
-            node.delete("/api/v1/protection", "User-Agent", "operator").expect(204);
+            node.send("POST", "/api/v1/eviction", "", "User-Agent", "operator").expect(200);
             send(node, "PUT", RENEWAL, "page").expect(403);
 
             var access = send(node, "GET", "/api/v1/cluster", "page").json().path("access");
@@ -363,10 +363,10 @@ class AccessFilterTest {
         List<String> hosts = List.of("registry.example.org", "evil.test");
         try (LocalNode node = list.node()) {
             for (String host : hosts) {
-                String request = "DELETE /api/v1/protection HTTP/1.1\r\nHost: registry.example.org\r\nOrigin: http://"
+                String request = "POST /api/v1/eviction HTTP/1.1\r\nHost: registry.example.org\r\nOrigin: http://"
                         + host + "\r\nAuthorization: " + AccessList.basic("ops") + "\r\n\r\n";
                 HttpConnection.exchange(node.port(), RawRequest.utf8(request))
-                        .expect(host.startsWith("evil") ? 403 : 204);
+                        .expect(host.startsWith("evil") ? 403 : 200);
             }
         }
     }

@@ -9,6 +9,7 @@ import io.rollcall.client.model.Port;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
+import io.rollcall.server.registry.drains.Baseline;
 import io.rollcall.server.registry.drains.LastingDrains;
 import io.rollcall.server.registry.drains.RuleTarget;
 import io.rollcall.server.registry.drains.TableFullException;
@@ -241,7 +242,7 @@ class MaintenanceInClusterTest {
                 List.of(new RuleTarget(Map.of(RuleTarget.APP, "ORDERS", RuleTarget.ID, "gone"), "public")),
                 new LastingDrains.Terms("", null),
                 "",
-                null,
+                Baseline.EMPTY,
                 1);
         rules.endUnused(key -> false, weekAgo);
 

@@ -96,7 +96,7 @@ class MaintenanceResourceTest {
                     "app=cart",
                     "host=a&where=host=b",
                     "force=true",
-                    "expect=0",
+                    "expect=-1",
                     "delay=2h",
                     "for=70s",
                     "all-namespaces=true",

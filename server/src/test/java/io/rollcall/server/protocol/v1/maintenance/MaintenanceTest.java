@@ -10,6 +10,10 @@ import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.protocol.nacos.NacosPart;
+import io.rollcall.server.registry.drains.Baseline;
+import io.rollcall.server.registry.drains.LastingDrains;
+import io.rollcall.server.registry.drains.RuleTarget;
+import io.rollcall.server.registry.drains.TableFullException;
 import io.rollcall.testkit.HttpTarget;
 import java.time.Duration;
 import java.util.List;
@@ -242,7 +246,7 @@ class MaintenanceTest {
         startGreen("STOCK", "standby", 1);
         expect("on app=stock where=color=green", "DONE");
         expect("on host=web-1", "DONE");
-        node.post("/api/v1/hosts/web-1/drain?lasting=true&reason=again", "").expect(200);
+        expect("on host=web-1 reason=again", "DONE");
         node.cancel(stock);
         start("ORDERS", "1", 1);
         startGreen("STOCK", "standby", 1);
@@ -256,13 +260,17 @@ class MaintenanceTest {
     }
 
     @Test
-    void a_lasting_drain_is_the_same_rule() {
-        expect("on host=web-1", "DONE");
-        node.post("/api/v1/hosts/web-1/undrain", "").expect(200);
+    void a_rule_without_a_baseline_waits_for_processes_that_are_younger_than_itself() throws TableFullException {
         expect("on host=web-1 resume", "PRECONDITION_FAILED");
-        start("ORDERS", "1", 1);
+        node.registry
+                .lastingDrains()
+                .begin(
+                        List.of(new RuleTarget("web-1", "public")),
+                        new LastingDrains.Terms("", null),
+                        "",
+                        Baseline.EMPTY,
+                        node.time.millis());
 
-        node.post("/api/v1/hosts/web-1/drain?lasting=true", "").expect(200);
         expect("off host=web-1", "INSTANCES", "has not restarted");
         start("ORDERS", "1", 1);
         expect("off host=web-1", "DONE");

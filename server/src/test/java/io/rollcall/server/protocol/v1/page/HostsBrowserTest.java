@@ -60,7 +60,7 @@ class HostsBrowserTest extends HeadlessBrowserTest {
         see(HOSTS, "vm-4", "vm-3", "vm-2", "vm-1");
         see(STATES, "Lost", "Degraded", "Out of service", "Up");
         see("#hosts td.notes", "2 lost", "1 down", "1 out of service · including 1 with an override", "");
-        see("#hosts td.action", "", "Start maintenance", "Undrain", "Start maintenance");
+        see("#hosts td.action", "", "Start maintenance", "Start maintenance", "Start maintenance");
         see("nav .badge", "2");
         see("#summary", "4 hosts · 2 in trouble");
         ScreenshotsBrowserTest.take("host-states");
@@ -207,7 +207,7 @@ class HostsBrowserTest extends HeadlessBrowserTest {
     }
 
     @Test
-    void a_host_whose_drain_has_caused_a_failover_can_be_undrained() {
+    void a_host_whose_drain_has_caused_a_failover_is_listed() {
         node.register(on(9, "ORDERS", "in-west"));
         try (LocalNode east = new LocalNode("remotes=west=" + node.url(), "fallback=public=west")) {
             east.override(east.register(on(1, "ORDERS", "in-east")), InstanceStatus.OUT_OF_SERVICE);
@@ -217,16 +217,12 @@ class HostsBrowserTest extends HeadlessBrowserTest {
             press("Hosts");
             see(HOSTS, "vm-1");
             see(STATES, "Out of service");
-            press("Undrain");
-            confirm();
-
-            see(STATES, "Up");
             leavePage();
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"read, ''", "register=ORDERS, vm-1 Drain", "operate, vm-1 Start maintenance vm-2 Start maintenance"})
+    @CsvSource({"read, ''", "register=ORDERS, ''", "operate, vm-1 Start maintenance vm-2 Start maintenance"})
     void a_host_has_only_the_action_that_the_role_permits(String role, String hosts, @TempDir Path folder) {
         try (LocalNode secured =
                 LocalNode.of(new AccessList(folder).add("user", role).settings(), true)) {

@@ -59,7 +59,7 @@ class LoginTest {
         String token = token(node, "shop");
 
         assertThat(identity(node, token).json().path("name").asText()).isEqualTo("shop");
-        node.delete("/api/v1/protection", "Authorization", token).expect(403);
+        node.send("POST", "/api/v1/eviction", "", "Authorization", token).expect(403);
         node.get("/page/token", "Authorization", token).expectProblem(400, "a name and a password");
     }
 

@@ -154,10 +154,7 @@ class MaintenanceBrowserTest extends HeadlessBrowserTest {
             confirm();
             see(".title .marks", "Up");
 
-            press("Drain host");
-            see("#preview .state", "will be drained");
-            confirm();
-            read("#outcome", "vm-1: drained 1 instance. Calls can arrive until");
+            assertThat(texts("button")).noneMatch(label -> label.contains("host"));
             leavePage();
         }
     }

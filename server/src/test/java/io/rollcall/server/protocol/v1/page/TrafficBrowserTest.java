@@ -1,7 +1,5 @@
 package io.rollcall.server.protocol.v1.page;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
@@ -88,30 +86,6 @@ class TrafficBrowserTest extends HeadlessBrowserTest {
         confirm();
         see("#values");
         read("#details", "1 · 50%");
-    }
-
-    @Test
-    void putting_a_host_back_ends_only_its_drains() {
-        InstanceKey order = register("ORDERS", "o-1", "host-1", Map.of());
-        InstanceKey stock = register("STOCK", "s-1", "host-1", Map.of());
-        InstanceKey down = register("STOCK", "s-2", "host-1", Map.of());
-        InstanceKey other = register("STOCK", "s-3", "host-2", Map.of());
-        node.override(order, InstanceStatus.OUT_OF_SERVICE);
-        node.override(stock, InstanceStatus.OUT_OF_SERVICE);
-        node.override(other, InstanceStatus.OUT_OF_SERVICE);
-        node.override(down, InstanceStatus.DOWN);
-
-        visit("#app=ORDERS&id=o-1");
-        read("#details", "1 · 0%");
-        press("Undrain host");
-        read("#preview", "stays: registered as host-2");
-        confirm();
-
-        see("#outcome", "host-1: undrained 2 instances. 1 other stays drained.");
-        assertThat(node.stored(order).status()).isEqualTo(InstanceStatus.UP);
-        assertThat(node.stored(stock).status()).isEqualTo(InstanceStatus.UP);
-        assertThat(node.stored(down).status()).isEqualTo(InstanceStatus.DOWN);
-        assertThat(node.stored(other).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
     }
 
     @Test

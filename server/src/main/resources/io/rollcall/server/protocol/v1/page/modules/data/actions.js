@@ -3,7 +3,7 @@
 import { namespace, PUBLIC, ROOT } from "./address.js";
 import { keyOf } from "./registry.js";
 import { asError, change, inNamespace, read, Refusal, withQuery } from "./requests.js";
-import { capital, count, plain, printable, quoted } from "./words.js";
+import { count, plain, printable, quoted } from "./words.js";
 
 /** @typedef {import("./registry.js").Instance} Instance */
 
@@ -58,11 +58,10 @@ async function runAll(steps) {
   throw new Error(`${failures.length} of ${steps.length} changes failed: ${failures[0].message}`);
 }
 
-/** A drain does not wait for the caches of callers, so it never permits a stop. @param {DrainReport[]} reports */
-function afterDrain(reports) {
-  const late = new Set(reports.flatMap(({ nodes }) => nodes)
-    .filter(({ state, dead }) => state !== "TOLD" && !dead).map(({ name }) => name));
-  return late.size > 0 ? `Clients of these nodes may still call it: ${[...late].join(", ")}.`
+/** The page does not wait for the caches of callers, so it never permits a stop. @param {DrainReport} report */
+function afterDrain({ nodes }) {
+  const late = nodes.filter(({ state, dead }) => state !== "TOLD" && !dead).map(({ name }) => name);
+  return late.length > 0 ? `Clients of these nodes may still call it: ${late.join(", ")}.`
     : "Calls can arrive until the caches of callers expire: about 70 s with Spring's defaults.";
 }
 
@@ -91,66 +90,7 @@ export function drain(instance, registry) {
     commands: [command("drain", instance.app, instance.id)],
     run: async () => {
       const report = await change("POST", `${path}/drain?${query}`, DRAIN_OPTIONS);
-      return `${instance.id} is drained. ${afterDrain([report])}`;
-    },
-  };
-}
-
-/** @typedef {{host: string, verb: "drain" | "undrain", isEverywhere: boolean}} HostRequest */
-
-/** A GET of this path previews what a POST does. @param {HostRequest} request */
-export const hostPath = ({ host, verb, isEverywhere }) =>
-  inNamespace(`api/v1/hosts/${encodeURIComponent(host)}/${verb}?all-namespaces=${isEverywhere}`);
-
-/** @param {HostChange} result @param {boolean} isDrain */
-function hostOutcome({ host, steps, remaining, seesAllNamespaces, deliveries }, isDrain) {
-  const changed = `${host}: ${isDrain ? "drained" : "undrained"} ${count(steps.CHANGE ?? 0, "instance")}.`;
-  if (remaining > 0) {
-    return `${changed} ${count(remaining, "other stays", "others stay")} ${isDrain ? "in service" : "drained"}.`;
-  }
-  if (!isDrain) return changed;
-  const others = seesAllNamespaces ? "" : " Other namespaces may still use it.";
-  return `${changed} ${afterDrain(Object.values(deliveries))}${others}`;
-}
-
-const HOST_EFFECTS = {
-  drain: "Clients stop calling them until somebody undrains them. A restart of an instance can also end its drain.",
-  undrain: "This ends their drains. Each gets the status that it had before.",
-};
-
-/**
- * Returns the action that drains or undrains a host. The node refuses the change if it differs from the preview.
- * @param {HostRequest} request
- * @param {HostChange | null} preview
- * @param {boolean} takesLast whether the user has agreed to drain the last instances of the applications in
- *     `preview.lastOf`
- * @returns {Action}
- */
-export function changeHost(request, preview, takesLast) {
-  const { host, verb, isEverywhere } = request;
-  const endsRule = (preview?.lasting?.namespaces.length ?? 0) > 0;
-  const isDrain = verb === "drain";
-  const { CHANGE: changes = 0, ALREADY: repeats = 0 } = preview?.steps ?? {};
-  const options = isDrain ? `&take-last=${takesLast}&wait=${DRAIN_WAIT_SECONDS}s` : "";
-  const path = `${hostPath(request)}&plan=${preview?.plan}${options}`;
-  const takesAny = preview !== null && preview.lastOf.length > 0;
-  const flags = [...(isEverywhere ? ["--all-namespaces"] : []), ...(takesLast ? ["--take-last"] : [])];
-  return {
-    title: `${capital(verb)} ${preview ? count(changes, "instance") : "the instances"} on ${host}?`,
-    effect: endsRule ? "This ends the maintenance of the host, without a check." : HOST_EFFECTS[verb],
-    verb: `${capital(verb)} host`,
-    isDestructive: takesAny,
-    isDisabled: changes + repeats === 0 || (takesAny && !takesLast),
-    commands: [command(verb, "--host", host, ...flags)],
-    run: async () => {
-      /** @type {HostChange} */
-      const result = await change("POST", path, DRAIN_OPTIONS).catch((failure) => {
-        const outdated = "the instances have changed meanwhile, so nothing was done. Check the new list";
-        throw failure.status === 412 ? new Error(outdated) : failure;
-      });
-      const failed = result.instances.find(({ step }) => step === "FAILED");
-      if (failed) throw new Error(`${count(result.steps.FAILED, "change")} failed: ${failed.problem}`);
-      return hostOutcome(result, isDrain);
+      return `${instance.id} is drained. ${afterDrain(report)}`;
     },
   };
 }

@@ -47,7 +47,7 @@ function fromEureka(sent) {
     status: sent.status,
     override: sent.overriddenStatus && sent.overriddenStatus !== "UNKNOWN" ? sent.overriddenStatus : null,
     host: hostNames.find((name) => !ANY_MACHINE.test(name)) ?? (hostNames[0] || hostNames[1]),
-    /** A rule or a drain of a host matches the instance by any of these names. */
+    /** A rule for a host matches the instance by any of these names. */
     hostNames,
     ip: sent.ipAddr,
     addresses: addresses(sent.hostName),

@@ -9,7 +9,6 @@ import { ALL_NAMESPACES, selectorOf } from "../data/rules.js";
 import { printable, sentence } from "../data/words.js";
 import { pending, state } from "./basics.js";
 import { binder, checkbox, field, Question } from "./dialogs.js";
-import { HostQuestion } from "./drains.js";
 import { lastInstanceNotice, previewList } from "./preview.js";
 
 /** @typedef {import("./dialogs.js").Close} Close */
@@ -26,7 +25,7 @@ function previewOf({ value, failure }, usual) {
 }
 
 /**
- * Offers a drain instead if the node refuses the rule.
+ * For an instance, offers a drain instead if the node refuses the rule.
  * @param {object} props
  * @param {string} props.host
  * @param {import("../data/registry.js").Instance} [props.instance] absent for the whole host
@@ -41,16 +40,15 @@ export function StartQuestion({ host, instance, world, close }) {
     ? { app: instance.app, ...(isWider ? { host } : { id: instance.id }) }
     : { host, ...(isWider && { namespace: ALL_NAMESPACES }) });
   // The dialog must not change back while the user confirms the drain.
-  const [refusal, setRefusal] = useState(world.rules.refusal);
+  const [refusal, setRefusal] = useState(instance ? world.rules.refusal : null);
   const polled = usePreview(refusal === null ? maintenancePath("on", selector, {}) : null);
-  /** With other namespaces, the refusal may concern only one of those. @param {Error | null} failure */
-  const noteRefusal = (failure) => selector.namespace !== ALL_NAMESPACES && codeOf(failure) === "NO_MAINTENANCE"
-    && setRefusal(asError(failure).message);
+  /** @param {Error | null} failure */
+  const noteRefusal = (failure) =>
+    instance && codeOf(failure) === "NO_MAINTENANCE" && setRefusal(asError(failure).message);
   noteRefusal(polled.failure);
-  if (refusal !== null) {
+  if (instance && refusal !== null) {
     const warning = `Maintenance is not available: ${refusal}.`;
-    return instance ? h(Question, { key: "drain", action: { ...drain(instance, world.registry), warning }, close })
-      : h(HostQuestion, { host, verb: "drain", warning, close });
+    return h(Question, { key: "drain", action: { ...drain(instance, world.registry), warning }, close });
   }
   const shown = polled.failure === null ? polled.value : null;
   const lastOf = shown?.lastOf ?? [];

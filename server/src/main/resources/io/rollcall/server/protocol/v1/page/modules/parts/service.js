@@ -2,11 +2,10 @@
 
 import { h } from "../lib/preact.js";
 import { promote, putBack, putBackLabel } from "../data/actions.js";
-import { mayChange, mayChangeRule, mayOperate } from "../data/rights.js";
+import { mayChangeRule, mayOperate } from "../data/rights.js";
 import { rulesOf, subjectOf } from "../data/rules.js";
 import { printable } from "../data/words.js";
 import { button } from "./basics.js";
-import { HostQuestion } from "./drains.js";
 import { EndQuestion, StartQuestion } from "./maintenance.js";
 
 /** @typedef {import("../views/shell.js").World} World */
@@ -39,20 +38,14 @@ export function instanceButtons(instance, world) {
 }
 
 /**
- * @param {{name: string, registered: {app: string, override: string | null}[]}} host
+ * @param {{name: string, registered: unknown[]}} host
  * @param {World} world
  * @param {string} noun empty in the table of hosts
  */
 export function hostButtons({ name: host, registered }, world, noun = " host") {
   const rules = world.rules.byHost.get(host) ?? [];
-  const overrides = registered.filter(({ app }) => mayChange(world.identity, app)).map(({ override }) => override);
-  /** @param {"drain" | "undrain"} verb */
-  const ask = (verb) => () => world.open((close) => h(HostQuestion, { host, verb, close }));
-  // An undrain would also end the host's rule, but without its checks.
-  const back = rules.length > 0 ? endButton(rules, world, `End${noun} maintenance`)
-    : overrides.includes("OUT_OF_SERVICE") && buttonFor(`Undrain${noun}`, host, ask("undrain"));
-  const out = overrides.length > 0 && (mayOperate(world.identity) && !world.rules.refusal
-    ? buttonFor(`Start${noun} maintenance`, host, () => world.open((close) => h(StartQuestion, { host, world, close })))
-    : rules.length === 0 && buttonFor(`Drain${noun}`, host, ask("drain")));
-  return [back, out].filter(Boolean);
+  const mayStart = registered.length > 0 && mayOperate(world.identity) && !world.rules.refusal;
+  const start = mayStart &&
+    buttonFor(`Start${noun} maintenance`, host, () => world.open((close) => h(StartQuestion, { host, world, close })));
+  return [endButton(rules, world, `End${noun} maintenance`), start].filter(Boolean);
 }

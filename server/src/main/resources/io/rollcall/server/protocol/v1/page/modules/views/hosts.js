@@ -5,7 +5,7 @@ import { useMemo } from "../lib/hooks.js";
 import { hostLink, refine } from "../data/address.js";
 import { byName, hostsOf, ownInstances, useUnlisted } from "../data/hosts.js";
 import { matcher } from "../data/registry.js";
-import { mayRegister } from "../data/rights.js";
+import { mayOperate } from "../data/rights.js";
 import { age, count, number } from "../data/words.js";
 import {
   distinct, empty, foreign, heading, pending, quiet, share, sorted, state, table, usePages,
@@ -35,7 +35,7 @@ function columnsOf(world) {
     { title: "Applications", name: "apps", cell: (host) => distinct(all(host, "app"), "application") },
     { title: "Zone", name: "zone", cell: (host) => distinct(all(host, "zone"), "zone") },
   ];
-  if (mayRegister(world.identity)) {
+  if (mayOperate(world.identity)) {
     columns.push({ title: "Action", name: "action", cell: (host) => hostButtons(host, world, "")[0] });
   }
   return columns;
