@@ -34,9 +34,8 @@ public record UnusedSettings(Config config) {
 
     private static final List<Rule> RULES = List.of(
             new Rule("access\\.(anonymous|strict-vips)", isPresent(Keys.ACCESS_FILE), "there is no access.file"),
-            new Rule("fallback-except", config -> !config.fallbacks().isEmpty(), "there is no fallback"),
             new Rule(
-                    "fallback-except-persistent",
+                    "fallback-except(-persistent)?",
                     config -> !config.fallbacks().isEmpty() || RemotesFeature.hasRemotes(config),
                     "there is neither a fallback nor a remote"),
             new Rule("tls\\.required", isPresent(Keys.TLS_KEY_FILE), "there is no tls.key-file"),

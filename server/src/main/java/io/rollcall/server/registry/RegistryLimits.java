@@ -44,7 +44,7 @@ record RegistryLimits(
     /** Part of the heap budget for the tombstones of values. */
     private static final int VALUE_TOMBSTONE_PERCENT = 5;
 
-    /** With a limit for each namespace, the part of the registry's share that is kept for those that take less. */
+    /** With several namespaces, the part of the registry's share that is kept for those that take less. */
     private static final int LAST_PART = 10;
 
     /** The most that one change may take of that part. Otherwise a second namespace could fill it with a few instances. */
@@ -72,7 +72,7 @@ record RegistryLimits(
         if (bytes > (usesReserve ? budget.roomWithReserve() : budget.room(Share.REGISTRY))) {
             throw refusal(key, Limit.HEAP, budget.refuse(Share.REGISTRY));
         }
-        if (!usesReserve && max.perNamespace > 0) {
+        if (!usesReserve) {
             admitToLastPart(key, bytes);
         }
     }
@@ -83,12 +83,14 @@ record RegistryLimits(
             return;
         }
         Namespace namespace = Namespace.of(key);
-        if (bytes > USUAL_BYTES || isLargest(namespace)) {
+        // A limit for each namespace announces further ones.
+        boolean isShared = max.perNamespace > 0 || namespaces().anyMatch(other -> !other.equals(namespace));
+        if (isShared && (bytes > USUAL_BYTES || isLargest(namespace))) {
             replica.counters().count(ReplicationCounter.REFUSED_NAMESPACE_FULL);
             throw refusal(
                     key,
                     Limit.NAMESPACE_HEAP,
-                    "limits.instances-per-namespace keeps the last tenth of the registry from "
+                    "the node keeps the last tenth of the registry from "
                             + (bytes > USUAL_BYTES
                                     ? "instances above " + (USUAL_BYTES >> 10) + " KiB"
                                     : "its largest namespace, " + namespace)
@@ -98,10 +100,12 @@ record RegistryLimits(
 
     private boolean isLargest(Namespace namespace) {
         long own = bytes(namespace);
-        return own > 0
-                && Stream.concat(
-                                replica.recordBytes().namespaces().stream(), entries.entryBytes().namespaces().stream())
-                        .noneMatch(other -> bytes(other) > own);
+        return own > 0 && namespaces().noneMatch(other -> bytes(other) > own);
+    }
+
+    /** The namespaces that take heap. One may come twice. */
+    private Stream<Namespace> namespaces() {
+        return Stream.concat(replica.recordBytes().namespaces().stream(), entries.entryBytes().namespaces().stream());
     }
 
     /** Includes tombstones, so a namespace cannot fill the registry by registering and cancelling either. */

@@ -78,7 +78,7 @@ final class Mirror {
                 this::drop);
         unread = new UnreadPods(namespace, node.environment().wall(), limits.keep(), copy::age);
         link = new RemoteLink(access, limits, node.environment(), loop, copy, namespace, unread);
-        peers = new PeerCopies(node, namespace, link, copy, loop);
+        peers = new PeerCopies(node, namespace, link, copy, loop, limits.keep());
         poll = limits.poll();
         keep = limits.keep();
         grace = node.config().get(Keys.RESTART_GRACE);

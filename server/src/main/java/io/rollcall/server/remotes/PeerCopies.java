@@ -40,13 +40,13 @@ final class PeerCopies {
 
     private record Offer(String peer, long confirmedNanos) {}
 
-    PeerCopies(NodeContext node, RemoteNamespace namespace, RemoteLink link, Copy copy, Loop loop) {
+    PeerCopies(NodeContext node, RemoteNamespace namespace, RemoteLink link, Copy copy, Loop loop, Duration keep) {
         this.node = node;
         this.namespace = namespace;
         this.link = link;
         this.copy = copy;
         this.loop = loop;
-        this.keep = node.config().get(RemotesFeature.KEEP);
+        this.keep = keep;
 
         this.retryNanos = loop.nanos();
         this.hasAsked = node.config().get(Keys.PEERS).isEmpty();

@@ -1,6 +1,5 @@
 package io.rollcall.server.remotes;
 
-import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cluster.ClusterReport;
 import io.rollcall.server.cluster.RemoteReport;
 import io.rollcall.server.cluster.settings.IneffectiveSetting;
@@ -21,13 +20,12 @@ record Remotes(NodeContext node, List<Mirror> mirrors) implements Feature.Part {
 
     static Remotes of(NodeContext node, ServerReader.Factory nacos) {
         List<Remote> remotes = node.config().get(RemotesFeature.REMOTES);
-        var limits = new RemoteLink.Limits(
-                node.config().get(RemotesFeature.POLL),
-                node.config().get(RemotesFeature.KEEP),
-                () -> node.budget().capacity(Share.COPIES) / remotes.size());
         List<Mirror> mirrors = new ArrayList<>();
         for (Remote remote : remotes) {
-
+            var limits = new RemoteLink.Limits(
+                    node.config().get(RemotesFeature.POLL),
+                    RemotesFeature.keep(node.config(), remote),
+                    () -> node.budget().capacity(Share.COPIES) / remotes.size());
             RemoteAccess access = RemoteAccess.open(remote, nacos)
                     .relaying(() ->
                             node.core().watches().pollers().answerLifetime().plus(limits.poll()));
@@ -101,6 +99,13 @@ record Remotes(NodeContext node, List<Mirror> mirrors) implements Feature.Part {
                 "registry_remote_heap_capacity_bytes", "Heap that the copy of a remote may take now", "remote");
         Metric keep = page.gauge(
                 "registry_remote_joined_keep_seconds", "Age at which the copy of a joined remote is dropped", "remote");
+        for (Remote remote : node.config().get(RemotesFeature.REMOTES)) {
+            if (node.config().get(Keys.FALLBACK).isJoined(remote.name())) {
+                keep.add(
+                        RemotesFeature.keep(node.config(), remote).toSeconds(),
+                        remote.name().name());
+            }
+        }
         for (RemoteReport remote : reports()) {
             Long read = remote.readMillisAgo();
             up.add(
@@ -109,9 +114,6 @@ record Remotes(NodeContext node, List<Mirror> mirrors) implements Feature.Part {
             instances.add(remote.instances(), remote.name());
             used.add(remote.usedBytes(), remote.name());
             capacity.add(remote.capacityBytes(), remote.name());
-            if (node.config().get(Keys.FALLBACK).isJoined(new Namespace(remote.name()))) {
-                keep.add(node.config().get(RemotesFeature.KEEP).toSeconds(), remote.name());
-            }
             if (read != null) {
                 age.add(read / 1_000.0, remote.name());
             }

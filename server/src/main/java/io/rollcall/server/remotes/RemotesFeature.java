@@ -8,6 +8,7 @@ import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -25,14 +26,14 @@ public record RemotesFeature(ServerReader.Factory nacos) implements Feature {
                     RemoteSyntax::parse)
             .shared(Key.eachOf(Remote::sharedForm));
 
-    static final Key<Duration> KEEP = Key.duration(
+    private static final Key<Optional<Duration>> KEEP = Key.duration(
                     "remotes-keep",
                     "15m",
                     "30s",
                     "168h",
-                    "How long the node keeps its copy of a remote that it cannot read.")
-            .shared();
-
+                    "How long the node keeps its copy of a remote that it cannot read. `auto` means 24h for Kubernetes, and 15m for others.")
+            .orAuto()
+            .shared(keep -> keep.map(Duration::toString).orElse("auto"));
     static final Key<Duration> POLL = Key.duration(
             "remotes-poll", "5s", "100ms", "1m", "Time between two polls of a remote that the node cannot watch.");
 
@@ -44,6 +45,12 @@ public record RemotesFeature(ServerReader.Factory nacos) implements Feature {
     @Override
     public boolean isOn(Config config) {
         return hasRemotes(config);
+    }
+
+    /** Pods keep running while their API server fails, and a repair of that server can take hours. */
+    static Duration keep(Config config, Remote remote) {
+        return config.get(KEEP)
+                .orElse(remote.kind() == Remote.Kind.KUBERNETES ? Duration.ofHours(24) : Duration.ofMinutes(15));
     }
 
     public static boolean hasRemotes(Config config) {

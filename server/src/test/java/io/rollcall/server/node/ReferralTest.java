@@ -3,12 +3,15 @@ package io.rollcall.server.node;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.CommandRun;
 import io.rollcall.server.protocol.nacos.NacosPart;
 import io.rollcall.server.protocol.v1.WatchReader;
 import io.rollcall.server.registry.persistent.MemoryStore.Fault;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -78,6 +81,20 @@ class ReferralTest {
 
         b.get("/api/v1/raft/entries").expect(fault == Fault.DIVERGED ? 200 : 503);
         b.get("/api/v1/raft/entries?consistent=true").expect(503);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NO_QUORUM", "JOINING", "FAILED"})
+    void a_member_that_has_never_joined_replaces_no_backup(Fault fault, @TempDir Path folder) throws IOException {
+        Path backup = Files.writeString(folder.resolve("entries.gz"), "the last backup");
+        LocalNode b = start("b", fault);
+        time.pass(Duration.ofMinutes(2));
+        b.getJson("/eureka/apps").expect(200);
+
+        CommandRun run = CommandRun.at(b, "snapshot", "save", backup.toString(), "--stale", "--force");
+
+        assertThat(run.err()).contains("has not got the persistent entries of its group");
+        assertThat(backup).hasContent("the last backup");
     }
 
     @Test

@@ -19,7 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NamespacesTest {
 
@@ -197,9 +197,12 @@ class NamespacesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "?ephemeral=false"})
-    void with_a_limit_for_namespaces_none_takes_the_last_tenth_of_the_heap(String query) {
-        try (LocalNode small = LocalNode.withHeap(32 << 20, "limits.instances-per-namespace=200")) {
+    @CsvSource({"'', 0", "?ephemeral=false, 0", "'', 200"})
+    void with_several_namespaces_or_a_limit_for_them_none_takes_the_last_tenth_of_the_heap(String query, int limit) {
+        try (LocalNode small = LocalNode.withHeap(32 << 20, "limits.instances-per-namespace=" + limit)) {
+            if (limit == 0) {
+                registerLarge(small, "prod", "first", 1_000, query).expect(204);
+            }
             int count = 0;
             for (int bytes : new int[] {100_000, 5_000, 10}) {
                 while (registerLarge(small, "team", "i" + count, bytes, query).status() == 204) {

@@ -11,7 +11,6 @@ import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.protocol.nacos.servers.NacosReader;
 import io.rollcall.server.registry.routing.Backends;
 import io.rollcall.testkit.Eventually;
-import io.rollcall.testkit.InstanceBody;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -98,21 +97,5 @@ class RegionCommandsTest {
                 .map(Finding::what)
                 .anyMatch(what -> what.startsWith("The fallback wset"))
                 .noneMatch(what -> what.startsWith("The fallback west"));
-    }
-
-    @Test
-    void doctor_notes_the_persistent_applications_that_can_fail_over() {
-        try (LocalNode east = new LocalNode("fallback=public=dev", "fallback-except=*-DB")) {
-            east.register("SHOP", "ephemeral");
-            east.persist(Backends.at("ORDERS-DB", "excepted", "10.0.0.1", 80));
-            east.persist(Backends.at("KAFKA", "forgotten", "10.0.0.2", 80));
-            east.putJson(
-                            "/ns/dev/api/v1/instances/REDIS/borrowed?ephemeral=false",
-                            InstanceBody.up("REDIS", "borrowed"))
-                    .expect(200);
-
-            assertThat(CommandRun.at(east, "doctor").out())
-                    .contains("can fail over: KAFKA, REDIS.", "fallback-except-persistent");
-        }
     }
 }

@@ -130,8 +130,11 @@ class RemotesTest {
     void a_copy_has_the_mode_of_its_original_in_every_protocol() {
         int nacos = Ports.freePair(1_000);
         try (LocalNode west = new LocalNode();
-                LocalNode east =
-                        new LocalNode("remotes=west=" + west.url(), "fallback=public=west", "nacos.port=" + nacos)) {
+                LocalNode east = new LocalNode(
+                        "remotes=west=" + west.url(),
+                        "fallback=public=west",
+                        "fallback-except-persistent=false",
+                        "nacos.port=" + nacos)) {
             west.register(Backends.at("ORDERS", "beating", "10.0.0.1", 80));
             west.persist(Backends.at("ORDERS", "stored", "10.0.0.2", 80));
             Eventually.until(() -> ids(east).size() == 2);

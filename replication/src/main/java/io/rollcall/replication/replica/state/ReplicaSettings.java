@@ -34,7 +34,7 @@ public record ReplicaSettings(
                 Duration silentHome,
         @Setting(
                         key = "self-preservation.longest-hold",
-                        value = "0s",
+                        value = "10m",
                         min = "0s",
                         max = "720h",
                         meaning =

@@ -27,11 +27,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** How a hold of self-preservation ends at a single node. All leases last 90 s. */
 class ReplacementTest {
     private static final int OLD = 20;
-    private static final ReplicaSettings TEN_MINUTES =
-            Settings.with(ReplicaSettings.DEFAULT, "longestHold", Duration.ofMinutes(10));
+    private static final ReplicaSettings NO_TIME_LIMIT =
+            Settings.with(ReplicaSettings.DEFAULT, "longestHold", Duration.ZERO);
 
     private final Set<InstanceKey> renewing = new LinkedHashSet<>();
-    private TestNode node = new TestNode();
+    private TestNode node = new TestNode(NO_TIME_LIMIT);
 
     private void start(Instance instance) {
         node.register(instance);
@@ -193,8 +193,8 @@ class ReplacementTest {
     }
 
     @Test
-    void the_time_limit_ends_holds_while_the_application_has_an_instance_that_renews() {
-        node = new TestNode(TEN_MINUTES);
+    void ten_minutes_end_holds_while_the_application_has_an_instance_that_renews() {
+        node = new TestNode();
         start(up("survivor"));
         holdOld();
 
@@ -207,7 +207,7 @@ class ReplacementTest {
 
     @Test
     void the_time_limit_keeps_the_last_instances_of_an_application_even_if_they_are_few() {
-        node = new TestNode(TEN_MINUTES);
+        node = new TestNode();
         start(up("survivor"));
         start(payments("old-a"));
         start(payments("old-b"));

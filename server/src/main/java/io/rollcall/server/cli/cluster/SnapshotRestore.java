@@ -59,7 +59,7 @@ final class SnapshotRestore extends NodeCommand {
     @Spec
     void describeNamespace(CommandSpec command) {
         SnapshotCommand.describeNamespace(
-                command, "Restores only this namespace. Default: all namespaces. ROLLCALL_NAMESPACE does not apply.");
+                command, "Restores only this namespace. Default: ROLLCALL_NAMESPACE, or else all namespaces.");
     }
 
     /** @param namespace the only namespace that the counts cover; null for all */
@@ -78,8 +78,8 @@ final class SnapshotRestore extends NodeCommand {
     public int run(Console console) {
         BackupConnection connection = at.connectForBackup(console, SnapshotCommand.TIMEOUT);
         NodeClient node = connection.node();
-        RestoreScope scope = new RestoreScope(connection.chosen(), connection.ignored(), console);
-        scope.warnOfVariable();
+        RestoreScope scope =
+                new RestoreScope(connection.chosen() != null ? connection.chosen() : connection.ofVariable());
         requireRegularFile();
         RestorePlan plan = new RestorePlan(scope::contains);
         Head head = readFile(plan::addSaved);
@@ -96,7 +96,6 @@ final class SnapshotRestore extends NodeCommand {
         RestoreSender sender = new RestoreSender(
                 node, console, plan.missing().size() + plan.changed().size());
         if (!dryRun) {
-            scope.confirmOtherNamespaces(plan);
             readFile(entry -> plan.replaced(entry.key()).ifPresent(version -> sender.add(entry.withVersion(version))));
             sender.send();
         }

@@ -75,7 +75,7 @@ final class SnapshotSave extends NodeCommand {
             throw CommandFailedException.refused("a backup contains all namespaces; save it without one, and give"
                     + " --namespace " + chosen + " to snapshot restore");
         }
-        if (chosen != null || connection.ignored() != null) {
+        if (chosen != null || connection.ofVariable() != null) {
             console.err()
                     .println("rollcall: a backup contains all namespaces, so this command ignores "
                             + (chosen != null ? "the namespace public" : "ROLLCALL_NAMESPACE"));

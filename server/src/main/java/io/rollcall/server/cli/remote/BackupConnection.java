@@ -11,14 +11,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes and the namespace of a {@code snapshot} command. The command ignores {@code ROLLCALL_NAMESPACE}, because
- * scripts that set the variable expect a backup or a restore of all namespaces.
+ * The nodes and the namespace of a {@code snapshot} command.
  *
  * @param node sends its requests without a namespace, which nodes of all releases accept
  * @param chosen the namespace that the option or a URL names
- * @param ignored the namespace of the variable; null if a namespace is chosen
+ * @param ofVariable the namespace of {@code ROLLCALL_NAMESPACE}; null if a namespace is chosen
  */
-public record BackupConnection(NodeClient node, @Nullable Namespace chosen, @Nullable Namespace ignored) {
+public record BackupConnection(NodeClient node, @Nullable Namespace chosen, @Nullable Namespace ofVariable) {
 
     static BackupConnection of(NodeAccess access, OptionValue at, Duration within) {
         NodeAccess typed = access.withoutDefaultNamespace();

@@ -110,10 +110,14 @@ public record Key<T>(
 
     /** A flag whose default, {@code auto}, is empty: other settings then decide. */
     public static Key<Optional<Boolean>> autoFlag(String name, String meaning) {
-        Function<String, Boolean> flag = flag(name, false, meaning).reading();
-        Function<String, Optional<Boolean>> reading =
-                text -> text.equalsIgnoreCase("auto") ? Optional.empty() : Optional.of(flag.apply(text));
-        return new Key<>(name, "auto", "auto, true or false", meaning, reading, Kind.SCALAR);
+        return flag(name, false, meaning).orAuto();
+    }
+
+    /** Returns this key with the default {@code auto}, whose value is empty. Call it before {@link #shared}. */
+    public Key<Optional<T>> orAuto() {
+        Function<String, Optional<T>> withAuto =
+                text -> text.equalsIgnoreCase("auto") ? Optional.empty() : Optional.of(reading.apply(text));
+        return new Key<>(name, "auto", "auto, " + allowed, meaning, withAuto, kind);
     }
 
     /** Returns this key, with its default in place of an empty value. */

@@ -185,14 +185,14 @@ public final class Keys {
                     "fallback-except",
                     "",
                     "APP or NAMESPACE/APP, with `*` for any part of a name, separated by commas",
-                    "Applications that no namespace borrows, such as databases.",
+                    "Applications that no namespace borrows, such as databases. It also applies to Eureka's `regions=`.",
                     Key.Kind.COMMAS,
                     ApplicationPatterns::parseStrictly)
             .shared()
             .guard());
     public static final Key<Boolean> FALLBACK_EXCEPT_PERSISTENT = add(Key.flag(
                     "fallback-except-persistent",
-                    false,
+                    true,
                     "Whether persistent entries stay in their own namespace and region. It also applies to Eureka's `regions=`. See docs/regions.md#exceptions.")
             .shared()
             .guard());

@@ -77,12 +77,24 @@ public final class SyncedFile {
         return file.resolveSibling(file.getFileName() + ".part");
     }
 
-    /** Makes the creation, rename or deletion of a file durable. Windows and some network disks cannot do that. */
-    public static void syncFolderOf(Path file) {
-        try (FileChannel folder = FileChannel.open(file.toAbsolutePath().resolveSibling(""))) {
-            folder.force(true);
-        } catch (IOException unsupported) {
-            log.debug("this system cannot sync the directory of {}", file, unsupported);
+    /**
+     * Makes the creation, rename or deletion of a file durable. It does nothing if the folder cannot be opened, as on Windows.
+     *
+     * @throws IOException if the disk does not confirm the change
+     */
+    public static void syncFolderOf(Path file) throws IOException {
+        Path folder = file.toAbsolutePath().resolveSibling("");
+        FileChannel channel;
+        try {
+            channel = FileChannel.open(folder);
+        } catch (FileSystemException unsupported) {
+            log.debug("this process cannot open the directory {} to sync it", folder, unsupported);
+            return;
+        }
+        try (channel) {
+            channel.force(true);
+        } catch (IOException failed) {
+            throw new IOException("cannot sync the directory " + folder + ": " + failed.getMessage(), failed);
         }
     }
 

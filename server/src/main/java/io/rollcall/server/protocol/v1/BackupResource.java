@@ -4,6 +4,8 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.StoreCopy;
+import io.rollcall.raft.model.StoreStatus;
+import io.rollcall.raft.model.StoreStatus.State;
 import io.rollcall.server.feature.http.DocumentResponse;
 import io.rollcall.server.feature.http.HttpCallers;
 import io.rollcall.server.feature.http.Parameters;
@@ -56,14 +58,18 @@ public record BackupResource(
         }
 
         PersistentStore store = RaftResource.store(entries);
+        StoreStatus status = store.status();
         // A diverged member refuses lists, but it may have the only copy of some entries.
-        if (!state.mayBeRead() && !store.status().group().diverged()) {
+        if (!state.mayBeRead() && !status.group().diverged()) {
             throw new ProblemException(Problem.notReady(state.whyNotReadable()));
         }
         if (Parameters.flag("consistent", consistent).orElse(false)) {
             if (registry.catchUp().join() instanceof Outcome.Refused refused) {
                 return Refusals.ofRead(refused).response();
             }
+        } else if (!hasJoined(status) && !status.group().diverged()) {
+            throw new ProblemException(Problem.notReady("this member has not got the persistent entries of its group,"
+                    + " so its backup would lack them; ask another member"));
         }
         Caller caller = HttpCallers.client(request.getRequest());
         return DocumentResponse.of(out -> {
@@ -73,6 +79,13 @@ public record BackupResource(
                 .header("Content-Type", "application/gzip")
                 .header("Cache-Control", "no-store")
                 .build();
+    }
+
+    /** A sleeping store and a leader know all entries, even if they have applied none. */
+    private static boolean hasJoined(StoreStatus status) {
+        return status.state() == State.ASLEEP
+                || status.role() == StoreStatus.Role.LEADER
+                || (status.state() != State.JOINING && status.appliedIndex() >= 0);
     }
 
     private record Saved(long seq, PinnedList<PersistentEntry> entries) {}

@@ -103,7 +103,6 @@ public record ClusterResource(NodeContext node) {
                         .filter(each -> mayRead.test(new Namespace(each.namespace())))
                         .toList(),
                 risks.unknown(),
-                risks.persistent(),
                 node.notInEffect(mayRead).stream()
                         .map(each -> new ClusterDocument.NotInEffect(
                                 each.cause().label(),

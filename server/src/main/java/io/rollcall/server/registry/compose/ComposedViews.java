@@ -53,7 +53,7 @@ public final class ComposedViews {
         this.lent = new LentViews(publisher.budget(), fallbacks.exceptsPersistent());
         this.skipping = new SkippingViews(publisher, lent::current);
         this.borrowed = new BorrowedViews(publisher, fallbacks, this::lent, skipping::own);
-        this.unions = new RegionUnions(this::forEureka, this::copies, fallbacks.exceptsPersistent());
+        this.unions = new RegionUnions(this::forEureka, this::copies, fallbacks);
     }
 
     /** Becomes the publisher's only {@link Composition}. With fallbacks, the publisher must still be empty. */

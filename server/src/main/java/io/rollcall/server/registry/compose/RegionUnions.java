@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.registry.view.ApplicationView;
 import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.RegistryView.Part;
@@ -23,7 +24,7 @@ final class RegionUnions {
 
     private final Function<Namespace, RegistryView> listed;
     private final Function<Namespace, RegistryView> copies;
-    private final boolean exceptsPersistent;
+    private final Fallbacks fallbacks;
     private final Cache<Key, Union> unions =
             Caffeine.newBuilder().maximumSize(MOST_KEPT).executor(Runnable::run).build();
 
@@ -32,10 +33,8 @@ final class RegionUnions {
     private record Union(List<RegistryView> sources, RegistryView view) {}
 
     RegionUnions(
-            Function<Namespace, RegistryView> listed,
-            Function<Namespace, RegistryView> copies,
-            boolean exceptsPersistent) {
-        this.exceptsPersistent = exceptsPersistent;
+            Function<Namespace, RegistryView> listed, Function<Namespace, RegistryView> copies, Fallbacks fallbacks) {
+        this.fallbacks = fallbacks;
         this.listed = listed;
         this.copies = copies;
     }
@@ -45,7 +44,7 @@ final class RegionUnions {
         Union known = unions.getIfPresent(key);
         List<RegistryView> sources = sources(key);
         if (known == null || !known.sources.equals(sources)) {
-            known = next(known, sources);
+            known = next(known, sources, fallbacks.exceptions(namespace));
             unions.put(key, known);
         }
         return known.view;
@@ -66,21 +65,24 @@ final class RegionUnions {
         List.copyOf(unions.asMap().keySet()).forEach(key -> view(key.namespace, key.regions));
     }
 
-    private Union next(@Nullable Union known, List<RegistryView> sources) {
+    private Union next(@Nullable Union known, List<RegistryView> sources, Fallbacks.Exceptions excepted) {
         Map<String, Part> parts = new HashMap<>();
         for (int i = 0; i < sources.size(); i++) {
             sources.get(i)
                     .partsChangedSince(known == null ? RegistryView.EMPTY : known.sources.get(i))
-                    .forEach(name -> parts.computeIfAbsent(name, first -> union(name, sources)));
+                    .forEach(name -> parts.computeIfAbsent(name, first -> union(name, sources, excepted)));
         }
         long version = sources.stream().mapToLong(RegistryView::version).sum();
         return new Union(
                 sources, (known == null ? RegistryView.EMPTY : known.view).withParts(parts, version, sources.get(0)));
     }
 
-    private Part union(String name, List<RegistryView> sources) {
+    private static Part union(String name, List<RegistryView> sources, Fallbacks.Exceptions excepted) {
         Part local = sources.get(0).part(name);
-        if (exceptsPersistent && local.listed() != null && local.listed().hasPersistent()) {
+        if (excepted.matches(name)
+                || (excepted.persistent()
+                        && local.listed() != null
+                        && local.listed().hasPersistent())) {
             return local;
         }
         ApplicationView all = sources.stream()

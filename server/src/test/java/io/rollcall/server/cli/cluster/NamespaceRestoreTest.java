@@ -13,7 +13,6 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.testkit.InstanceBody;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -191,43 +190,12 @@ class NamespaceRestoreTest {
     }
 
     @Test
-    void a_script_with_the_variable_restores_all_namespaces_and_gets_a_warning() {
+    void the_variable_limits_a_restore_to_its_namespace() {
         CommandRun run = CommandRun.of(withVariable(), "snapshot", "restore", file, "--json");
 
-        assertThat(run.expect(0).err()).contains("ignores ROLLCALL_NAMESPACE", "add --namespace dev");
-        assertThat(run.json().path("restored").asInt()).isEqualTo(6);
-        assertThat(added(node)).isEqualTo(NAMESPACES);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"'',1,0", "n,1,0", "' Yes',0,3"})
-    void a_terminal_with_the_variable_asks_before_other_namespaces_change(String answer, int code, int restored) {
-        List<String> questions = new ArrayList<>();
-
-        CommandRun.atTerminal(
-                        withVariable(),
-                        question -> {
-                            questions.add(question);
-                            return answer;
-                        },
-                        "snapshot",
-                        "restore",
-                        file)
-                .expect(code);
-
-        assertThat(questions)
-                .containsExactly("This changes entries outside dev, in dev-2, public. Restore anyway? [y/N] ");
-        assertThat(added(node)).hasSize(restored);
-    }
-
-    @Test
-    void a_terminal_does_not_ask_if_no_other_namespace_would_change_unexpectedly() {
-        for (String option : List.of("--dry-run", "--namespace=public", "--namespace=dev-2", "--json")) {
-            CommandRun.atTerminal(withVariable(), question -> "no", "snapshot", "restore", file, option)
-                    .expect(0);
-        }
-
-        assertThat(added(node)).isEqualTo(NAMESPACES);
+        assertThat(run.expect(0).err()).isEmpty();
+        assertThat(run.json().path("namespace").asText()).isEqualTo("dev");
+        assertThat(added(node)).containsExactly("dev");
     }
 
     @Test

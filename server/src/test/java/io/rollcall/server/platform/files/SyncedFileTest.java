@@ -17,6 +17,7 @@ import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,6 +109,14 @@ class SyncedFileTest {
 
         assertThat(file).hasContent("old");
         assertThat(part).doesNotExist();
+    }
+
+    /** Linux opens the folders of {@code /proc}, and refuses to sync them. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void a_failed_sync_of_the_folder_is_reported() {
+        assertThatThrownBy(() -> SyncedFile.syncFolderOf(Path.of("/proc/self/status")))
+                .hasMessageContaining("cannot sync the directory /proc/self");
     }
 
     @Test

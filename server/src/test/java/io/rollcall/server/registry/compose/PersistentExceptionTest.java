@@ -22,8 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code fallback-except-persistent}, as HTTP clients see it. */
 class PersistentExceptionTest {
-    private static final String ON = "fallback-except-persistent=true";
-
     private static void copy(LocalNode node, String app, String id, boolean isPersistent) {
         Instance instance =
                 LocalNode.instance(app, id).withMetadata(Map.of("rollcall.ephemeral", String.valueOf(!isPersistent)));
@@ -37,7 +35,7 @@ class PersistentExceptionTest {
     @ParameterizedTest
     @CsvSource({"public=west, ''", "public=+west, ''", "'', ?regions=west"})
     void a_remote_lends_only_its_ephemeral_instances(String fallback, String query) {
-        try (LocalNode node = new LocalNode(ON, "fallback=" + fallback)) {
+        try (LocalNode node = new LocalNode("fallback=" + fallback)) {
             copy(node, "DB", "database", true);
             copy(node, "SHOP", "legacy", true);
             copy(node, "SHOP", "service", false);
@@ -51,7 +49,7 @@ class PersistentExceptionTest {
     @ParameterizedTest
     @CsvSource({"public=west, ''", "public=+west, ''", "'', ?regions=west"})
     void an_instance_that_becomes_persistent_leaves_by_the_delta_and_can_return(String fallback, String query) {
-        try (LocalNode node = new LocalNode(ON, "fallback=" + fallback)) {
+        try (LocalNode node = new LocalNode("fallback=" + fallback)) {
             copy(node, "DB", "1", false);
             assertThat(ids(node, "/eureka/apps" + query)).containsExactly("1");
 
@@ -70,7 +68,7 @@ class PersistentExceptionTest {
 
     @Test
     void an_own_entry_that_fails_its_check_is_not_replaced_by_an_ephemeral_instance() {
-        try (LocalNode node = new LocalNode(ON, "fallback=public=west")) {
+        try (LocalNode node = new LocalNode("fallback=public=west")) {
             copy(node, "DB", "in-west", false);
             InstanceKey own = node.persist(Backends.at("DB", "in-east", "10.0.0.1", 5432));
             node.verdict(own, InstanceStatus.DOWN);
@@ -82,9 +80,21 @@ class PersistentExceptionTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', *-DB", "/ns/prod, PROD/ORDERS-DB"})
+    void a_request_for_a_region_gets_no_excepted_application(String path, String pattern) {
+        try (LocalNode node = new LocalNode("fallback=*=west", "fallback-except=" + pattern)) {
+            copy(node, "ORDERS-DB", "database", false);
+            copy(node, "SHOP", "service", false);
+
+            assertThat(ids(node, path + "/eureka/apps?regions=west")).containsExactly("service");
+            assertThat(ids(node, path + "/eureka/apps/delta?regions=west")).containsExactly("service");
+        }
+    }
+
     @Test
     void an_own_entry_does_not_hide_joined_instances() {
-        try (LocalNode node = new LocalNode(ON, "fallback=public=+west")) {
+        try (LocalNode node = new LocalNode("fallback=public=+west")) {
             copy(node, "SHOP", "joined", false);
             node.persist(Backends.at("SHOP", "legacy", "10.0.0.1", 80));
 
@@ -94,13 +104,11 @@ class PersistentExceptionTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void dev_gets_the_database_of_prod_and_a_note_of_doctor_only_without_the_setting(boolean excepts) {
+    void dev_gets_the_database_of_prod_only_if_the_setting_is_false(boolean excepts) {
         try (LocalNode node = new LocalNode("fallback-except-persistent=" + excepts, "fallback=dev=public")) {
             node.persist(Backends.at("DB", "of-prod", "10.0.0.1", 5432));
 
             assertThat(ids(node, "/ns/dev/eureka/apps")).hasSize(excepts ? 0 : 1);
-            assertThat(CommandRun.at(node, "doctor").expect(0).out().contains("can fail over: DEV/DB."))
-                    .isEqualTo(!excepts);
             assertThat(CommandRun.at(node, "why", "db", "--namespace", "dev")
                             .out()
                             .contains("'fallback-except-persistent' applies"))
@@ -111,7 +119,7 @@ class PersistentExceptionTest {
     @ParameterizedTest
     @CsvSource({"DB, DB", "ORDERS-DB, db"})
     void another_application_does_not_take_over_the_virtual_address_of_an_own_entry(String app, String vip) {
-        try (LocalNode node = new LocalNode(ON, "fallback=public=west")) {
+        try (LocalNode node = new LocalNode("fallback=public=west")) {
             Instance twin = LocalNode.instance("DB-WEST", "in-west").withVips(new Vips("db", null));
             node.node.core().views().remote(new Namespace("west")).put(new RegisteredInstance(twin, Registration.NONE));
             InstanceKey own =

@@ -106,7 +106,8 @@ class PodsInClusterTest {
     }
 
     private static LocalNode readerOf(LocalNode other) {
-        LocalNode reader = new LocalNode("remotes=other=" + other.url(), "fallback=public=+other");
+        LocalNode reader = new LocalNode(
+                "remotes=other=" + other.url(), "fallback=public=+other", "fallback-except-persistent=false");
         Eventually.asserted(() -> {
             reader.pass(Duration.ofSeconds(1));
             assertThat(reader.json("/api/v1/cluster")

@@ -152,9 +152,10 @@ class SeveralNamespacesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 23})
-    void a_saved_copy_lasts_for_remotes_keep_and_hides_no_registration_at_a_reused_address(int hours) {
+    void a_saved_copy_lasts_a_day_by_default_and_hides_no_registration_at_a_reused_address(int hours) {
         api.put("shop", "orders", pod(2), pod(3, "'terminating':true"));
-        cluster.set("remotes-keep=24h").start();
+        cluster.members().forEach(member -> member.unset("remotes-keep"));
+        cluster.start();
         cluster.members().forEach(member -> member.linkToRemotes(Link.CUT));
 
         restartAfter(Duration.ofHours(hours));

@@ -48,7 +48,6 @@ public record ClusterDocument(
         List<RemoteReport> remotes,
         List<FailedOver> failovers,
         List<String> unknownFallbacks,
-        List<String> persistentWithFallback,
         List<NotInEffect> notInEffect,
         Map<String, SharedValue> sharedSettings,
         Map<String, Long> counters) {

@@ -57,7 +57,7 @@ final class RemoteRules {
         return found;
     }
 
-    /** Only notes, because a namespace may get instances later, and a persistent entry may have no state. */
+    /** Only notes, because a namespace may get instances later. */
     static List<Finding> ofFallbacks(ClusterDocument cluster) {
         List<Finding> found = new ArrayList<>();
         List<String> remotes =
@@ -68,16 +68,6 @@ final class RemoteRules {
                             + " is neither a remote nor a namespace with instances, so nothing can fail over to it.",
                     lookAt("the setting 'fallback' of node " + cluster.node()
                             + (remotes.isEmpty() ? "" : "; its remotes are: " + String.join(", ", remotes)))));
-        }
-        if (!cluster.persistentWithFallback().isEmpty()) {
-            // A node of release 7 does not start with the newer key.
-            boolean hasOlderPeer = cluster.release() == null
-                    || cluster.peers().stream().anyMatch(peer -> peer.release() != null && peer.release() < 8);
-            found.add(Finding.note(
-                    "These applications have persistent entries, and can be joined or can fail over: "
-                            + Words.printable(String.join(", ", cluster.persistentWithFallback())) + ".",
-                    "If callers must never get another one, as with a database, add it to the setting 'fallback-except'"
-                            + (hasOlderPeer ? "." : ", or set 'fallback-except-persistent: true'.")));
         }
         return found;
     }

@@ -260,7 +260,7 @@ public record Diagnosis(String cause, String next) {
             case "INSTANCES" -> "Raise limits.instances" + orFind;
             case "NAMESPACE_INSTANCES" -> "Raise limits.instances-per-namespace" + orFind + inNamespace;
             case "NAMESPACE_HEAP" ->
-                "With limits.instances-per-namespace, the last tenth is reserved for small instances of smaller"
+                "The last tenth is reserved for small instances of smaller"
                         + " namespaces. Raise -Xmx in ROLLCALL_JAVA_OPTS" + orFind + inNamespace;
             case "NAMESPACES" -> "Use an existing namespace, or remove all instances of an unused one.";
             case "HEAP" -> "Raise -Xmx in ROLLCALL_JAVA_OPTS" + orFind;

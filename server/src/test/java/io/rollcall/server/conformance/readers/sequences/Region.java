@@ -69,6 +69,7 @@ final class Region implements AutoCloseable {
         cluster.set(
                 "remotes=" + other.name + "=" + urls,
                 "fallback=public=" + (model.joins ? "+" : "") + other.name,
+                "fallback-except-persistent=false",
                 "remotes-poll=2s",
                 "remotes-keep=1h",
                 "proxies.restart-grace=20s",
