@@ -278,6 +278,16 @@ public final class PeerReplicator {
         return synchronizer.copiedFrom();
     }
 
+    /** Whether the first sync has ended by its time-out. */
+    public boolean hasSyncTimedOut() {
+        return synchronizer.hasTimedOut();
+    }
+
+    /** Whether any peer has sent its records since this node started. */
+    public boolean hasPulled() {
+        return synchronizer.hasPulled();
+    }
+
     public ClusterView view() {
         String why = notReadyBecause();
         List<KnownNode> nodes = new ArrayList<>();

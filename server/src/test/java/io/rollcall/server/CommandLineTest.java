@@ -85,6 +85,21 @@ class CommandLineTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"--peers", "--eureka-peers", "--raft.members", "--config"})
+    void a_demo_refuses_what_could_join_it_to_real_servers(String option) {
+        CommandRun.of("demo", option, "real").expectFailure(2, "a demo", option);
+    }
+
+    @Test
+    void a_demo_reads_neither_the_variables_nor_the_file_of_a_real_node() {
+        Map<String, String> real = Map.of("ROLLCALL_CONFIG", "missing.yaml", "ROLLCALL_PEERS", "http://127.0.0.1:1");
+        try (LocalNode other = new LocalNode()) {
+            // Either variable would end the start before the node tries its port.
+            CommandRun.of(real, "demo", "--port", String.valueOf(other.port())).expectFailure(2, "cannot listen");
+        }
+    }
+
     @Test
     void version_and_help_end_with_0() {
         CommandRun version = CommandRun.of("--version").expect(0);
@@ -127,7 +142,7 @@ class CommandLineTest {
     @Test
     @Tag("system")
     void serve_prints_four_lines_answers_and_ends_with_0_when_told_to_stop() throws Exception {
-        try (TestProcess process = start("serve", "--port", "0")) {
+        try (TestProcess process = start("serve", "--port", "0", "--remember", "false")) {
             List<String> lines = awaitLines(process, 4);
 
             assertThat(lines.get(0)).matches("Rollcall page:   http://localhost:\\d+/");

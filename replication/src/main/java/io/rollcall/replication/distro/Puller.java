@@ -52,6 +52,11 @@ final class Puller {
         return peer.equals(pulledFrom.get(peer.name()));
     }
 
+    /** Whether a pull from any peer has ended. Any thread may call it. */
+    boolean hasPulled() {
+        return !pulledFrom.isEmpty();
+    }
+
     boolean isRunning() {
         return running != null;
     }

@@ -45,6 +45,7 @@ public final class Synchronizer {
 
     private volatile long endedAt;
     private long lastPullEndedAt;
+    private volatile boolean hasTimedOut;
     private volatile Optional<String> copiedFrom = Optional.empty();
 
     public Synchronizer(Replica replica, PeerLinks links, Loop loop, Duration timeout) {
@@ -64,6 +65,16 @@ public final class Synchronizer {
     /** Returns the name of the synchronized node from which a first sync has copied all records. Any thread may call it. */
     public Optional<String> copiedFrom() {
         return copiedFrom;
+    }
+
+    /** Whether a first sync has ended by its time-out. Any thread may call it. */
+    public boolean hasTimedOut() {
+        return hasTimedOut;
+    }
+
+    /** Whether any peer has sent its records since this node started. Any thread may call it. */
+    public boolean hasPulled() {
+        return puller.hasPulled();
     }
 
     public void begin() {
@@ -185,6 +196,7 @@ public final class Synchronizer {
                     links.matching(PeerLink::isPeer).stream()
                             .map(link -> link.address)
                             .toList());
+            hasTimedOut = true;
             end("without a peer");
         }
     }

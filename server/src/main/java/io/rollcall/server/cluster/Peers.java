@@ -17,6 +17,11 @@ public interface Peers extends DeliveryTracker.Others {
         return Map.of();
     }
 
+    /** Whether this node has given up waiting for its peers at its start, and none has sent its records since. */
+    default boolean areSilentSinceStart() {
+        return false;
+    }
+
     /** The name of the synchronized node from which this one has copied the registry at its start. */
     default Optional<String> copiedFrom() {
         return Optional.empty();

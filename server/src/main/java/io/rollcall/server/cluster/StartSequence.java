@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * Runs the start of a node, in this order:
  *
  * <ol>
- *   <li>It waits for the first sync, which copies the records.
+ *   <li>It waits for the records, which the first sync normally copies.
  *   <li>It asks the peers for the facts that are no records, all questions at once.
  *   <li>It waits for the other sources, such as the Raft log, and lets the node answer reads.
  *   <li>It asks the questions whose answers need the complete registry.
@@ -91,7 +91,7 @@ public final class StartSequence {
      * @param hasAllSources whether the node has what other servers and its Raft log can give it
      * @param beginReads runs on the loop, or before this method returns if the node waits for nothing
      */
-    public void run(BooleanSupplier isSynced, BooleanSupplier hasAllSources, Runnable beginReads) {
+    public void run(BooleanSupplier hasRecords, BooleanSupplier hasAllSources, Runnable beginReads) {
         Runnable rest = () -> {
             hasAnswers = true;
             when(hasAllSources, () -> {
@@ -99,7 +99,7 @@ public final class StartSequence {
                 askAll(afterReads, () -> {});
             });
         };
-        when(isSynced, () -> askAll(beforeReads, rest));
+        when(hasRecords, () -> askAll(beforeReads, rest));
     }
 
     private void when(BooleanSupplier condition, Runnable task) {

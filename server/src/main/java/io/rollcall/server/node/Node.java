@@ -111,6 +111,7 @@ public final class Node implements NodeContext, AutoCloseable {
      */
     public Node(Config config, Environment environment, List<Feature> features) {
         Features.validate(features, config);
+        new SettingsOnDisk(config).requireOwnData();
         this.config = config;
         this.environment = environment;
         this.features = Features.on(features, config);
@@ -187,7 +188,7 @@ public final class Node implements NodeContext, AutoCloseable {
                 environment,
                 this::peers,
                 standing::isCutOff,
-                grace.keepsList()
+                config.get(Keys.REMEMBER)
                         ? Optional.of(new HoldFile(config.nodeFile("holds"), listLoop, this::flushList, unsaved))
                         : Optional.empty());
         crashes = new CrashDetector(
@@ -234,12 +235,12 @@ public final class Node implements NodeContext, AutoCloseable {
     public void start() throws IOException {
         try {
             restart.load();
-            PortFile ports = grace.keepsList()
+            PortFile ports = config.get(Keys.REMEMBER)
                     ? new PortFile(config.nodeFile("ports"), environment.loop("port-file"), unsaved)
                     : null;
             crashes.start(ports, this::isSynchronized, holds::found);
             listen();
-            if (grace.keepsList()) {
+            if (config.get(Keys.REMEMBER)) {
                 new AddressFile(
                                 config.nodeFile("addresses"),
                                 environment.hosts(),
@@ -277,7 +278,7 @@ public final class Node implements NodeContext, AutoCloseable {
         holds.start(sequence);
         drains.addTo(sequence);
         restart.addTo(sequence);
-        sequence.run(core.replica()::isSynced, this::hasCopiedAll, restart::beginReads);
+        sequence.run(restart::hasRecords, this::hasCopiedAll, restart::beginReads);
     }
 
     private void listen() throws IOException {

@@ -110,7 +110,10 @@ final class Readiness {
         add(reasons, Cause.HEAP, shortage.notReadyBecause(), "-Xmx of this node and of its peers");
         add(reasons, Cause.PERSISTENT_ENTRIES, lackOfEntries(entries), "GET /api/v1/raft: do most members run?");
         parts.forEach(part -> reasons.addAll(part.notReadyBecause()));
-        if (reasons.isEmpty() && !(start.hasAnswers() && restart.isSettled())) {
+        // A load balancer must send clients to a node that waits for them.
+        if (reasons.isEmpty()
+                && restart.waitsForClientsSince().isEmpty()
+                && !(start.hasAnswers() && restart.isSettled())) {
             add(reasons, Cause.STARTING, start.openStep().orElse("this node is starting"), "its log, if that lasts");
         }
         if (reasons.isEmpty()) {
@@ -126,14 +129,25 @@ final class Readiness {
 
     private String lackOfEntries(Persistence.Condition entries) {
         String why = entries.notReadyBecause();
-        return why.isEmpty() && referral.refusesLists()
+        if (!why.isEmpty() || !referral.refusesLists()) {
+            return why;
+        }
+        return referral.hasBetterPeer()
                 ? "persistent entries: another node has them, and this one reaches no leader to copy them from"
-                : why;
+                : "persistent entries: this node has none and reaches no peer, so a fallback could replace a database";
     }
 
     /** Defects that leave this node ready. */
     synchronized List<NotReadyReason> reservations() {
-        return reservations(persistence.condition());
+        List<NotReadyReason> found = new ArrayList<>(reservations(persistence.condition()));
+        restart.waitsForClientsSince()
+                .ifPresent(since -> found.add(new NotReadyReason(
+                        Cause.FIRST_SYNC,
+                        since.truncatedTo(ChronoUnit.SECONDS),
+                        "this node has no list and reaches no peer, so it refuses reads while its clients register",
+                        "the peers and the setting 'peers'; this node answers reads after proxies.restart-grace",
+                        Map.of())));
+        return found;
     }
 
     private synchronized List<NotReadyReason> reservations(Persistence.Condition entries) {

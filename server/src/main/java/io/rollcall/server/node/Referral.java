@@ -5,6 +5,7 @@ import io.rollcall.server.cluster.PeerAnswers;
 import io.rollcall.server.cluster.PeerQuestion;
 import io.rollcall.server.cluster.TextCodec;
 import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.platform.config.Keys;
 import java.time.Duration;
 import java.util.Map;
@@ -16,7 +17,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Makes a member that lacks its persistent entries refuse lists, while a ready peer has those entries. Most clients never
  * look at {@code /health/ready}, and would believe the incomplete list. Without such a peer, that list is the best there
- * is. Thread-safe.
+ * is, unless the member has no log, hears no peer and borrows: it cannot know which applications must not fail over.
+ * Thread-safe.
  */
 final class Referral {
     private static final Logger log = LoggerFactory.getLogger(Referral.class);
@@ -38,6 +40,12 @@ final class Referral {
     /** Whether this member lacked its entries at the last round, and a peer had them. */
     private volatile boolean hasBetterPeer;
 
+    /** Whether {@code fallback-except-persistent} decides what this member's lists borrow. */
+    private final boolean guardsFallbacks;
+
+    /** Whether this member guards fallbacks, and no peer has answered in the last round. */
+    private volatile boolean borrowsAlone;
+
     /** Belongs to the loop. */
     private boolean wasRefusing;
 
@@ -48,6 +56,12 @@ final class Referral {
         this.node = node;
         this.persistence = persistence;
         this.loop = loop;
+        Fallbacks fallbacks = node.config().fallbacks();
+        guardsFallbacks = !fallbacks.isEmpty()
+                && fallbacks.exceptsPersistent()
+                && node.config().get(Keys.RAFT_MEMBERS).size() > 1
+                && !node.config().get(Keys.PEERS).isEmpty();
+        borrowsAlone = guardsFallbacks;
         node.peers().questions().answer(QUESTION, none -> Optional.of(offer()));
     }
 
@@ -83,10 +97,12 @@ final class Referral {
 
         if (entries.mayLackEntries()) {
             isAsking = true;
-            node.peers()
-                    .questions()
-                    .ask(QUESTION, PeerQuestion.None.NONE, loop::execute, offers -> answered(readyPeer(offers)));
-        } else if (hasBetterPeer) {
+            node.peers().questions().ask(QUESTION, PeerQuestion.None.NONE, loop::execute, offers -> {
+                borrowsAlone = guardsFallbacks && offers.byNode().isEmpty();
+                answered(readyPeer(offers));
+            });
+        } else if (hasBetterPeer || borrowsAlone) {
+            borrowsAlone = false;
             answered(Optional.empty());
         }
     }
@@ -111,9 +127,9 @@ final class Referral {
         }
         if (isRefusing && !wasRefusing) {
             log.warn(
-                    "this node refuses lists, because it lacks its persistent entries and node {} has them; look at"
+                    "this node refuses lists, because it lacks its persistent entries and {}; look at"
                             + " rollcall raft status for the cause",
-                    peer.orElseThrow());
+                    peer.map(name -> "node " + name + " has them").orElse("a fallback could replace one of them"));
         } else if (wasRefusing && !isRefusing) {
             log.info(
                     "this node answers lists again, because {}",
@@ -124,7 +140,12 @@ final class Referral {
 
     /** Each read calls this method. */
     boolean refusesLists() {
-        return hasBetterPeer && mayLackEntries();
+        return (hasBetterPeer && mayLackEntries())
+                || (borrowsAlone && persistence.condition().hasNoLog());
+    }
+
+    boolean hasBetterPeer() {
+        return hasBetterPeer;
     }
 
     private boolean mayLackEntries() {

@@ -18,6 +18,7 @@ import io.rollcall.server.registry.restart.RestartGrace;
 import io.rollcall.server.registry.watch.WatchHub;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,6 +67,11 @@ final class Restart {
     /** When all clients have had the time to register again. Valid once settled. */
     private volatile long knowsAtNanos;
 
+    /** The wait of {@link #hasRecords}. Null before and after it. */
+    private volatile @Nullable Wait wait;
+
+    private record Wait(Instant since, long endNanos) {}
+
     Restart(NodeContext node, List<Feature.Part> parts, Loop loop) {
         Config config = node.config();
         this.node = node;
@@ -74,7 +80,9 @@ final class Restart {
         this.list = node.core().replica().lastList();
         this.loop = loop;
         this.parts = parts;
-        this.file = grace.keepsList() ? new ListFile(config, node.environment().wall()) : null;
+        this.file = config.get(Keys.REMEMBER)
+                ? new ListFile(config, node.environment().wall())
+                : null;
         if (grace.hasMarker() || (file != null && Files.exists(file.path()))) {
             knowledge = Knowledge.RESTARTED;
         } else {
@@ -145,6 +153,47 @@ final class Restart {
                         .isPresent()) {
             Optional.ofNullable(keeper).ifPresent(ListKeeper::start);
         }
+    }
+
+    /**
+     * Whether the start may go on. If neither a list nor a peer has brought records, the node first gives its clients the time
+     * to register, because callers would believe an empty list. One thread at a time polls this method, until it returns true.
+     */
+    boolean hasRecords() {
+        if (!node.core().replica().isSynced()) {
+            return false;
+        }
+        boolean hasList =
+                Optional.ofNullable(restorer).filter(ListRestorer::hasList).isPresent();
+        if (hasList || graceTime.isZero() || !node.peers().areSilentSinceStart() || isProvided(Namespace.PUBLIC)) {
+            wait = null;
+            return true;
+        }
+        Wait begun = wait;
+        if (begun == null) {
+            wait = new Wait(node.environment().wall().instant(), loop.nanos() + graceTime.toNanos());
+            log.warn(
+                    "this node has no last list, so it answers reads with 503 until a peer answers, or for {} s ({})",
+                    graceTime.toSeconds(),
+                    Keys.RESTART_GRACE.name());
+            return false;
+        }
+        if (loop.nanos() - begun.endNanos < 0) {
+            return false;
+        }
+        log.warn("no peer has answered, so this node lists only the instances that have registered here");
+        if (!settled) {
+            // The disk may be new in a cluster that had clients. Those of Nacos connect only to a node that answers
+            // reads.
+            knowledge = Knowledge.RESTARTED;
+        }
+        wait = null;
+        return true;
+    }
+
+    /** Present while the node takes writes, and refuses reads because it has no records from elsewhere. */
+    Optional<Instant> waitsForClientsSince() {
+        return Optional.ofNullable(wait).map(Wait::since);
     }
 
     /** Ends the start. Call it once, when the node has all else that its reads need. */

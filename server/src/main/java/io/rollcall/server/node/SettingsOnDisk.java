@@ -103,7 +103,17 @@ final class SettingsOnDisk {
                         "Restart the nodes one at a time. See docs/configuration.md#change-a-setting.");
     }
 
-    /** A relative {@code data-dir} follows the working directory, so a start from another directory finds no data. */
+    /**
+     * A relative {@code data-dir} follows the working directory, so a start from another directory finds no data.
+     *
+     * @throws InvalidConfigException if the node would begin an empty directory, although its data lies beside its file
+     */
+    void requireOwnData() {
+        otherData().filter(found -> !hasData(config.get(Keys.DATA_DIR))).ifPresent(found -> {
+            throw new InvalidConfigException(found.what() + " " + found.remedy());
+        });
+    }
+
     Optional<IneffectiveSetting> otherData() {
         if (file == null) {
             return Optional.empty();
@@ -111,16 +121,19 @@ final class SettingsOnDisk {
         Path used = config.get(Keys.DATA_DIR).toAbsolutePath().normalize();
         Path beside =
                 file.toAbsolutePath().resolveSibling(config.get(Keys.DATA_DIR)).normalize();
-        Path list = config.nodeFile("list").getFileName();
-        boolean hasData = Files.exists(beside.resolve(node)) || Files.exists(beside.resolve(list));
-        return hasData && !isSame(used, beside)
+        return hasData(beside) && !isSame(used, beside)
                 ? Optional.of(new IneffectiveSetting(
                         Cause.DATA_DIR,
                         Keys.DATA_DIR,
-                        "Node " + node + " uses the data directory " + used + ", although " + beside
+                        "The data directory of node " + node + " is " + used + ", although " + beside
                                 + " beside its configuration file has data of this node.",
-                        "Give 'data-dir' the absolute path of the right directory, and restart the node."))
+                        "Give 'data-dir' the absolute path of the right directory, and start the node again."))
                 : Optional.empty();
+    }
+
+    private boolean hasData(Path directory) {
+        return Files.exists(directory.resolve(node))
+                || Files.exists(directory.resolve(config.nodeFile("list").getFileName()));
     }
 
     private static boolean isSame(Path one, Path other) {

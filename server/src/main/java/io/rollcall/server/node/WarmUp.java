@@ -37,6 +37,7 @@ public final class WarmUp implements Feature {
             "port", "0",
             "name", "rollcall.warm-up",
             "data-dir", "rollcall-warm-up-keeps-nothing",
+            "remember", "false",
             "health.enabled", "false",
             "workers", "4",
             "cache-mib", "8",

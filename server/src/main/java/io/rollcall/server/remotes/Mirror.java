@@ -119,7 +119,7 @@ final class Mirror {
 
     /** Returns at once. */
     void start() {
-        if (isFallback && node.grace().keepsList()) {
+        if (isFallback && node.config().get(Keys.REMEMBER)) {
             file = new CopyKeeper(
                     node.config(),
                     node.environment(),

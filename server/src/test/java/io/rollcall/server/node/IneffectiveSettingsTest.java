@@ -1,8 +1,11 @@
 package io.rollcall.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.server.CommandRun;
+import io.rollcall.server.platform.config.InvalidConfigException;
+import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.platform.network.AllowList;
 import io.rollcall.server.platform.network.IpLiteral;
@@ -202,6 +205,20 @@ class IneffectiveSettingsTest {
                     .getParent();
 
             assertEverywhere(node, "data_dir", beside + " beside its configuration file has data of this node");
+        }
+    }
+
+    @Test
+    void a_node_does_not_begin_an_empty_directory_while_its_data_lies_beside_its_file() throws IOException {
+        Path beside =
+                Files.createDirectories(folder.resolve("rollcall-data/steered")).getParent();
+
+        assertThatThrownBy(() -> startWith("workers: 4"))
+                .isInstanceOf(InvalidConfigException.class)
+                .hasMessageContainingAll(
+                        beside + " beside", Path.of("rollcall-data").toAbsolutePath() + ",");
+        try (LocalNode node = startWith("data-dir: " + Keys.DATA_DIR_BESIDE_FILE)) {
+            assertThat(node.node.config().get(Keys.DATA_DIR)).isEqualTo(beside);
         }
     }
 

@@ -39,7 +39,8 @@ class ReferralTest {
     private final VirtualTime time;
 
     ReferralTest(@TempDir Path folder) {
-        cluster = new VirtualCluster(folder, 2).set("consul.enabled=true", "nacos.port=0", "sync.timeout=5s");
+        cluster = new VirtualCluster(folder, 2)
+                .set("consul.enabled=true", "nacos.port=0", "sync.timeout=5s", "proxies.restart-grace=0s");
         time = cluster.time;
     }
 
@@ -149,6 +150,19 @@ class ReferralTest {
 
         assertThat(b.get("/health/ready").expect(503).text()).contains("another node has them");
         b.getJson("/eureka/apps").expectProblem(503, "lacks its persistent entries");
+    }
+
+    @Test
+    void a_member_without_log_and_peer_refuses_lists_that_could_borrow_a_database() {
+        cluster.set("fallback=public=west");
+        LocalNode b = start("b", Fault.NO_QUORUM);
+        time.pass(Duration.ofMinutes(5));
+
+        b.getJson("/eureka/apps").expectProblem(503, "lacks its persistent entries");
+        assertThat(b.get("/health/ready").expect(503).text()).contains("a fallback could replace a database");
+
+        start("a", Fault.NONE);
+        time.passUntil(b.node::mayBeRead);
     }
 
     @Test

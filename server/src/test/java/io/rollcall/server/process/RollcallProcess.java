@@ -111,6 +111,12 @@ public final class RollcallProcess extends ServerProcess {
     TestProcess launch() {
         List<String> words = new ArrayList<>(List.of("serve"));
         settings.forEach((key, value) -> words.add("--" + key + "=" + value));
+        if (release == RollcallJar.CURRENT
+                && folder.equals(Path.of("."))
+                && Stream.of("data-dir", "config", "remember", "peers").noneMatch(settings::containsKey)) {
+            // Nodes of other tests have the same directory and name.
+            words.add("--remember=false");
+        }
         return release.start(folder, launcher, javaOptions, words);
     }
 

@@ -27,7 +27,8 @@ class RollcallProcessIT {
 
             assertThat(node.stop()).as(node.output()).isZero();
         }
-        assertThat(folder.resolve("rollcall-data")).doesNotExist();
+        assertThat(folder.resolve("rollcall-data/rollcall+list")).exists();
+        assertThat(folder.resolve("rollcall-warm-up-keeps-nothing")).doesNotExist();
         assertThat(folder.resolve("classes.log"))
                 .content()
                 .contains("nacos.NacosFeature ")

@@ -27,12 +27,14 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code rollcall demo}: runs one node with sample services in this process, or a cluster of processes. */
-@Command(name = "demo", description = "Runs a node, or a cluster, with sample services that come and go.")
+@Command(
+        name = "demo",
+        description =
+                "Runs a node, or a cluster, with sample services that come and go. It takes settings only from flags.")
 public final class DemoCommand extends SettingsCommand {
     private static final String NODES = "--nodes";
 
@@ -40,15 +42,8 @@ public final class DemoCommand extends SettingsCommand {
     private static final long SEED = 14;
 
     /** Settings that a demo cluster chooses for each of its nodes. */
-    private static final List<Key<?>> SET_BY_CLUSTER = List.of(
-            Keys.NAME,
-            Keys.BIND,
-            Keys.PORT,
-            Keys.PEERS,
-            Keys.CLUSTER_SECRET_FILE,
-            Keys.RAFT_MEMBERS,
-            Keys.DATA_DIR,
-            DnsFeature.PORT);
+    private static final List<Key<?>> SET_BY_CLUSTER =
+            List.of(Keys.NAME, Keys.BIND, Keys.PORT, Keys.CLUSTER_SECRET_FILE, Keys.DATA_DIR, DnsFeature.PORT);
 
     private int nodes = 1;
 
@@ -70,9 +65,22 @@ public final class DemoCommand extends SettingsCommand {
 
     @Override
     public int run(Console console) {
-        GivenSettings settings = settings(console);
-
+        GivenSettings settings = isolated(settings(console));
         return nodes == 1 ? runNode(withDns(settings), console.out()) : runCluster(settings, console.out());
+    }
+
+    /** The variables and the file of this machine may be those of a real node, whose cluster must get no samples. */
+    private static GivenSettings isolated(GivenSettings given) {
+        if (given.file() != null) {
+            throw new InvalidConfigException("a demo reads no --config; give its settings as flags");
+        }
+        for (Key<?> key : List.of(Keys.PEERS, Keys.EUREKA_PEERS, Keys.RAFT_MEMBERS)) {
+            if (given.flags().containsKey(key.name())) {
+                throw new InvalidConfigException("a demo takes no --" + key.name()
+                        + ", because other servers would list its samples; for a cluster, use " + NODES);
+            }
+        }
+        return given.onlyFlags();
     }
 
     /** Turns DNS on. A demo keeps nothing, so it leaves no list and no marker for a restart either. */
@@ -115,11 +123,9 @@ public final class DemoCommand extends SettingsCommand {
         }
     }
 
-    /** The database is a persistent entry, which must not get into a directory or a cluster of the user. */
+    /** The database is a persistent entry, which must not get into a directory of the user. */
     private static int runNode(GivenSettings settings, PrintWriter out) {
-        Config given = settings.config();
-        if (!Stream.of(Keys.DATA_DIR, Keys.PEERS, Keys.RAFT_MEMBERS)
-                .allMatch(key -> given.setting(key).source().equals("default"))) {
+        if (settings.flags().containsKey(Keys.DATA_DIR.name())) {
             return runNode(onFreePort(settings), OptionalInt.empty(), () -> {}, out);
         }
         Path folder = temporaryFolder();
@@ -214,10 +220,6 @@ public final class DemoCommand extends SettingsCommand {
         List<String> arguments = new ArrayList<>();
         if (settings.config().setting(Keys.LOG_LEVEL).source().equals("default")) {
             arguments.addAll(List.of("--" + Keys.LOG_LEVEL.name(), "warn"));
-        }
-        Path file = settings.file();
-        if (file != null) {
-            arguments.addAll(List.of("--config", file.toString()));
         }
         settings.flags().forEach((name, value) -> arguments.addAll(List.of("--" + name, value)));
         return arguments;

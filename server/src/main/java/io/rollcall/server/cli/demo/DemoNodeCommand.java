@@ -33,7 +33,7 @@ public final class DemoNodeCommand extends SettingsCommand {
 
     @Override
     public int run(Console console) {
-        Config config = settings(console).config();
+        Config config = settings(console).onlyFlags().config();
         Node node = NodeProcess.start(config, WarmUp.NONE);
         // The other log lines are off by default.
         NodeProcess.setLogLevel(Demo.class.getName(), Level.INFO);

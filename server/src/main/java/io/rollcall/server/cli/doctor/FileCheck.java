@@ -76,8 +76,7 @@ record FileCheck(Config config) implements Check {
 
     private void checkDataDirectory(List<Finding> found) {
         boolean hasStore = RaftConfig.settings(config).isPresent();
-        // A node without a store has peers, so it keeps a last list by default.
-        if (!hasStore && !config.get(Keys.REMEMBER).orElse(true)) {
+        if (!hasStore && !config.get(Keys.REMEMBER)) {
             return;
         }
         Path given = config.get(Keys.DATA_DIR).toAbsolutePath();

@@ -17,6 +17,11 @@ public record GivenSettings(Map<String, String> flags, @Nullable Path file, Map<
         return new GivenSettings(changed, file, environment);
     }
 
+    /** Returns these settings without the file and the environment. */
+    public GivenSettings onlyFlags() {
+        return new GivenSettings(flags, null, Map.of());
+    }
+
     /** Reads the file and the environment too, and applies the precedence. */
     public Config config() {
         Optional<Path> read = Optional.ofNullable(file).or(() -> Optional.ofNullable(environment.get("ROLLCALL_CONFIG"))

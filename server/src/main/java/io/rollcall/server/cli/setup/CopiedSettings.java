@@ -36,7 +36,7 @@ record CopiedSettings(Path source, Map<Key<?>, String> settings, List<String> le
         List<String> leftOut = new ArrayList<>();
         Map<Key<?>, String> written = Config.writtenIn(Features.KEYS, source);
         written.forEach((key, text) -> {
-            if (NodeConfig.OWN_KEYS.contains(key)) {
+            if (NodeConfig.OWN_KEYS.contains(key) || text.equals(Keys.DATA_DIR_BESIDE_FILE)) {
                 return;
             }
             boolean isOfMachine = key.equals(Keys.DATA_DIR)

@@ -51,6 +51,7 @@ final class NodeConfig {
         settings.put(Keys.NAME.name(), "\"" + node.name() + "\"");
         settings.put(Keys.BIND.name(), node.bind());
         settings.put(Keys.PORT.name(), Integer.toString(node.port()));
+        settings.put(Keys.DATA_DIR.name(), Keys.DATA_DIR_BESIDE_FILE);
         settings.put(Keys.ACCESS_FILE.name(), ACCESS);
 
         settings.put(Keys.TLS_KEY_FILE.name(), KEY);

@@ -50,7 +50,7 @@ final class DrainExchange {
         TextCodec<DrainRows> codec = TextCodec.of(DrainRows::text, text -> DrainRows.parse(table, text));
         question = new PeerQuestion<>(questionName, codec, codec);
         Path path = config.nodeFile(table.name().toLowerCase(Locale.ROOT));
-        file = config.get(Keys.REMEMBER).orElse(true)
+        file = config.get(Keys.REMEMBER)
                 ? new DrainFile(table, path, !config.get(Keys.PEERS).isEmpty())
                 : null;
         // The list of rules already reports this failure as a problem.

@@ -153,6 +153,10 @@ public final class Keys {
             "10ms",
             "5s",
             "How long the node collects changes into one batch for a Eureka server."));
+
+    /** A {@code data-dir} beside the configuration file. Release 8 lacks the variable, and takes the working directory. */
+    public static final String DATA_DIR_BESIDE_FILE = "${config.dir:.}/rollcall-data";
+
     public static final Key<Path> DATA_DIR = add(new Key<>(
             "data-dir",
             "rollcall-data",
@@ -282,10 +286,13 @@ public final class Keys {
             "1h",
             "Shortest time for which a restarted node serves its last list. See docs/restarts.md."));
 
-    public static final Key<Optional<Boolean>> REMEMBER = add(
-            Key.autoFlag(
-                    "remember",
-                    "Whether the node saves its last list for a restart. `auto` means true with peers, Eureka servers, DNS, the catalog, Nacos, an issuer's `grace`, or a `bind` beyond loopback."));
+    public static final Key<Boolean> REMEMBER = add(new Key<>(
+            "remember",
+            "true",
+            "true, false, or auto for true",
+            "Whether the node saves its last list for a restart.",
+            Key.autoFlag("remember", "").reading().andThen(given -> given.orElse(true)),
+            Key.Kind.SCALAR));
 
     static {
         keysOf(ReplicatorSettings.class).forEach(Keys::add);

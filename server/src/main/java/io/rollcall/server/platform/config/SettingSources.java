@@ -3,6 +3,7 @@ package io.rollcall.server.platform.config;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,13 +30,21 @@ final class SettingSources {
     SettingSources(KeyTable keys, Optional<Path> named, Map<String, String> environment, Map<String, String> flags) {
         this.keys = keys;
         this.path = named.map(ConfigFile::locate);
-        this.environment = environment;
+        this.environment = withConfigDir(environment, path);
         this.flags = flags;
         eurekaVariables = EurekaVariables.read(environment, warnings, ignored);
         file = path.map(found -> ConfigFile.read(keys, found, fileWarnings)).orElse(Map.of());
         variables = EnvironmentVariables.read(keys, environment, warnings, ignored);
         // A value that a flag overrides is not checked.
         flags.keySet().forEach(name -> ignored.removeIf(each -> each.name().equals(Key.environmentName(name))));
+    }
+
+    /** Adds the variable {@code config.dir}, which values may use like those of the environment. */
+    private static Map<String, String> withConfigDir(Map<String, String> environment, Optional<Path> file) {
+        Map<String, String> all = new HashMap<>(environment);
+        file.ifPresent(path ->
+                all.put("config.dir", path.toAbsolutePath().resolveSibling("").toString()));
+        return all;
     }
 
     Optional<Path> path() {
@@ -102,6 +111,8 @@ final class SettingSources {
         if (overridden != null
                 && overridden.text() != null
                 && !flags.containsKey(name)
+                // The unit and the image replace the directory that init has chosen.
+                && !overridden.text().equals(Keys.DATA_DIR_BESIDE_FILE)
                 && !ValueExpansion.meanTheSame(keys.get(name), overridden, variable, environment)) {
             // The warning omits both values, because they may contain secrets.
             all.add(name + " (from " + overridden.source() + ") has no effect, because the " + variable.source()

@@ -29,7 +29,7 @@ public interface NodeState {
     /** Tells a caller why the node does not answer with a list. */
     default String whyNotReadable() {
         return isSynchronized()
-                ? "this node lacks its persistent entries, and another node has them; ask another"
+                ? "this node lacks its persistent entries; ask another"
                 : "this node has not learned yet what the others know; ask another";
     }
 }

@@ -81,6 +81,8 @@ final class Membership implements Feature.Part, Peers {
     private final @Nullable PeerGate gate;
     private final AtomicBoolean begun = new AtomicBoolean();
 
+    private volatile boolean hasBegunWithoutAddress;
+
     Membership(NodeContext node) {
         this.node = node;
         environment = node.environment();
@@ -161,6 +163,7 @@ final class Membership implements Feature.Part, Peers {
                 log.warn(
                         "the setting 'peers' led to no address within {} s, so this node starts alone; check it",
                         patience.toSeconds());
+                hasBegunWithoutAddress = true;
                 replica.peering().synced(true);
                 replicator.start();
             }
@@ -203,6 +206,11 @@ final class Membership implements Feature.Part, Peers {
     @Override
     public PeerQuestions questions() {
         return questions;
+    }
+
+    @Override
+    public boolean areSilentSinceStart() {
+        return (hasBegunWithoutAddress || replicator.hasSyncTimedOut()) && !replicator.hasPulled();
     }
 
     @Override

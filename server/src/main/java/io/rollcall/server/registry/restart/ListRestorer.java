@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Brings the {@link ListFile} of the last run into the replica. It <i>loads</i> the records if it can. It <i>imports</i> the
  * listed instances instead if an earlier release wrote the file, if the node had other peers, or if the heap is too small.
- * One thread at a time may use it, but any thread may call {@link #isComplete}.
+ * One thread at a time may use it, but any thread may call {@link #isComplete} and {@link #hasList}.
  */
 public final class ListRestorer {
     private static final Logger log = LoggerFactory.getLogger(ListRestorer.class);
@@ -31,6 +31,7 @@ public final class ListRestorer {
     private boolean needsImport;
     private boolean wasComplete;
     private volatile boolean hasAll;
+    private volatile boolean hasList;
 
     public ListRestorer(ListFile file, ListFile.Address address, Config config, LastList list) {
         this.file = file;
@@ -63,6 +64,7 @@ public final class ListRestorer {
             } else {
                 needsImport = true;
             }
+            hasList = true;
         } catch (NoSuchFileException none) {
             log.debug("the last run has left no list");
         } catch (IOException unusable) {
@@ -146,6 +148,11 @@ public final class ListRestorer {
                 "this node ignores its last list {}, because {}; it copies from a peer, or clients register again",
                 file.path(),
                 why);
+    }
+
+    /** Whether {@link #load} has found a usable list, even one that it has not imported yet. */
+    public boolean hasList() {
+        return hasList;
     }
 
     /** Whether the replica has got a complete list. */

@@ -79,17 +79,6 @@ public final class RestartGrace {
         }
     }
 
-    /** Valid once all features are open. A plain node on loopback starts empty, as tests expect. */
-    public boolean keepsList() {
-        return config.get(Keys.REMEMBER).orElseGet(() -> hasReaders || isInNetwork() || acceptsExpiredTokens());
-    }
-
-    /** An expired token cannot register an instance that the node has forgotten. */
-    private boolean acceptsExpiredTokens() {
-        return config.get(Keys.ISSUERS).stream()
-                .anyMatch(issuer -> !issuer.grace().isZero());
-    }
-
     public boolean isInNetwork() {
         return !config.isLoopback()
                 || !config.get(Keys.PEERS).isEmpty()

@@ -29,6 +29,7 @@ import java.net.InetAddress;
 import java.net.PortUnreachableException;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -46,6 +47,9 @@ import org.xbill.DNS.Type;
 
 /** Two nodes that restart, together or alone, and with or without their data. */
 class ClusterRestartTest {
+    /** Lets a node without a list and without a peer answer reads after sync.timeout. */
+    private static final String NO_WAIT = "proxies.restart-grace=0s";
+
     private static final String CATALOG = "/v1/health/service/shop";
     private static final InstanceKey ONE = new InstanceKey("SHOP", "one");
 
@@ -414,15 +418,20 @@ class ClusterRestartTest {
     void a_peer_with_a_new_disk_that_started_first_does_not_count() throws IOException {
         startAndStopBoth();
         PrivateFile.delete(folder.resolve("a"));
-        start("a");
+        begin("a");
+        time.pass(Duration.ofMinutes(2));
 
         assertThat(listed(start("b"))).containsExactly("one OUT_OF_SERVICE", "two UP");
     }
 
     @Test
     void a_new_cluster_reports_a_missing_application_at_once() {
-        assertThat(start("a").json(CATALOG)).isEmpty();
+        LocalNode a = begin("a");
+        time.pass(ofSeconds(30));
+
         assertThat(start("b").json(CATALOG)).isEmpty();
+        time.passUntil(a.node::mayBeRead);
+        assertThat(a.json(CATALOG)).isEmpty();
     }
 
     @Test
@@ -442,7 +451,7 @@ class ClusterRestartTest {
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "0.0.0.0"})
     void the_dns_port_stays_closed_and_reserved_until_the_node_has_the_registry(String bind) throws IOException {
-        LocalNode a = begin("a", "dns.port=0", "dns.bind=" + bind, "dns.allow=loopback");
+        LocalNode a = begin("a", "dns.port=0", "dns.bind=" + bind, "dns.allow=loopback", NO_WAIT);
         int port = a.node.part(DnsServer.class).port();
         InetAddress host = InetAddress.getLoopbackAddress();
         time.pass(ofSeconds(4));

@@ -401,14 +401,7 @@ class LastListTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "consul.enabled=false, false",
-        "consul.enabled=false remember=true, true",
-        "consul.enabled=false dns.port=0, true",
-        "consul.enabled=false nacos.port=0, true",
-        "consul.enabled=false bind=0.0.0.0 insecure=true, true",
-        "remember=false, false"
-    })
+    @CsvSource({"consul.enabled=false, true", "remember=auto, true", "remember=false, false"})
     void the_settings_decide_whether_a_node_remembers(String settings, boolean remembers) {
         LocalNode first = start(settings.split(" "));
         first.register("SHOP", "a");

@@ -55,7 +55,7 @@ class PersistentAloneIT {
         first.readConsistently(node).expect(404);
         assertThat(ProcessPorts.listening(node.process().pid())).containsExactly(node.port());
         assertThat(engineThreads()).isEmpty();
-        assertThat(data).doesNotExist();
+        assertThat(data.resolve("alone")).doesNotExist();
         assertThat(node.raft().path("state").asText()).isEqualTo("ASLEEP");
 
         HttpAnswer answer = first.put(node);

@@ -111,7 +111,7 @@ public record RulePolicy(NodeContext node) {
                 && IpLiteral.ofHost(host).isPresent()) {
             warnings.add("the rule also covers a machine that gets this address later; limit it with --for");
         }
-        if (!node.config().get(Keys.REMEMBER).orElse(true)) {
+        if (!node.config().get(Keys.REMEMBER)) {
             warnings.add("a restart of all nodes ends the rule, because the setting remember is false");
         }
         return warnings;
