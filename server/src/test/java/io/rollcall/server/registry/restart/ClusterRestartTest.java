@@ -212,7 +212,7 @@ class ClusterRestartTest {
     @ValueSource(ints = {3, 20})
     void a_restarted_peer_that_falls_silent_after_the_copy_does_not_count(int silentSeconds) {
         startAndStopBoth();
-        start("a");
+        start("a", NO_WAIT);
         LocalNode b = beginAndLoseTheSource();
         time.pass(ofSeconds(silentSeconds));
         cluster.heal();
@@ -223,7 +223,7 @@ class ClusterRestartTest {
 
     @Test
     void a_starting_node_names_its_open_question_and_gives_up_after_ten_seconds() {
-        start("a");
+        start("a", NO_WAIT);
         LocalNode b = beginAndLoseTheSource();
 
         time.pass(ofSeconds(4));
@@ -236,7 +236,7 @@ class ClusterRestartTest {
 
     @Test
     void a_starting_node_does_not_wait_for_the_answers_of_a_peer_that_has_stopped() {
-        start("a");
+        start("a", NO_WAIT);
         LocalNode b = beginAndLoseTheSource();
         cluster.member("a").kill();
         cluster.heal();
