@@ -74,9 +74,17 @@ final class Run implements AutoCloseable {
         return Flags.constant("--sides", Side.values(), name);
     }
 
-    /** How long a change can stay in the deltas of Eureka, which removes old changes every 30 s. */
+    /** How long a change can stay in the deltas of Eureka. */
     static Duration longestInDelta(int retentionSeconds) {
-        return Duration.ofSeconds(retentionSeconds + 30L);
+        return deltaTimer(retentionSeconds).plusSeconds(retentionSeconds);
+    }
+
+    /**
+     * The interval at which Eureka removes old changes: its default of 30 s for the default retention. It shrinks with
+     * the retention, so that Eureka's deltas do not grow beside Rollcall's.
+     */
+    private static Duration deltaTimer(int retentionSeconds) {
+        return Duration.ofSeconds(retentionSeconds).dividedBy(6);
     }
 
     /** Starts one plain node or three secured nodes. They may not answer yet. */
@@ -92,7 +100,11 @@ final class Run implements AutoCloseable {
             cluster.startEureka(
                     reference,
                     join(settings.eurekaJvm(), List.of("-XX:+ExitOnOutOfMemoryError")),
-                    Map.of("eureka.server.retention-time-in-m-s-in-delta-queue", retentionSeconds + "000"));
+                    Map.of(
+                            "eureka.server.retention-time-in-m-s-in-delta-queue",
+                            retentionSeconds + "000",
+                            "eureka.server.delta-retention-timer-interval-in-ms",
+                            String.valueOf(deltaTimer(retentionSeconds).toMillis())));
         } else {
             List<String> flags = join(settings.jvm(), side == Side.BEFORE ? settings.beforeJvm() : List.of());
             cluster.startRollcall(jar, StartScript.flags(jar, flags), "--delta.retention=" + retentionSeconds + "s");
