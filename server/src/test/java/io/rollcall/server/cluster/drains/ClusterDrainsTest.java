@@ -154,7 +154,7 @@ class ClusterDrainsTest {
     void the_readers_of_all_protocols_follow_a_drain_and_its_end(String namespace) {
         String app = new Namespace(namespace).stored("ORDERS");
         if (namespace.equals("spare")) {
-            cluster.set("fallback=public=spare");
+            cluster.set("fallback=public=spare", "fallback-except-persistent=false");
         }
         cluster.members().forEach(VirtualNode::serveAllProtocols);
         LocalNode a = cluster.start().node("a");

@@ -46,6 +46,7 @@ class SettingDifferencesTest {
             "dns.namespaces=dev",
             "dns.domain=other",
             "nacos.port=8848",
+            "remotes-keep=1h",
             "remotes=west=http://west:8761");
 
     static Stream<String> sharedKeys() {

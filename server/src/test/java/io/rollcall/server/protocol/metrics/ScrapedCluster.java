@@ -27,7 +27,8 @@ final class ScrapedCluster {
                 "tls.key-file=" + identity.key(),
                 "tls.certificates-file=" + identity.certificate(),
                 "tls.required=false",
-                "sync.timeout=1s");
+                "sync.timeout=1s",
+                "proxies.restart-grace=0s");
         LocalNode a = cluster.member("a").start();
         a.store.disk = new StoreStatus.Disk(1L << 30, 0, 0, false);
         cluster.time.passUntil(a.node::mayBeRead);

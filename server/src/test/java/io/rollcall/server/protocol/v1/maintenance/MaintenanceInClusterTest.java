@@ -91,7 +91,7 @@ class MaintenanceInClusterTest {
         assertThat(at("a", ON)).startsWith("DELAY");
         VirtualNode c = cluster.member("c");
         c.kill();
-        c.replaceDisk();
+        c.set("proxies.restart-grace=0s").replaceDisk();
         cluster.isolate(c);
         cluster.time.passUntil(c.start().node::mayBeRead);
         cluster.heal();
