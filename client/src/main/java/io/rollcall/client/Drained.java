@@ -10,8 +10,8 @@ import java.time.Duration;
  * @param nodes number of nodes that reported their watches; {@link #UNKNOWN} if the server cannot report it
  * @param pollers number of clients that poll the registry and learn of the change with their next poll;
  *     {@link #UNKNOWN} if the server cannot report it
- * @param slowestPoll longest polling interval of these clients. If the server cannot report it, this client's own
- *     interval: callers with the same settings know within that time
+ * @param slowestPoll how long these clients and their caches may still use the instance. If the server cannot report it, this
+ *     client's own polling interval: callers with the same settings know within that time
  * @param complete whether the change has reached every watch on every running node
  */
 public record Drained(int watchers, int nodes, int pollers, Duration slowestPoll, boolean complete) {

@@ -251,7 +251,7 @@ public sealed interface PeerAnswer {
      *
      * @param watchers number of watchers that have been notified, without those {@code behind}
      * @param pollers number of addresses that poll instead of watching
-     * @param slowestPoll the longest interval between two requests of one of these addresses
+     * @param slowestPoll how long these addresses may still use an old list
      */
     record Watching(State state, int watchers, int behind, int pollers, Duration slowestPoll) implements PeerAnswer {
         public enum State {

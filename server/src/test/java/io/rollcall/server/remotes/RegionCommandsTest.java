@@ -68,13 +68,13 @@ class RegionCommandsTest {
             });
 
             assertThat(drain.join().json().path("confirmed").asInt()).isOne();
-            assertThat(drain.join().json().path("slowestPollMillis").asLong()).isBetween(35_000L, 40_000L);
+            assertThat(drain.join().json().path("slowestPollMillis").asLong()).isEqualTo(70_000);
             Eventually.until(() -> east.get("/ns/west/eureka/apps").text().contains("OUT_OF_SERVICE"));
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"65, 200, 65000", "86400, 200, 300000", "-1, 400, 0"})
+    @CsvSource({"95, 200, 95000", "86400, 200, 300000", "-1, 400, 0"})
     void a_region_that_polls_lengthens_the_wait_up_to_a_limit(String seconds, int status, long waitMillis) {
         west.register("SHOP", "in-west");
 

@@ -26,10 +26,9 @@ record DrainReport(DrainDocument document) {
             // Words.time would round down to minutes, and a shorter wait lets calls fail.
             long seconds = (document.slowestPollMillis() + 999) / 1_000;
             lines.add("Others ask from time to time. Wait another " + seconds + " s before you stop it.");
-        }
-        if (document.pollers() + document.watchers() > 0) {
+        } else if (document.watchers() > 0) {
             lines.add(
-                    "Spring callers without the starter cache it for 35 s more. rollcall maintenance on waits for that too.");
+                    "Callers with Spring Cloud Alibaba cache it for 35 s more. rollcall maintenance on waits for that too.");
         }
         if (seemsDead) {
             lines.add("It is held, and seems dead. You need to wait only if it still runs.");

@@ -310,7 +310,7 @@ public final class Keys {
                     "70s",
                     "0s",
                     "1h",
-                    "How long `rollcall maintenance on` waits for the caches of callers. If it is not set, a longer `dns.ttl` replaces the default.")
+                    "How long `maintenance on` and a drain wait for the polls and caches of callers. If it is not set, a longer `dns.ttl` replaces the default.")
             .shared());
 
     public static final Key<Boolean> DELTA_ENABLED =

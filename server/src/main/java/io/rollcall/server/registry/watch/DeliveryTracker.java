@@ -164,7 +164,7 @@ public final class DeliveryTracker {
                         query,
                         said,
                         confirmed -> report.complete(new Report(
-                                done, all, confirmed, dead, hub.pollers().answerLifetime())));
+                                done, all, confirmed, dead, hub.pollers().delay())));
             } else {
                 loop.after(QUERY_INTERVAL, () -> ask(query, until, ignored, report));
             }

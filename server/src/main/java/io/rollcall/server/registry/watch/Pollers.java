@@ -10,10 +10,10 @@ import java.util.function.LongSupplier;
 
 /** Counts clients that poll the registry instead of watching it, by address. Thread-safe. */
 public final class Pollers {
-    /** An address without a request for this long is no longer counted. */
+    /** An address without a request for this long, or for a longer {@link #delay}, is no longer counted. */
     private static final Duration EXPIRY = Duration.ofMinutes(5);
 
-    /** Of Eureka clients. Several clients behind one address look like one that polls more often. */
+    /** The poll interval of Eureka clients. */
     private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(30);
 
     static final int MAX_ADDRESSES = 50_000;
@@ -24,6 +24,7 @@ public final class Pollers {
     private final ConcurrentHashMap<InetAddress, Poll> polls = new ConcurrentHashMap<>();
     private final LongSupplier nanos;
     private final AtomicLong sweptAt;
+    private final Duration configuredDelay;
 
     /** The longest time for which a client with the usual settings uses one answer. */
     private volatile Duration answerLifetime = DEFAULT_INTERVAL;
@@ -33,13 +34,14 @@ public final class Pollers {
 
     /**
      * @param last time of the last request, or of the answer to a long poll
-     * @param interval before that request; 0 after the first one
      * @param cachedUntil until when the client may use an answer without asking again
      */
-    private record Poll(long last, long interval, long cachedUntil) {}
+    private record Poll(long last, long cachedUntil) {}
 
-    Pollers(LongSupplier nanos) {
+    /** @param configuredDelay the setting {@code maintenance.delay} */
+    Pollers(LongSupplier nanos, Duration configuredDelay) {
         this.nanos = nanos;
+        this.configuredDelay = configuredDelay;
         this.sweptAt = new AtomicLong(nanos.getAsLong());
         this.unheardUntil = nanos.getAsLong();
     }
@@ -49,21 +51,26 @@ public final class Pollers {
         answerLifetime = Collections.max(List.of(answerLifetime, ttl));
     }
 
-    /** The wait for clients that no node has counted. */
+    /** How long a client with the usual settings uses one answer, without the cache of its load balancer. */
     public Duration answerLifetime() {
         return answerLifetime;
     }
 
-    /** Assumes a poller for one {@link #answerLifetime}, because the clients of the last run have not asked again yet. */
+    /** How long a drain must wait for polling clients and their caches. */
+    Duration delay() {
+        return Collections.max(List.of(configuredDelay, answerLifetime));
+    }
+
+    /** Assumes a poller for one {@link #delay}, because the clients of the last run have not asked again yet. */
     public void restarted() {
-        unheardUntil = nanos.getAsLong() + answerLifetime.toNanos();
+        unheardUntil = nanos.getAsLong() + delay().toNanos();
     }
 
     public void polled(InetAddress address) {
         polled(address, Duration.ZERO);
     }
 
-    /** Counts a request that is answered after {@code wait} at the latest. The next one is expected after that. */
+    /** Counts a request that is answered after {@code wait} at the latest. */
     public void polled(InetAddress address, Duration wait) {
         polled(address, wait, Duration.ZERO);
     }
@@ -80,11 +87,10 @@ public final class Pollers {
         }
         long last = now + wait.toNanos();
         long cachedUntil = now + ttl.toNanos();
-        polls.compute(
+        polls.merge(
                 address,
-                (unused, before) -> before == null
-                        ? new Poll(last, 0, cachedUntil)
-                        : new Poll(last, now - before.last, Math.max(cachedUntil, before.cachedUntil)));
+                new Poll(last, cachedUntil),
+                (before, any) -> new Poll(last, Math.max(cachedUntil, before.cachedUntil)));
     }
 
     private boolean makeRoom(long now) {
@@ -96,29 +102,30 @@ public final class Pollers {
     }
 
     private void forgetOld(long now) {
-        polls.values().removeIf(poll -> now - poll.last > EXPIRY.toNanos() && now - poll.cachedUntil > 0);
+        long expiry = Math.max(EXPIRY.toNanos(), delay().toNanos());
+        polls.values().removeIf(poll -> now - poll.last > expiry && now - poll.cachedUntil > 0);
     }
 
-    /** The longest time until an address asks again is at least 30 s, or 0 without pollers. */
+    /** {@code slowest} is the {@link #delay}, or longer while a client may cache an answer. It is 0 without pollers. */
     public record Polling(int addresses, Duration slowest) {}
 
     public Polling count() {
-        return count(unheardUntil - nanos.getAsLong());
+        return count(unheardUntil - nanos.getAsLong() > 0);
     }
 
     /** Counts for a node that refuses reads. Its clients keep their answers, and it cannot count their requests. */
     Polling countWhileRefusing() {
-        return count(answerLifetime.toNanos());
+        return count(true);
     }
 
-    /** An assumed poller counts as one address, because the commands of earlier releases name no wait for 0. */
-    private Polling count(long assumedNanos) {
+    /** An assumed poller counts as one address, because commands name no wait without a poller. */
+    private Polling count(boolean assumesPoller) {
         long now = nanos.getAsLong();
         forgetOld(now);
         long slowest = polls.values().stream()
-                .mapToLong(poll -> Math.max(poll.interval, poll.cachedUntil - now))
-                .reduce(Math.max(DEFAULT_INTERVAL.toNanos(), assumedNanos), Math::max);
-        int addresses = Math.max(polls.size(), assumedNanos > 0 ? 1 : 0);
+                .mapToLong(poll -> poll.cachedUntil - now)
+                .reduce(delay().toNanos(), Math::max);
+        int addresses = Math.max(polls.size(), assumesPoller ? 1 : 0);
         return new Polling(addresses, addresses == 0 ? Duration.ZERO : Duration.ofNanos(slowest));
     }
 }

@@ -83,7 +83,7 @@ public final class WatchHub implements Audience {
         this.wall = wall;
         this.longestLag = config.get(Keys.LIMIT_WATCHER_LAG);
         this.admission = new WatcherAdmission(config, limitHits);
-        this.pollers = new Pollers(loop::nanos);
+        this.pollers = new Pollers(loop::nanos, config.get(Keys.MAINTENANCE_DELAY));
         this.watchers = new Watchers(admission);
         this.callers = callers;
         this.receipts = receipts;

@@ -41,8 +41,7 @@ class DrainCommandTest {
             assertThat(run.out().lines())
                     .containsExactly(
                             "SHOP s-1 is out of service. Watchers that know of the drain: 0.",
-                            "Others ask from time to time. Wait another 30 s before you stop it.",
-                            "Spring callers without the starter cache it for 35 s more. rollcall maintenance on waits for that too.",
+                            "Others ask from time to time. Wait another 70 s before you stop it.",
                             "To put it back: rollcall undrain SHOP s-1");
             assertThat(run.expect(0).err()).contains("no living instance of SHOP is left", "rollcall maintenance on");
             assertThat(node.stored(key).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);

@@ -85,9 +85,9 @@ class ClusterDrainTest {
 
         DrainDocument early = complete(drain());
         assertThat(early.nodes().get(2)).isEqualTo(new DrainDocument.Node("c", "UNANSWERED", true, 0, 0, 0, 1));
-        assertThat(early.slowestPollMillis()).isBetween(20_000L, 30_000L);
+        assertThat(early.slowestPollMillis()).isBetween(60_000L, 70_000L);
 
-        cluster.time.pass(ofSeconds(30));
+        cluster.time.pass(ofSeconds(70));
         assertThat(complete(drain())).extracting("pollers", "slowestPollMillis").containsExactly(0, 0L);
     }
 

@@ -53,10 +53,10 @@ class EarlierClientsTest {
     @ParameterizedTest
     @CsvSource({"remember=true, 30", "dns.port=0, 30", "dns.port=0 dns.ttl=5m, 300", "dns.port=0 remember=false, 30"})
     void a_restarted_node_assumes_clients_while_its_earlier_answers_last(String settings, int seconds) {
-        try (LocalNode node = restarted(settings)) {
-            assertThat(drainWaitMillis(node)).isBetween(seconds * 1_000L - 500, seconds * 1_000L);
+        try (LocalNode node = restarted(settings + " maintenance.delay=30s")) {
+            assertThat(drainWaitMillis(node)).isEqualTo(seconds * 1_000L);
             node.pass(ofSeconds(seconds - 2));
-            assertThat(drainWaitMillis(node)).isEqualTo(30_000);
+            assertThat(drainWaitMillis(node)).isEqualTo(seconds * 1_000L);
             node.pass(ofSeconds(2));
             assertThat(drainWaitMillis(node)).isZero();
 
@@ -72,7 +72,7 @@ class EarlierClientsTest {
         try (LocalNode node = restarted("remember=true")) {
             node.register("SHOP", "a");
 
-            assertThat(CommandRun.at(node, "drain", "shop", "a").out()).contains("Wait another 30 s");
+            assertThat(CommandRun.at(node, "drain", "shop", "a").out()).contains("Wait another 70 s");
             assertThat(CommandRun.at(node, "callers", "shop").out().lines())
                     .containsExactly("No known client asks for SHOP by name.", GAP);
         }
@@ -87,7 +87,7 @@ class EarlierClientsTest {
 
             cluster.node("b").state.mayBeRead(false);
 
-            assertThat(drainWaitMillis(a)).isEqualTo(30_000);
+            assertThat(drainWaitMillis(a)).isEqualTo(70_000);
             assertThat(gaps(a)).containsExactly(GAP);
         }
     }
@@ -103,15 +103,15 @@ class EarlierClientsTest {
             assertThat(drainWaitMillis(a)).isZero();
 
             cluster.member("b").stop();
-            assertThat(drainWaitMillis(a)).isEqualTo(30_000);
+            assertThat(drainWaitMillis(a)).isEqualTo(70_000);
             if (losesDisk) {
                 PrivateFile.delete(folder.resolve("b"));
             }
             cluster.start();
 
-            assertThat(drainWaitMillis(a)).isEqualTo(30_000);
+            assertThat(drainWaitMillis(a)).isEqualTo(70_000);
             assertThat(gaps(a)).containsExactly(GAP);
-            cluster.time.pass(ofSeconds(31));
+            cluster.time.pass(ofSeconds(71));
             assertThat(drainWaitMillis(a)).isZero();
         }
     }

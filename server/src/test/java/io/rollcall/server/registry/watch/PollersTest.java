@@ -12,41 +12,36 @@ class PollersTest {
     private static final InetAddress ADDRESS = InetAddress.getLoopbackAddress();
 
     private final AtomicLong nanos = new AtomicLong(1);
-    private final Pollers pollers = new Pollers(nanos::get);
+    private final Pollers pollers = new Pollers(nanos::get, Duration.ofSeconds(70));
 
     private void pass(int seconds) {
         nanos.addAndGet(Duration.ofSeconds(seconds).toNanos());
     }
 
     @Test
-    void two_clients_behind_one_address_do_not_shorten_the_reported_interval() {
-        for (int i = 0; i < 3; i++) {
-            pollers.polled(ADDRESS);
-            pass(1);
-            pollers.polled(ADDRESS);
-            pass(29);
-        }
+    void the_wait_is_the_delay_however_often_an_address_asks() {
+        pollers.polled(ADDRESS);
+        pass(200);
+        pollers.polled(ADDRESS);
 
-        assertThat(pollers.count()).isEqualTo(new Pollers.Polling(1, Duration.ofSeconds(30)));
+        assertThat(pollers.count()).isEqualTo(new Pollers.Polling(1, Duration.ofSeconds(70)));
     }
 
     @Test
-    void a_longer_interval_than_the_default_is_reported() {
-        pollers.polled(ADDRESS);
-        pass(45);
-        pollers.polled(ADDRESS);
+    void the_wait_covers_one_poll_even_without_a_delay() {
+        Pollers hasty = new Pollers(nanos::get, Duration.ZERO);
+        hasty.polled(ADDRESS);
 
-        assertThat(pollers.count().slowest()).isEqualTo(Duration.ofSeconds(45));
+        assertThat(hasty.count().slowest()).isEqualTo(Duration.ofSeconds(30));
     }
 
     @Test
-    void the_interval_of_a_long_poll_starts_with_its_answer() {
-        pollers.polled(ADDRESS, Duration.ofSeconds(60));
-        pass(60);
-        pollers.polled(ADDRESS, Duration.ofSeconds(60));
-        pass(59);
+    void a_slow_poller_counts_for_the_whole_of_a_long_delay() {
+        Pollers patient = new Pollers(nanos::get, Duration.ofMinutes(10));
+        patient.polled(ADDRESS);
+        pass(599);
 
-        assertThat(pollers.count()).isEqualTo(new Pollers.Polling(1, Duration.ofSeconds(30)));
+        assertThat(patient.count()).isEqualTo(new Pollers.Polling(1, Duration.ofMinutes(10)));
     }
 
     @Test
@@ -76,13 +71,5 @@ class PollersTest {
         pass(301);
 
         assertThat(pollers.count()).isEqualTo(new Pollers.Polling(0, Duration.ZERO));
-    }
-
-    @Test
-    void a_stopped_caller_does_not_lengthen_the_reported_interval() {
-        pollers.polled(ADDRESS);
-        pass(200);
-
-        assertThat(pollers.count().slowest()).isEqualTo(Duration.ofSeconds(30));
     }
 }

@@ -159,7 +159,7 @@ class WatchHubTest {
         rig.settle();
 
         assertThat(delivery.latest()).isEqualTo(new Audience.Delivery(1, 0, 0));
-        assertThat(rig.hub.pollers().count()).isEqualTo(new Pollers.Polling(1, Duration.ofSeconds(30)));
+        assertThat(rig.hub.pollers().count()).isEqualTo(new Pollers.Polling(1, Duration.ofSeconds(70)));
     }
 
     @Test

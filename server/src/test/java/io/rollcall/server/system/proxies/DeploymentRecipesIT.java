@@ -146,13 +146,13 @@ class DeploymentRecipesIT {
                 .hasSize(2);
     }
 
-    /** Waits as docs/commands.md says: for the time that {@code drain} prints, and for the cache of Spring's load balancer. */
+    /** Waits as docs/commands.md says: for the time that {@code drain} prints. */
     private void drainAndWait(Deployment orders) throws IOException {
         String script =
                 """
                 until answer=$(rollcall drain orders web-3 --json); do :; done
                 millis=$(echo "$answer" | sed -n 's/.*"slowestPollMillis" *: *\\([0-9]*\\).*/\\1/p')
-                sleep $(((millis + 999) / 1000 + 35))
+                sleep $(((millis + 999) / 1000))
                 reboot-host web-3
                 """;
         orders.run(shell, script, UP, 0);

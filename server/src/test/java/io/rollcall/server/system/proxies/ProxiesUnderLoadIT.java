@@ -46,7 +46,7 @@ class ProxiesUnderLoadIT {
     void no_call_fails_while_instances_are_replaced_and_a_node_is_killed(@TempDir Path folder) throws IOException {
         ProxyPrograms.requireHaproxyAndTraefik();
         List<Integer> dnsPorts = Ports.free(3);
-        try (ProcessCluster cluster = new ProcessCluster(folder).with("consul.enabled=true");
+        try (ProcessCluster cluster = new ProcessCluster(folder).with("consul.enabled=true", "maintenance.delay=30s");
                 ProxyPrograms programs = new ProxyPrograms(folder)) {
             for (int i = 0; i < 3; i++) {
                 cluster.nodes.get(i).with("dns.port=" + dnsPorts.get(i));
